@@ -17,7 +17,7 @@ export LAB_BUILD=$bench_build
 
 declare -A bench_settings=()
 bench_order=() bench_columns=() bench_name='' bench_text='' bench_header='' bench_child='' bench_tmp=''
-bench_at_once=1 bench_rounds_given=''
+bench_at_once=1
 # Clusters that run side by side begin and end together (bench-gate.sh).
 bench_gate='' bench_turn=''
 
@@ -31,7 +31,7 @@ bench_usage()
 {
 	cat <<-END
 		usage: tests/cts/$bench_name [--rounds N] [--columns A,B] [--at-once N] [--csv FILE] [--report]
-		  --rounds N      rounds a column (default $bench_rounds, or its @rounds); $bench_text
+		  --rounds N      rounds a column (default $bench_rounds); $bench_text
 		  --at-once N     clusters that run side by side (default $bench_at_once)
 		  --columns A,B   of: ${bench_order[*]}
 		                  (default ${bench_columns[*]})
@@ -48,7 +48,7 @@ bench_options()
 		--rounds | --columns | --at-once | --csv)
 			(($# > 1)) || bench_die "$1 needs a value"
 			case $1 in
-			--rounds) bench_rounds=$2 bench_rounds_given=1 ;;
+			--rounds) bench_rounds=$2 ;;
 			--at-once) bench_at_once=$2 ;;
 			--columns) IFS=, read -r -a bench_columns <<<"$2" ;;
 			--csv) bench_csv=$2 ;;
@@ -78,7 +78,6 @@ bench_options()
 #	@tuned    corosync-qdevice made as fast as it goes
 #	@ping     the time for the links that qarb.conf(5) recommends for a small token
 #	@patient  the profile fast-patient of qarbctl timing
-#	@rounds=N fewer rounds than the other columns, unless --rounds is given
 # All clusters have the transition-delay that qarb-crm advises, because it helps all of them.
 bench_words()
 {
@@ -96,7 +95,6 @@ bench_words()
 				"LAB_QNETD_OPTIONS=-S heartbeat_interval_min=200"
 			;;
 		@patient) printf '%s\n' "LAB_TOTEM=    consensus: 20000" "LAB_QARB=end_consensus: on" ;;
-		@rounds=*) ;;
 		@ping) echo "LAB_KNET_PING_MS=1000" ;;
 		@hb3) echo "LAB_TOTEM=    heartbeat_failures_allowed: 3" ;;
 		*) echo "$word" ;;
@@ -156,18 +154,14 @@ bench_start()
 }
 
 # The rounds that the CSV file lacks, as lines "COLUMN ROUND". Each round begins with another column, so that the
-# neighbours and the turn of a column vary. A column with fewer rounds has them spread over the whole run.
+# neighbours and the turn of a column vary.
 bench_plan()
 {
-	local c r i own rounds count=${#bench_columns[@]}
+	local c r i count=${#bench_columns[@]}
 	for ((r = 1; r <= bench_rounds; r++)); do
 		for ((i = 0; i < count; i++)); do
-			c=${bench_columns[(i + r - 1) % count]} rounds=$bench_rounds
-			if [[ -z $bench_rounds_given && ${bench_settings[$c]} =~ @rounds=([0-9]+) ]]; then
-				rounds=${BASH_REMATCH[1]}
-			fi
-			own=$((r * rounds / bench_rounds))
-			((own == (r - 1) * rounds / bench_rounds)) || grep -q "^$c,$own," "$bench_csv" || echo "$c $own"
+			c=${bench_columns[(i + r - 1) % count]}
+			grep -q "^$c,$r," "$bench_csv" || echo "$c $r"
 		done
 	done
 }
