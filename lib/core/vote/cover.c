@@ -7,9 +7,13 @@
  * The voter reports with each poll whether it is turning the vote on. During that time a "no" does
  * not prove that the vote has ended, and this node's slot publishes a longer counted time, the
  * cover. An extended lease is long enough without a cover, so a lone node can turn its vote on
- * during an arbiter outage.
+ * during an arbiter outage. A shared lease is no cover, because its other holders wait only for the
+ * normal lease.
  */
 #include "core/vote/vote.h"
+
+/* Longer than any lease. */
+enum { NO_LEASE_COVERS_MS = CONFIG_MS_MAX };
 
 /* How long a yes may stay queued: until the next ring has formed and finished its
  * synchronisation. */
@@ -23,14 +27,26 @@ uint32_t cover_ms(const struct arb *a)
 	return a->cover.on && RULE(a_queued_yes_is_waited_for) ? queued_ms(a) : 0;
 }
 
+/* May the published yes rest on a shared lease? A predecessor's yes says so itself, because this
+ * daemon may not have read its slot yet. */
+static bool lease_may_be_shared(const struct arb *a)
+{
+	if (a->vote.restart_lease_ms != 0 && a->vote.publication.turn_on_ms == NO_LEASE_COVERS_MS)
+		return true;
+	return a->extended.shared || a->round.own.timings.normal_ms != 0;
+}
+
 uint32_t cover_lacking_ms(const struct arb *a)
 {
 	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
 	bool published = a->round.published.counted_ms >= counted_ms &&
 			 a->round.written.timings.counted_ms >= counted_ms;
 
-	return (a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for) ? 0
-										   : queued_ms(a);
+	if ((a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for))
+		return 0;
+	if (lease_may_be_shared(a) && RULE(a_shared_lease_is_no_cover))
+		return NO_LEASE_COVERS_MS;
+	return queued_ms(a);
 }
 
 /* Stop waiting for a queued yes after the counted time plus the cover. Otherwise a node whose

@@ -54,6 +54,7 @@ static const struct mutant_rule {
 	{ "a_yes_waits_for_the_ring", 0, 0, "old-yes-broken-ring" },
 	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
 	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
+	{ "a_shared_lease_is_no_cover", 0, 0, "shared-old-yes" },
 	/* nodes that cannot serve, and the cold start */
 	{ "able_nodes_win", 0, 0, "standby-split" },
 	{ "cold_starts_are_limited", 0, 0, "cold-last" },
