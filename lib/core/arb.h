@@ -14,6 +14,7 @@
 
 #include "core/arb_state.h"
 #include "model/event.h"
+#include "model/sight.h"
 #include "model/status.h"
 
 /* Begin with an empty state. Configuration, node list, corosync's state, arbiters and views arrive
@@ -42,6 +43,9 @@ bool arb_lease_is_normal(const struct arb *a);
 
 /* Fill in the ring and the slot map for a log event of the last step. */
 void arb_log_names(const struct arb *a, struct log_event_record *r);
+
+/* Fill s with what the last complete round showed of the members of this node's ring. */
+void arb_sight(const struct arb *a, struct sight *s);
 
 /* Fill s with the state at now_ms. */
 void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s);

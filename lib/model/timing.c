@@ -135,6 +135,15 @@ uint64_t timing_detection_ms(const struct policy *p)
 	return (uint64_t)p->token_ms + p->consensus_ms;
 }
 
+uint64_t timing_default_detection_ms(const struct policy *p, uint32_t node_count)
+{
+	enum { TOKEN_MS = 3000, COEFFICIENT_MS = 650 };
+	uint64_t token_ms = TOKEN_MS + (uint64_t)COEFFICIENT_MS * (max_u32(node_count, 2) - 2);
+
+	token_ms = max_u64(token_ms, p->token_ms);
+	return token_ms + token_ms * 6 / 5;
+}
+
 uint64_t timing_evict_earliest_ms(const struct policy *p)
 {
 	return timing_detection_ms(p) + p->dead_ms;

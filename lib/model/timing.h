@@ -54,6 +54,10 @@ uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms);
 /* Totem's own detection of a dead node: token + consensus.  The totem values of p must be known. */
 uint64_t timing_detection_ms(const struct policy *p);
 
+/* The same with corosync's default times for so many nodes, or with the default consensus if the
+ * token of p is longer. */
+uint64_t timing_default_detection_ms(const struct policy *p, uint32_t node_count);
+
 /* A member is never evicted before it has been silent for token + consensus + dead_ms, even if
  * evict_after_ms is shorter. A paused node may return until totem declares it dead. dead_ms covers
  * the time between its last heartbeat and the start of the pause. */

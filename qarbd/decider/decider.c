@@ -158,6 +158,14 @@ static uint64_t decider_entropy(struct decider *d)
 	return z ^ (z >> 31);
 }
 
+static void decider_put_sight(struct decider *d)
+{
+	struct sight sight;
+
+	arb_sight(&d->arb, &sight);
+	LATEST_PUT(&d->m->sight, &sight);
+}
+
 /* Step the core and carry out its actions. */
 static void decider_step(void *user, struct event *e)
 {
@@ -169,6 +177,8 @@ static void decider_step(void *user, struct event *e)
 	d->actions.log_events_dropped = 0;
 	arb_step(&d->arb, e, &d->actions);
 	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
+	if (d->config.policy.end_consensus && (e->type == EVENT_READ_DONE || e->type == EVENT_VIEW))
+		decider_put_sight(d);
 	tracer_step(&d->tracer, &d->arb, e, &d->actions);
 	for (uint32_t i = 0; i < d->actions.count; i++)
 		apply_one(d, &d->actions.action[i], e->now_ms);

@@ -34,7 +34,7 @@ struct cluster {
 	bool refused; /* corosync refused the file at its last reload */
 	bool unread;  /* or it could not read the file */
 	bool votes;   /* a wrong quorum.device.votes is being tolerated */
-	struct gather gather;
+	struct consensus consensus;
 	struct config now; /* in force */
 	struct config next;
 	struct config_problems problems;
@@ -197,6 +197,21 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	return true;
 }
 
+/* In a corosync without the key, a write would only create it. */
+static void cluster_check_force_gather(struct cluster *c)
+{
+	const char *value = config_find(&c->items, CONFMAP_FORCE_GATHER);
+	bool lacks_key = c->next.policy.end_consensus &&
+			 (value == NULL || strcmp(value, "no") != 0);
+
+	if (lacks_key && !c->consensus.lacks_key)
+		log_err("end_consensus has no effect, because this corosync "
+			"lacks " CONFMAP_FORCE_GATHER
+			": each failover takes token + consensus; choose another profile");
+	c->consensus.lacks_key = lacks_key;
+	atomic_store(&c->m->lacks_force_gather, lacks_key);
+}
+
 static void cluster_take_config(struct cluster *c)
 {
 	bool changed = false;
@@ -242,6 +257,7 @@ static void cluster_take_config(struct cluster *c)
 		log_err("end_consensus stays off: %s", c->problems.line[0]);
 		c->next.policy.end_consensus = false;
 	}
+	cluster_check_force_gather(c);
 	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)
@@ -313,29 +329,13 @@ static void cluster_send_hellos(struct cluster *c)
 	}
 }
 
-/* The voter must not do this: cmap blocks during a synchronisation, which waits for the voter.
- * returns: when to call this again. */
+/* returns: when to call this again. */
 static uint64_t cluster_end_consensus(struct cluster *c)
 {
-	struct gather_facts f = { 0 };
-	enum gather_end end;
-
-	if (!c->map || !c->now.policy.end_consensus)
-		return UINT64_MAX;
-	if (!confmap_gather_counts(&f.counts))
-		return clock_now_ms() + CLUSTER_QUIET_MS;
-	f.now_ms = clock_now_ms();
-	f.alive_until_ms = atomic_load(&c->m->alive_until_ms);
-	(void)LATEST_GET(&c->m->voter, &f.voter);
-	(void)LATEST_GET(&c->m->publication, &f.publication);
-	end = gather_step(&c->gather, &c->now, &f);
-	if (end != GATHER_WAIT && confmap_force_gather())
-		log_notice("consensus-ended msg=\"qarbd has ended corosync's wait for consensus, "
-			   "because %s\"",
-			   end == GATHER_CUT_OFF
-				   ? "this node reaches neither all members nor its arbiters"
-				   : "the missing nodes have certainly stopped voting");
-	return c->gather.again_ms;
+	if (c->map && c->now.policy.end_consensus)
+		return consensus_step(&c->consensus, c->m, &c->now);
+	consensus_stop(&c->consensus, c->m);
+	return UINT64_MAX;
 }
 
 static void cluster_connect(struct cluster *c)
@@ -348,7 +348,7 @@ static void cluster_connect(struct cluster *c)
 	if (!c->map) {
 		c->map = confmap_connect() == RC_OK;
 		c->read_ms = c->map ? now : 0;
-		c->gather = (struct gather){ 0 };
+		consensus_stop(&c->consensus, c->m);
 		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}

@@ -2,27 +2,30 @@
 #include "qarbd/service/service.h"
 
 #include <corosync/cmap.h>
-#include <errno.h>
 #include <inttypes.h>
-#include <qb/qbipcc.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/util.h"
 #include "client/peer.h"
 #include "qarbd/shared/log.h"
+
+/* The thread must soon be free again to end the wait for consensus. */
+enum { CONFMAP_HELD_BACK_US = 10000, CONFMAP_HELD_BACK_TRIES = 5 };
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {
 	"totem.cluster_name",  "totem.token",	  "totem.token_coefficient",
 	"totem.consensus",     "totem.transport", "runtime.votequorum.this_node_id",
 	CONFMAP_RELOAD_STATUS, CONFMAP_READING,	  CONFMAP_WAIT_FOR_ALL,
+	CONFMAP_FORCE_GATHER,
 };
 
 static cmap_handle_t confmap_handle;
-static cmap_handle_t confmap_stats;
-static bool confmap_has_stats;
-static qb_ipcc_connection_t *confmap_probe;
+static struct qb_ipcc_connection *confmap_probe;
+static cmap_iter_handle_t confmap_iter;
+static bool confmap_has_iter; /* corosync still has to be asked to free it */
 static bool *confmap_changed; /* set by the callback during a dispatch */
 
 static void confmap_on_change(cmap_handle_t handle, cmap_track_handle_t track, int32_t event,
@@ -37,6 +40,18 @@ static void confmap_on_change(cmap_handle_t handle, cmap_track_handle_t track, i
 	(void)old_value;
 	(void)user;
 	*confmap_changed = true;
+}
+
+/* Call this before each request, because one that is held back makes corosync spin (flowprobe.c).
+ * returns: false if a synchronisation does not end soon. */
+static bool confmap_may_ask(void)
+{
+	for (uint32_t i = 0; i < CONFMAP_HELD_BACK_TRIES; i++) {
+		if (!flowprobe_is_held_back(confmap_probe))
+			return true;
+		(void)usleep(CONFMAP_HELD_BACK_US);
+	}
+	return false;
 }
 
 enum rc confmap_connect(void)
@@ -63,14 +78,15 @@ enum rc confmap_connect(void)
 	(void)corocall_result("cmap_initialize", error);
 	if (rc != RC_OK)
 		return rc;
+	confmap_probe = flowprobe_open();
 	for (size_t i = 0; i < ARRAY_SIZE(tracked); i++) {
 		cmap_track_handle_t track;
 		int32_t what = CMAP_TRACK_ADD | CMAP_TRACK_DELETE | CMAP_TRACK_MODIFY;
 
 		if (tracked[i][strlen(tracked[i]) - 1] == '.')
 			what |= CMAP_TRACK_PREFIX;
-		if (COROCALL(cmap_track_add, confmap_handle, tracked[i], what, confmap_on_change,
-			     NULL, &track) != RC_OK) {
+		if (!confmap_may_ask() || COROCALL(cmap_track_add, confmap_handle, tracked[i], what,
+						   confmap_on_change, NULL, &track) != RC_OK) {
 			confmap_close();
 			return RC_GONE;
 		}
@@ -81,11 +97,9 @@ enum rc confmap_connect(void)
 void confmap_close(void)
 {
 	(void)cmap_finalize(confmap_handle);
-	if (confmap_has_stats)
-		(void)cmap_finalize(confmap_stats);
-	confmap_has_stats = false;
-	qb_ipcc_disconnect(confmap_probe);
+	flowprobe_close(confmap_probe);
 	confmap_probe = NULL;
+	confmap_has_iter = false;
 }
 
 int confmap_fd(void)
@@ -135,6 +149,8 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 	cmap_value_types_t type;
 	cs_error_t e;
 
+	if (!confmap_may_ask())
+		return RC_AGAIN;
 	memset(&v, 0, sizeof(v));
 	e = cmap_get(confmap_handle, key, &v, &size, &type);
 	/* This error means that the value is larger than the buffer. */
@@ -171,27 +187,54 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 static enum rc confmap_no_reload(void)
 {
 	uint8_t flag = 0;
-	enum rc rc = confmap_get_result(
-		cmap_get_uint8(confmap_handle, "config.reload_in_progress", &flag));
+	enum rc rc;
 
+	if (!confmap_may_ask())
+		return RC_AGAIN;
+	rc = confmap_get_result(cmap_get_uint8(confmap_handle, "config.reload_in_progress", &flag));
 	return rc == RC_OK && flag != 0 ? RC_AGAIN : rc;
+}
+
+static void confmap_free_iter(void)
+{
+	if (!confmap_has_iter || !confmap_may_ask())
+		return;
+	(void)cmap_iter_finalize(confmap_handle, confmap_iter);
+	confmap_has_iter = false;
+}
+
+static enum rc confmap_add_rest(struct config_items *items)
+{
+	char key[CMAP_KEYNAME_MAXLEN + 1];
+	enum rc rc = RC_OK;
+
+	while (rc == RC_OK) {
+		cs_error_t e;
+
+		if (!confmap_may_ask())
+			return RC_AGAIN;
+		e = cmap_iter_next(confmap_handle, confmap_iter, key, NULL, NULL);
+		if (corocall_result("cmap_iter_next", e == CS_ERR_NO_SECTIONS ? CS_OK : e) != RC_OK)
+			return RC_GONE;
+		if (e == CS_ERR_NO_SECTIONS)
+			return RC_OK;
+		rc = confmap_add(items, key);
+	}
+	return rc;
 }
 
 static enum rc confmap_add_all(struct config_items *items, const char *prefix)
 {
-	char key[CMAP_KEYNAME_MAXLEN + 1];
-	cmap_iter_handle_t iter;
-	cs_error_t e = CS_OK;
-	enum rc rc = RC_OK;
+	enum rc rc;
 
-	if (COROCALL(cmap_iter_init, confmap_handle, prefix, &iter) != RC_OK)
+	confmap_free_iter();
+	if (confmap_has_iter || !confmap_may_ask())
+		return RC_AGAIN;
+	if (COROCALL(cmap_iter_init, confmap_handle, prefix, &confmap_iter) != RC_OK)
 		return RC_GONE;
-	while (rc == RC_OK && (e = cmap_iter_next(confmap_handle, iter, key, NULL, NULL)) == CS_OK)
-		rc = confmap_add(items, key);
-	(void)cmap_iter_finalize(confmap_handle, iter);
-	if (rc == RC_OK &&
-	    corocall_result("cmap_iter_next", e == CS_ERR_NO_SECTIONS ? CS_OK : e) != RC_OK)
-		rc = RC_GONE;
+	confmap_has_iter = true;
+	rc = confmap_add_rest(items);
+	confmap_free_iter();
 	return rc;
 }
 
@@ -206,41 +249,4 @@ enum rc confmap_read(struct config_items *items)
 	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_keys); i++)
 		rc = confmap_add(items, confmap_keys[i]);
 	return rc == RC_OK ? confmap_no_reload() : rc;
-}
-
-/* Does corosync hold back requests? It does so during a synchronisation. A request that waits then
- * keeps corosync spinning at real-time priority, which can starve the decider and the voter.
- * libcmap cannot tell, but libqb checks the flow control before it refuses a request that is too
- * large. Ask before each request, because this thread may have waited long for a CPU. */
-static bool confmap_is_held_back(void)
-{
-	const struct iovec too_large = { .iov_len = INT32_MAX };
-
-	return qb_ipcc_sendv_recv(confmap_probe, &too_large, 1, NULL, 0, 0) == -EAGAIN;
-}
-
-static bool confmap_get_count(const char *key, uint64_t *count)
-{
-	return !confmap_is_held_back() &&
-	       COROCALL(cmap_get_uint64, confmap_stats, key, count) == RC_OK;
-}
-
-bool confmap_gather_counts(struct gather_counts *counts)
-{
-	if (confmap_probe == NULL && peer_name_check("cmap") == RC_OK)
-		confmap_probe = qb_ipcc_connect("cmap", 0);
-	if (confmap_probe == NULL || qb_ipcc_fc_enable_max_set(confmap_probe, 2) != 0)
-		return false;
-	if (!confmap_has_stats && !confmap_is_held_back())
-		confmap_has_stats = COROCALL(cmap_initialize_map, &confmap_stats, CMAP_MAP_STATS) ==
-				    RC_OK;
-	return confmap_has_stats &&
-	       confmap_get_count("stats.srp.commit_entered", &counts->commits) &&
-	       confmap_get_count("stats.srp.gather_entered", &counts->gathers);
-}
-
-bool confmap_force_gather(void)
-{
-	return !confmap_is_held_back() &&
-	       COROCALL(cmap_set_string, confmap_handle, "runtime.force_gather", "yes") == RC_OK;
 }

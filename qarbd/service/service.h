@@ -25,6 +25,7 @@ RC_MUST_CHECK enum rc cluster_start(struct shm *m);
 #define CONFMAP_RELOAD_STATUS "config.reload_status" /* a cs_error_t */
 #define CONFMAP_READING "config.totemconfig_reload_in_progress"
 #define CONFMAP_WAIT_FOR_ALL "runtime.votequorum.wait_for_all_status"
+#define CONFMAP_FORCE_GATHER "runtime.force_gather" /* corosync sets it back to "no" */
 
 RC_MUST_CHECK enum rc confmap_connect(void);
 void confmap_close(void);
@@ -37,11 +38,40 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
  * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
  * not be read. Unless RC_OK, the items are incomplete. */
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
-/* The first call opens two more connections.  returns: false also during a synchronisation. */
-bool confmap_gather_counts(struct gather_counts *counts);
-/* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment.
- * Call confmap_gather_counts() first.  returns: false also during a synchronisation. */
-bool confmap_force_gather(void);
+
+/* flowprobe.c: a connection that shows whether corosync holds back the requests of the connections
+ * that were opened with it. */
+
+struct qb_ipcc_connection;
+/* returns: NULL if corosync cannot be reached. The other functions accept that. */
+struct qb_ipcc_connection *flowprobe_open(void);
+void flowprobe_close(struct qb_ipcc_connection *probe);
+bool flowprobe_is_held_back(struct qb_ipcc_connection *probe);
+
+/* totemmap.c: totem's state in cmap, over connections of its own. A function that returns false may
+ * be tried again. None sends a request that corosync would hold back. */
+
+/* Call this before each group of the other calls. */
+bool totemmap_connect(void);
+void totemmap_close(void);
+bool totemmap_counts(struct gather_counts *counts);
+/* out: packets, as in struct gather_facts.  returns: whether knet has a link to that node. */
+bool totemmap_packets(uint32_t node_id, uint64_t *packets);
+/* End totem's wait for consensus. If totem does not wait, this breaks up the ring for a moment. */
+bool totemmap_force_gather(void);
+
+/* consensus.c: carries out end_consensus. */
+
+struct consensus {
+	struct gather gather;
+	bool lacks_key; /* this corosync has no CONFMAP_FORCE_GATHER */
+	bool one_path;	/* as in struct gather_facts */
+};
+
+/* returns: when to call this again. */
+uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config *config);
+/* Corosync has ended, or end_consensus is off. */
+void consensus_stop(struct consensus *c, struct shm *m);
 
 /* hellocpg.c: in a hello, a node describes one of its arbiters to the other nodes of the ring.
  * Hellos are sent through CPG, and the vote never waits for them (doc/protocol.md#hellos). */

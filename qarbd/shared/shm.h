@@ -16,6 +16,7 @@
 #include "model/feed.h"
 #include "model/weight.h"
 #include "model/log_event.h"
+#include "model/sight.h"
 #include "model/status.h"
 #include "config/config.h"
 #include "qarbd/worker/latency.h"
@@ -146,11 +147,13 @@ struct shm {
 
 	/* service */
 	LATEST_OF(struct config, config);
-	_Atomic uint32_t waits_for;	 /* enum shm_wait */
-	_Atomic uint32_t wait_for_all;	 /* enum ipc_wait_for_all */
-	_Atomic uint32_t config_refused; /* 1: qarbd or corosync refused the last reload */
-	_Atomic uint64_t report_wanted;	 /* counts report requests, also those of qarbd-checks */
-	QUEUE_OF(1 << 14, hellos);	 /* to the decider */
+	_Atomic uint32_t waits_for;	     /* enum shm_wait */
+	_Atomic uint32_t wait_for_all;	     /* enum ipc_wait_for_all */
+	_Atomic uint32_t config_refused;     /* 1: qarbd or corosync refused the last reload */
+	_Atomic uint32_t lacks_force_gather; /* 1: end_consensus is on, and has no effect */
+	_Atomic uint64_t gathers_since_ms;   /* with end_consensus: totem waits since then, or 0 */
+	_Atomic uint64_t report_wanted; /* counts report requests, also those of qarbd-checks */
+	QUEUE_OF(1 << 14, hellos);	/* to the decider */
 	LATEST_OF(struct weight_table, leases); /* weights of the resources on this node */
 	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
 	LATEST_OF(struct bridge_record, bridge);
@@ -171,6 +174,7 @@ struct shm {
 
 	/* decider */
 	LATEST_OF(struct publication, publication);
+	LATEST_OF(struct sight, sight); /* with end_consensus, to the service's cluster thread */
 	LATEST_OF(struct arb_status, report);
 	_Atomic uint64_t report_done; /* the value of report_wanted that `report` answers */
 	_Atomic uint32_t left;	      /* the clean shutdown is complete */

@@ -33,7 +33,8 @@ static struct {
 	bool unread;
 	const char *waits; /* NULL: wait_for_all is off */
 	bool end_consensus;
-	bool sbd; /* runs without a disk */
+	bool lacks_key; /* runtime.force_gather */
+	bool sbd;	/* runs without a disk */
 	_Atomic uint32_t looks;
 	_Atomic uint32_t gathers;
 	_Atomic uint32_t forced;
@@ -48,8 +49,9 @@ enum rc __wrap_confmap_connect(void);
 int __wrap_confmap_fd(void);
 enum rc __wrap_confmap_dispatch(bool *changed);
 enum rc __wrap_confmap_read(struct config_items *items);
-bool __wrap_confmap_gather_counts(struct gather_counts *counts);
-bool __wrap_confmap_force_gather(void);
+bool __wrap_totemmap_connect(void);
+bool __wrap_totemmap_counts(struct gather_counts *counts);
+bool __wrap_totemmap_force_gather(void);
 bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
 bool __real_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
 enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
@@ -95,6 +97,8 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "quorum.device.qarb.end_consensus", map.end_consensus ? "on" : "off");
 	config_add(items, CONFMAP_RELOAD_STATUS, map.refused ? "7" : "1");
 	config_add(items, CONFMAP_READING, map.unread ? "1" : "0");
+	if (!map.lacks_key)
+		config_add(items, CONFMAP_FORCE_GATHER, "no");
 	if (map.waits != NULL)
 		config_add(items, CONFMAP_WAIT_FOR_ALL, map.waits);
 	if (map.hook != NULL)
@@ -114,14 +118,21 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	return RC_OK;
 }
 
-bool __wrap_confmap_gather_counts(struct gather_counts *counts)
+bool __wrap_totemmap_connect(void)
 {
-	*counts = (struct gather_counts){ .commits = 1, .gathers = atomic_load(&map.gathers) };
+	return true;
+}
+
+bool __wrap_totemmap_counts(struct gather_counts *counts)
+{
+	uint32_t gathers = atomic_load(&map.gathers);
+
+	*counts = (struct gather_counts){ .commits = 1, .joins = gathers, .gathers = gathers };
 	atomic_fetch_add(&map.looks, 1);
 	return true;
 }
 
-bool __wrap_confmap_force_gather(void)
+bool __wrap_totemmap_force_gather(void)
 {
 	atomic_fetch_add(&map.forced, 1);
 	return true;
@@ -351,7 +362,12 @@ static void wait_for_looks(uint32_t more)
 
 static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
 {
-	const struct voter_report report = { .host_life = 1, .ring = { .seq = 4, .node_id = 1 } };
+	const struct voter_report report = { .host_life = 1,
+					     .ring = { .seq = 4, .node_id = 1 },
+					     .members = { 2, { 1, 2 } } };
+	const struct sight sight = { .host_life = 1,
+				     .ring = report.ring,
+				     .member[1].seen = SIGHTED_NO_COROSYNC };
 	const struct publication decided = { .answer = ANSWER_YES,
 					     .host_life = 1,
 					     .ring = report.ring,
@@ -361,6 +377,7 @@ static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
 	(void)state;
 	LATEST_PUT(&m->voter, &report);
 	LATEST_PUT(&m->publication, &decided);
+	LATEST_PUT(&m->sight, &sight);
 	map.sbd = false;
 	reload(all, false);
 	wait_for_looks(3);
@@ -369,6 +386,19 @@ static void the_wait_for_consensus_is_ended_once_and_logged(void **state)
 	wait_for_looks(8);
 	assert_int_equal(atomic_load(&map.forced), 1);
 	assert_true(logged("wait for consensus, because the missing nodes have certainly stopped"));
+	assert_int_not_equal(atomic_load(&m->gathers_since_ms), 0);
+}
+
+static void a_key_that_corosync_lacks_is_reported_and_not_written(void **state)
+{
+	(void)state;
+	map.lacks_key = true;
+	reload(all, false);
+	assert_true(logged("end_consensus has no effect"));
+	assert_int_equal(atomic_load(&m->lacks_force_gather), 1);
+	atomic_store(&map.gathers, 2);
+	wait_for_looks(8);
+	assert_int_equal(atomic_load(&map.forced), 1);
 }
 
 /* In this order: they are the life of one daemon. */
@@ -385,6 +415,7 @@ int main(void)
 		cmocka_unit_test(a_mark_is_for_one_cluster),
 		cmocka_unit_test(end_consensus_stays_off_if_sbd_has_no_disk),
 		cmocka_unit_test(the_wait_for_consensus_is_ended_once_and_logged),
+		cmocka_unit_test(a_key_that_corosync_lacks_is_reported_and_not_written),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -41,6 +41,11 @@ static struct config_items items;
 static struct config_problems problems;
 static struct config config;
 
+static uint32_t probes;	   /* how often the flow control was asked */
+static uint32_t held_from; /* it is on from this time on; 0: never */
+
+struct qb_ipcc_connection *__wrap_flowprobe_open(void);
+bool __wrap_flowprobe_is_held_back(struct qb_ipcc_connection *probe);
 enum rc __wrap_cmap_connect(uint64_t *handle, unsigned int *cause);
 cs_error_t __wrap_cmap_finalize(cmap_handle_t handle);
 cs_error_t __wrap_cmap_track_add(cmap_handle_t handle, const char *key, int32_t type,
@@ -52,6 +57,24 @@ cs_error_t __wrap_cmap_iter_init(cmap_handle_t handle, const char *of, cmap_iter
 cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, char key[],
 				 size_t *size, cmap_value_types_t *type);
 cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter);
+
+struct qb_ipcc_connection *__wrap_flowprobe_open(void)
+{
+	return NULL;
+}
+
+bool __wrap_flowprobe_is_held_back(struct qb_ipcc_connection *probe)
+{
+	(void)probe;
+	probes++;
+	return held_from != 0 && probes >= held_from;
+}
+
+/* Such a request would make corosync spin. */
+static void assert_not_held_back(void)
+{
+	assert_true(held_from == 0 || probes < held_from);
+}
 
 enum rc __wrap_cmap_connect(uint64_t *handle, unsigned int *cause)
 {
@@ -92,6 +115,7 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 {
 	size_t i = find(key);
 
+	assert_not_held_back();
 	(void)handle;
 	if (failing != NULL && strcmp(failing, key) == 0)
 		return error;
@@ -118,6 +142,7 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 
 cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value)
 {
+	assert_not_held_back();
 	(void)handle;
 	if (failing != NULL && strcmp(failing, key) == 0)
 		return error;
@@ -129,6 +154,7 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 
 cs_error_t __wrap_cmap_iter_init(cmap_handle_t handle, const char *of, cmap_iter_handle_t *iter)
 {
+	assert_not_held_back();
 	(void)handle;
 	prefix = of;
 	next_key = 0;
@@ -139,6 +165,7 @@ cs_error_t __wrap_cmap_iter_init(cmap_handle_t handle, const char *of, cmap_iter
 cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, char key[],
 				 size_t *size, cmap_value_types_t *type)
 {
+	assert_not_held_back();
 	(void)handle;
 	(void)iter;
 	(void)size;
@@ -156,6 +183,7 @@ cs_error_t __wrap_cmap_iter_next(cmap_handle_t handle, cmap_iter_handle_t iter, 
 
 cs_error_t __wrap_cmap_iter_finalize(cmap_handle_t handle, cmap_iter_handle_t iter)
 {
+	assert_not_held_back();
 	(void)handle;
 	(void)iter;
 	return CS_OK;
@@ -260,9 +288,28 @@ static void the_state_of_corosync_is_read_as_text(void **state)
 	assert_string_equal(config_find(&items, CONFMAP_RELOAD_STATUS), "-5");
 }
 
+static void no_request_is_sent_during_a_synchronisation(void **state)
+{
+	static struct config_items all;
+	uint32_t requests;
+
+	(void)state;
+	probes = 0;
+	assert_int_equal(confmap_read(&all), RC_OK);
+	requests = probes;
+	assert_true(requests > 10);
+	for (held_from = 1; held_from <= requests; held_from += 3) {
+		probes = 0;
+		assert_int_equal(confmap_read(&all), RC_AGAIN);
+	}
+	held_from = 0;
+	assert_int_equal(confmap_read(&all), RC_OK);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(no_request_is_sent_during_a_synchronisation),
 		cmocka_unit_test_setup_teardown(all_keys_are_read_and_those_not_set_left_out,
 						connect_to_map, leave_map),
 		cmocka_unit_test_setup_teardown(a_reload_under_way_is_waited_for, connect_to_map,

@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -27,6 +28,7 @@ cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
 cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value);
 cs_error_t __wrap_cmap_set_string(cmap_handle_t handle, const char *key, const char *value);
 cs_error_t __wrap_cmap_finalize(cmap_handle_t handle);
+cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value);
 
 /* The mock server turns its flow control on at the first request. */
 static void synchronise(void)
@@ -55,21 +57,37 @@ qb_ipcc_connection_t *__wrap_qb_ipcc_connect(const char *name, size_t size)
 
 cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map)
 {
-	assert_int_equal(map, CMAP_MAP_STATS);
-	*handle = STATS_HANDLE;
+	*handle = map == CMAP_MAP_STATS ? STATS_HANDLE : STATS_HANDLE + 1;
 	return CS_OK;
 }
 
-/* A whole change of the ring between the two reads must show as a commit next time. */
+/* A whole change of the ring between the reads must show as a commit next time. */
 cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_t *value)
 {
+	static const char *const order[] = { "stats.srp.commit_entered", "stats.srp.memb_join_tx",
+					     "stats.srp.gather_entered" };
+
 	assert_int_equal(handle, STATS_HANDLE);
-	assert_string_equal(key, reads % 2 == 0 ? "stats.srp.commit_entered"
-						: "stats.srp.gather_entered");
+	if (strstr(key, ".rx_data_packets") != NULL) {
+		*value = 100;
+		return CS_OK;
+	}
+	assert_string_equal(key, order[reads % 3]);
 	*value = ++reads;
 	if (reads == synchronise_at)
 		synchronise();
 	return CS_OK;
+}
+
+/* Node 2 has the links 0, 1 and 7, and link 1 is down. */
+cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value)
+{
+	assert_int_equal(handle, STATS_HANDLE);
+	*value = strcmp(key, "stats.knet.node2.link0.connected") == 0 ||
+		 strcmp(key, "stats.knet.node2.link7.connected") == 0;
+	if (*value != 0 || strcmp(key, "stats.knet.node2.link1.connected") == 0)
+		return CS_OK;
+	return CS_ERR_NOT_EXIST;
 }
 
 cs_error_t __wrap_cmap_set_string(cmap_handle_t handle, const char *key, const char *value)
@@ -107,13 +125,13 @@ static int start_server(void **state)
 	mock_server_answer_size = sizeof(answer);
 	pid = mock_server_start(mock_server_serve);
 	*state = &pid;
-	return 0;
+	return totemmap_connect() ? 0 : -1;
 }
 
 static int end_server(void **state)
 {
 	mock_server_end(*(pid_t *)*state);
-	confmap_close();
+	totemmap_close();
 	return 0;
 }
 
@@ -123,14 +141,14 @@ static void no_request_is_sent_during_a_synchronisation(void **state)
 
 	(void)state;
 	for (uint32_t i = 1; i <= 5; i++) {
-		assert_true(confmap_gather_counts(&counts));
-		assert_int_equal(counts.commits, 2 * i - 1);
-		assert_int_equal(counts.gathers, 2 * i);
+		assert_true(totemmap_counts(&counts));
+		assert_int_equal(counts.commits, 3 * i - 2);
+		assert_int_equal(counts.gathers, 3 * i);
 		ipc_pause(10);
 	}
 	synchronise();
-	assert_false(confmap_gather_counts(&counts));
-	assert_int_equal(reads, 10);
+	assert_false(totemmap_counts(&counts));
+	assert_int_equal(reads, 15);
 }
 
 static void a_synchronisation_may_begin_between_the_reads(void **state)
@@ -139,7 +157,7 @@ static void a_synchronisation_may_begin_between_the_reads(void **state)
 
 	(void)state;
 	synchronise_at = 1;
-	assert_false(confmap_gather_counts(&counts));
+	assert_false(totemmap_counts(&counts));
 	assert_int_equal(reads, 1);
 }
 
@@ -148,17 +166,44 @@ static void a_synchronisation_may_begin_before_the_write(void **state)
 	struct gather_counts counts;
 
 	(void)state;
-	synchronise_at = 4;
-	assert_true(confmap_gather_counts(&counts));
-	assert_true(confmap_force_gather());
-	assert_true(confmap_gather_counts(&counts));
-	assert_false(confmap_force_gather());
+	synchronise_at = 6;
+	assert_true(totemmap_counts(&counts));
+	assert_true(totemmap_force_gather());
+	assert_true(totemmap_counts(&counts));
+	assert_false(totemmap_force_gather());
 	assert_int_equal(writes, 1);
+}
+
+static void a_long_synchronisation_gets_new_connections(void **state)
+{
+	struct gather_counts counts;
+
+	(void)state;
+	synchronise();
+	assert_false(totemmap_connect());
+	assert_true(totemmap_connect());
+	assert_true(totemmap_counts(&counts));
+	assert_true(totemmap_force_gather());
+}
+
+static void only_the_packets_of_links_that_are_up_count(void **state)
+{
+	uint64_t packets;
+
+	(void)state;
+	assert_true(totemmap_packets(2, &packets));
+	assert_int_equal(packets, 200);
+	assert_false(totemmap_packets(3, &packets));
+	assert_int_equal(packets, 0);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_long_synchronisation_gets_new_connections,
+						start_server, end_server),
+		cmocka_unit_test_setup_teardown(only_the_packets_of_links_that_are_up_count,
+						start_server, end_server),
 		cmocka_unit_test_setup_teardown(no_request_is_sent_during_a_synchronisation,
 						start_server, end_server),
 		cmocka_unit_test_setup_teardown(a_synchronisation_may_begin_between_the_reads,

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the arbiters show of the members of this node's ring (model/sight.h). It decides nothing. */
+#include "core/arb.h"
+#include "core/core.h"
+
+/* A corosync that has just started forms a ring of its own without having dropped any node. Its
+ * node has no vote then. */
+static bool has_moved_on(const struct arb *a, const struct slot *s)
+{
+	return s->view.ring.seq > a->view.ring.seq && s->cast != CAST_NONE;
+}
+
+static enum sighting sighting_of(const struct arb *a, const struct peer *p)
+{
+	const struct slot *s = &p->slot;
+	bool has_ring = !ring_none(&s->view.ring);
+
+	if (has_ring && !members_contain(&s->view.members, a->node_id))
+		return has_moved_on(a, s) ? SIGHTED_MOVED_ON : SIGHTED_ABSENT;
+	if (s->state != SLOT_RUNNING)
+		return SIGHTED_ABSENT;
+	if (a->scan.start_ms >= p->first_end_ms + timing_own_takeover_ms(&a->policy))
+		return SIGHTED_SILENT;
+	return has_ring ? SIGHTED_WRITING : SIGHTED_NO_COROSYNC;
+}
+
+void arb_sight(const struct arb *a, struct sight *s)
+{
+	*s = (struct sight){ .host_life = a->host_life,
+			     .ring = a->view.ring,
+			     .read_ms = a->scan.start_ms };
+	for (uint32_t i = 0; i < a->view.members.count; i++) {
+		uint32_t node_id = a->view.members.node_id[i];
+		uint8_t slot = slot_map_find(&a->map, node_id);
+
+		if (slot == SLOT_NONE || !a->peer[slot].read ||
+		    a->peer[slot].slot.node_id != node_id)
+			continue;
+		s->member[i].seen = sighting_of(a, &a->peer[slot]);
+		s->member[i].written_ms = a->peer[slot].first_end_ms;
+	}
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Does corosync hold back requests to cmap? It does so during a synchronisation, on the connections
+ * that existed when it began. A request that waits then keeps corosync spinning at real-time
+ * priority, which can starve the decider and the voter. libcmap cannot tell, but libqb checks the
+ * flow control before it refuses a request that is too large.
+ */
+#include "qarbd/service/service.h"
+
+#include <errno.h>
+#include <qb/qbipcc.h>
+
+#include "client/peer.h"
+
+struct qb_ipcc_connection *flowprobe_open(void)
+{
+	qb_ipcc_connection_t *probe;
+
+	if (peer_name_check("cmap") != RC_OK)
+		return NULL;
+	probe = qb_ipcc_connect("cmap", 0);
+	if (probe == NULL || qb_ipcc_fc_enable_max_set(probe, 2) == 0)
+		return probe;
+	qb_ipcc_disconnect(probe);
+	return NULL;
+}
+
+void flowprobe_close(struct qb_ipcc_connection *probe)
+{
+	qb_ipcc_disconnect(probe);
+}
+
+bool flowprobe_is_held_back(struct qb_ipcc_connection *probe)
+{
+	const struct iovec too_large = { .iov_len = INT32_MAX };
+
+	if (probe == NULL || qb_ipcc_sendv_recv(probe, &too_large, 1, NULL, 0, 0) != -EAGAIN)
+		return false;
+	/* A corosync that is killed leaves its flow control on. */
+	return qb_ipcc_is_connected(probe) != 0;
+}
