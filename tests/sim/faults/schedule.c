@@ -180,6 +180,9 @@ static void soon(struct world *w, uint64_t takeover_ms)
 	const struct policy *p = &w->policy;
 	uint64_t ms = p->token_ms + p->consensus_ms + p->consensus_ms / 50;
 
+	/* With end_consensus, deaths take no longer than with corosync's default times. */
+	if (p->end_consensus && takeover_ms != 0)
+		ms = (3000 + 650 * (uint64_t)(w->nodes - 2)) * 2224 / 1000;
 	ms = (ms > takeover_ms ? ms : takeover_ms) + 300;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (path_lost(w, &w->node[i])) {

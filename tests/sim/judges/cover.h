@@ -95,6 +95,11 @@
 	X(SLOT_GIVEN, "slots given to another node")                                               \
 	X(AHEAD, "decisions on a ring that had not formed")                                        \
 	X(AHEAD_WITHDRAWN, "such decisions that were withdrawn")                                   \
+	X(END_CONSENSUS, "schedules with end_consensus")                                           \
+	X(ENDED_FOR_DEATH, "waits for consensus ended for a dead node")                            \
+	X(ENDED_OVERDUE, "waits for consensus ended at the default time")                          \
+	X(ENDED_LEFT_BEHIND, "waits for consensus ended by a node that was left behind")           \
+	X(JUDGED_G1, "dropped members that were judged")                                           \
 	X(POLLED_AHEAD, "yes polls for a ring before votequorum named it")                         \
 	X(ENTERED_AHEAD, "yes polls in a ring because it was decided ahead")                       \
 	X(LONG_HOLD, "slots that publish an extended lease")                                       \

@@ -149,6 +149,7 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	fresh_at = RECORD_MOST(w, n, fresh_at);
 	if (fresh_at != h->landed_at)
 		h->shown_at = w->now;
+	note_silence(w, n, h->landed_at);
 	h->landed_at = fresh_at;
 	if (s->cast != CAST_NONE)
 		h->cast_at = w->now;

@@ -212,7 +212,19 @@ void check_decided(struct world *w, uint64_t mask, const char *when);
 void check_votes(struct world *w, uint64_t mask, const char *when); /* quorate or not */
 /* All nodes in `mask` have cast without a break since since_us. */
 void check_kept(struct world *w, uint64_t mask, uint64_t since_us);
+void check_quorum(struct world *w, uint64_t mask, const char *when); /* with or without a vote */
 void check_nobody(struct world *w, const char *when);
+
+/* ---- drops.c: which members the end of totem's wait may drop (G1) ---- */
+
+/* A node wrote no block to the arbiters for about its takeover time or longer. */
+struct silence {
+	uint64_t from_at, until_at;
+};
+
+/* A block of n has reached most arbiters. The one before it did so at last_at. */
+void note_silence(const struct world *w, struct node *n, uint64_t last_at);
+void check_dropped(struct world *w, const struct node *n, uint64_t dropped);
 
 /* ---- winner.c: the ranking, written a second time from protocol.md ---- */
 

@@ -48,6 +48,17 @@ void check_decided(struct world *w, uint64_t mask, const char *when)
 	}
 }
 
+void check_quorum(struct world *w, uint64_t mask, const char *when)
+{
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *n = &w->node[i];
+		bool wanted = (mask & slot_bit(i)) != 0;
+
+		if (wanted != n->vq.notified)
+			fail(w, "L1: node %u %s quorum %s", n->id, wanted ? "has no" : "has", when);
+	}
+}
+
 void check_nobody(struct world *w, const char *when)
 {
 	w->cover[COVER_JUDGED_S6]++;

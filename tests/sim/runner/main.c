@@ -18,7 +18,7 @@ static int usage(void)
 	      "       sim --mutants [--stories DIRECTORY] | --bench [--arbiters N] | --selftest\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
 	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
-	      "        --plain, --mutant M\n",
+	      "        --plain, --no-profiles, --mutant M\n",
 	      stderr);
 	return 2;
 }
@@ -74,6 +74,7 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--list", .given = &o->list },
 		{ "--witness", .given = &o->witness },
 		{ "--plain", .given = &o->plain },
+		{ "--no-profiles", .given = &o->no_profiles },
 		{ "--small", .given = &o->small },
 		{ "--update", .given = &o->update },
 		{ "--golden", .text = &o->golden },

@@ -55,6 +55,15 @@ static const struct mutant_rule {
 	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
 	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
 	{ "a_shared_lease_is_no_cover", 0, 0, "shared-old-yes" },
+	/* ending the wait for consensus */
+	{ "a_working_ring_is_left_alone", 0, 0, "patient-disk-lost" },
+	{ "a_plain_cut_is_waited_for", 0, 0, "patient-cut" },
+	{ "a_death_ends_both_paths_at_once", 0, 0, "patient-impaired-cut" },
+	{ "each_dropped_node_needs_a_reason", 0, 0, "patient-death-and-cut" },
+	{ "a_second_fault_ends_the_patience", 0, 0, "patient-cut-and-death" },
+	{ "a_node_left_behind_follows", 0, 0, "patient-left-behind" },
+	{ "an_old_ring_shows_nothing", 0, 0, "patient-old-ring" },
+	{ "a_cut_off_node_ends_its_wait", 0, 0, "patient-cut-off" },
 	/* nodes that cannot serve, and the cold start */
 	{ "able_nodes_win", 0, 0, "standby-split" },
 	{ "cold_starts_are_limited", 0, 0, "cold-last" },
@@ -198,7 +207,7 @@ static bool fails(const struct options *o, uint64_t seed, const char *names, str
 }
 
 /* out: each, a name each.  returns: how many. */
-static uint32_t names_of(const struct mutant_rule *t, char each[2][32])
+static uint32_t names_of(const struct mutant_rule *t, char each[2][48])
 {
 	const char *comma = strchr(t->name, ',');
 	size_t first = comma != NULL ? (size_t)(comma - t->name) : strlen(t->name);
@@ -214,7 +223,7 @@ static uint32_t names_of(const struct mutant_rule *t, char each[2][32])
 static bool alone(const struct options *o, const struct mutant_rule *t, uint64_t seed)
 {
 	static struct result with;
-	char each[2][32];
+	char each[2][48];
 	uint32_t count = names_of(t, each);
 
 	for (uint32_t i = 0; count == 2 && i < count; i++)
@@ -233,6 +242,7 @@ static bool by_schedules(const struct options *o, const struct mutant_rule *t)
 	x.small = true;
 	x.class = t->class < 0 ? ANY : t->class;
 	x.plain = t->class != ALL;
+	x.no_profiles = true;
 	x.witness = t->class == WITNESS;
 	x.arbiters = t->class == ARBITERS ? 3 : 1;
 	for (uint32_t i = 0; i < t->budget; i++) {
@@ -271,7 +281,7 @@ static int story(const char *path, const char *golden, const char *mutant)
 
 static bool by_story(const struct options *o, const struct mutant_rule *t)
 {
-	char path[512], golden[512], each[2][32];
+	char path[512], golden[512], each[2][48];
 	uint32_t count = names_of(t, each);
 
 	snprintf(path, sizeof(path), "%s/%s.txt", o->stories, t->story);

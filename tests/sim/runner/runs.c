@@ -114,6 +114,7 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 	memset(w, 0, sizeof(*w));
 	w->class = class_of(o, seed);
 	w->plain = o->plain;
+	w->no_profiles = o->no_profiles;
 	w->arbiters = arbiters_of(o, seed);
 	w->witnesses = witnesses_of(o, seed, w->arbiters);
 	w->cover[COVER_MIXED] += w->witnesses != 0 && w->witnesses != (1u << w->arbiters) - 1;
@@ -168,6 +169,8 @@ void runs_print_options(const struct options *o)
 		printf(" --arbiters %u", o->arbiters);
 	if (o->plain)
 		printf(" --plain");
+	if (o->no_profiles)
+		printf(" --no-profiles");
 	if (o->small)
 		printf(" --small");
 	if (o->nodes != 0)

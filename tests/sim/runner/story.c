@@ -12,6 +12,7 @@
  *	on-loss stop        or reboot
  *	evict-cut-off on    or off, or auto
  *	cold-start last     or all, or any
+ *	timing 7            5 to 8 are the profiles default, fast, fast-patient and cloud
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           an extended lease
  *	arbiters 3            disks, of which these are witnesses: witness yes|NUMBER ...
@@ -29,6 +30,7 @@
  *exactly these nodes cast and are quorate now; none named: nobody 20000 expect-vote 2 exactly these
  *nodes cast now, quorate or not 20000 expect-kept 8000 1 2  these nodes have cast without a break
  *since 8000 ms 20000 expect-fenced 3       exactly these nodes were fenced until now, each once
+ *	20000 expect-quorum 1 2     exactly these nodes have quorum now, with or without a vote
  *	20000 link 1 late 60000     the next request of node 1 to a witness: words of world/link.c
  *	20000 witness crashed 500   it comes back after so many ms: words of world/witness.c
  *	20000 nodelist 1 2 3        corosync's new list; a node that is added gets a slot
@@ -348,6 +350,8 @@ static bool expect(struct story *s, const char *what)
 	snprintf(when, sizeof(when), "at %llu ms", (unsigned long long)(s->w->now / 1000));
 	if (strcmp(what, "expect-fenced") == 0)
 		eviction_expect(s->w, mask, when);
+	else if (strcmp(what, "expect-quorum") == 0)
+		check_quorum(s->w, mask, when);
 	else if (strcmp(what, "expect-vote") == 0)
 		check_votes(s->w, mask, when);
 	else if (strcmp(what, "expect") == 0)

@@ -11,10 +11,49 @@ struct set {
 };
 
 static const struct set set[CLUSTER_TIMINGS] = {
-	{ 1000, 1200, 900, 450, 900 },	 { 300, 360, 320, 160, 320 },
-	{ 1000, 1200, 600, 300, 700 },	 { 3000, 3600, 3000, 1500, 3500 },
+	{ 1000, 1200, 900, 450, 900 },
+	{ 300, 360, 320, 160, 320 },
+	{ 1000, 1200, 600, 300, 700 },
+	{ 3000, 3600, 3000, 1500, 3500 },
 	{ 10000, 12000, 900, 450, 900 }, /* only in stories */
+	[OWN_TIMINGS + PROFILE_DEFAULT] = { 3000, 3600, 2250, 1125, 2250 },
+	[OWN_TIMINGS + PROFILE_FAST] = { 1000, 1200, 750, 375, 750 },
+	[OWN_TIMINGS + PROFILE_FAST_PATIENT] = { 1000, 20000, 1500, 750, 1500 },
+	/* A tenth of its times, and so of outage_ms too. */
+	[OWN_TIMINGS + PROFILE_CLOUD] = { 3000, 3600, 2250, 1125, 2250 },
 };
+
+static bool has_profile(const struct world *w)
+{
+	return w->timing >= OWN_TIMINGS;
+}
+
+/* A third of the small clusters has fast-patient, and a sixth another profile. This has its own
+ * random numbers.  returns: the timing of the profile, or `own`. */
+static uint32_t draw_profile(const struct world *w, uint32_t own)
+{
+	static const enum profile others[] = { PROFILE_DEFAULT, PROFILE_FAST, PROFILE_CLOUD };
+	struct rng r = { w->seed ^ 0x9f0f11e };
+	uint64_t sixth = rng_below(&r, 6);
+
+	if (w->plain || w->no_profiles || w->nodes < 2 || w->nodes > 4 || sixth > 2)
+		return own;
+	if (sixth < 2)
+		return OWN_TIMINGS + PROFILE_FAST_PATIENT;
+	return OWN_TIMINGS + others[rng_below(&r, 3)];
+}
+
+/* Schedules last several leases, so only half of those with fast-patient have the long default. */
+static void profile_rules(struct world *w, struct rng *r)
+{
+	struct policy *p = &w->policy;
+
+	p->poll_ahead = p->poll_ahead || p->end_consensus;
+	if (w->timing == OWN_TIMINGS + PROFILE_CLOUD)
+		p->outage_ms = OUTAGE_MS_DEFAULT / 10;
+	else if (!p->end_consensus || rng_chance(r, 5000))
+		p->outage_ms = OUTAGE_MS_DEFAULT;
+}
 
 /* Decisions ahead, extended leases, limits of a cold start and nodes in standby, with their own
  * random numbers.  in and out: t, the longest times of any node. */
@@ -34,6 +73,8 @@ static void rules(struct world *w, struct timings *t)
 	if (!w->story && w->class != CLASS_GENTLE && rng_chance(&r, 3000))
 		for (uint32_t i = 0; i < w->nodes; i++)
 			w->node[i].standby = rng_chance(&r, 5000);
+	if (has_profile(w))
+		profile_rules(w, &r);
 	if (t->hold_ms < p->outage_ms)
 		t->hold_ms = p->outage_ms;
 }
@@ -62,11 +103,15 @@ static void timings(struct world *w, uint64_t r)
 	uint32_t k = r < 70 ? 0 : r < 85 ? 1 : r < 98 ? 2 : 3;
 	struct timings t;
 
-	if (w->story)
-		k = w->timing;
+	k = w->story ? w->timing : draw_profile(w, k);
 	w->timing = k;
 	p->token_ms = set[k].token;
 	p->consensus_ms = set[k].consensus;
+	p->end_consensus = k == OWN_TIMINGS + PROFILE_FAST_PATIENT;
+	w->cover[COVER_END_CONSENSUS] += p->end_consensus;
+	/* token_coefficient. The default times that end_consensus falls back to have it too. */
+	if (p->end_consensus)
+		p->token_ms += 650 * (w->nodes - 2);
 	p->dead_ms = set[k].dead;
 	p->timeout_ms = set[k].timeout;
 	p->sync_timeout_ms = set[k].sync;
@@ -75,7 +120,7 @@ static void timings(struct world *w, uint64_t r)
 		p->late_ms = p->dead_ms;
 	timing_derive(p);
 	/* With a short settle time leaders decide too early. Safety must not depend on it. */
-	if (w->class == CLASS_DIRECTED && rng_chance(&w->frng, 5000))
+	if (w->class == CLASS_DIRECTED && rng_chance(&w->frng, 5000) && !has_profile(w))
 		p->settle_ms = p->interval_ms;
 	CHECK(timing_check(p) == TIMING_OK);
 	t = timing_of(p);
@@ -87,12 +132,17 @@ static void timings(struct world *w, uint64_t r)
 	w->plan.bound_us = (5 * x / 2 + 2 * timing_detection_ms(p) + 2 * p->sync_timeout_ms +
 			    2 * p->settle_ms + p->late_ms + 2 * p->dead_ms + 1000) *
 			   1000;
+	/* A request that stalled before the repair may take two of these long leases to end. */
+	if (has_profile(w))
+		w->plan.bound_us += x * MS;
 	if (w->witnesses != 0 && !w->story)
 		w->plan.bound_us += RECONNECT_MS * MS;
 	latencies(w, k == 1 ? 2 : 3);
 	w->plan.end_at = (k == 3 ? 240 : 60) * SEC;
 	if (!w->plain)
 		w->plan.end_at += 5 * x * MS;
+	if (has_profile(w))
+		w->plan.end_at = 2 * w->plan.bound_us + 3 * x * MS + 60 * SEC;
 	/* There must be time for faults that take several bounds. */
 	if (w->witnesses != 0)
 		w->plan.end_at += 4 * RECONNECT_MS * MS;

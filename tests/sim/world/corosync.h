@@ -7,6 +7,7 @@
 #define QARB_SIM_COROSYNC_H
 
 #include "core/arb.h"
+#include "tests/sim/world/gather.h"
 
 struct ev;
 struct node;
@@ -72,6 +73,7 @@ struct vq {
 	bool notified; /* libquorum's notification */
 	struct own_message queued[OWN_MESSAGES];
 	uint32_t queued_count;
+	struct totem totem;
 	/* for the judges */
 	uint64_t cast_at;    /* since when it counts a yes without a break */
 	uint64_t old_yes_at; /* the yes that counts came back in a message of then; 0: no */
@@ -123,6 +125,8 @@ bool totem_ring_intact(const struct world *w, int ring);
 uint64_t totem_component(const struct world *w, const struct node *n);
 uint64_t totem_rotation_us(struct world *w);
 void totem_form(struct world *w, const struct ev *e); /* EV_RING_FORM */
+/* These nodes form a ring after so long, not when it was due before. */
+void totem_form_in(struct world *w, uint64_t mask, uint64_t us);
 struct members totem_members(const struct world *w, uint64_t mask);
 const char *totem_ring_text(const struct world *w, int ring); /* of the last four calls */
 

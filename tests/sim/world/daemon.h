@@ -120,6 +120,7 @@ void proc_event(struct world *w, const struct ev *e);
 /* Messages of one channel arrive in order.  Each worker has two channels. */
 enum channel { CHANNEL_WRITE, CHANNEL_READ, CHANNEL_STATE, CHANNEL_POLL };
 void decider_post(struct world *w, struct node *n, struct event *e, enum channel channel);
+struct voter_report decider_voter_report(const struct world *w, const struct node *n);
 void decider_start(struct world *w, struct node *n);
 void decider_continue(struct world *w, struct node *n);
 void decider_tick(struct world *w, struct node *n);

@@ -210,8 +210,9 @@ static void decider_emit(void *user, struct event *e)
 			  repeats_a_value(&n->decider, e) ? w->rng.state : rng_next(&w->rng));
 }
 
-static struct voter_report voter_report(const struct world *w, const struct known *known)
+struct voter_report decider_voter_report(const struct world *w, const struct node *n)
 {
+	const struct known *known = &n->voter.known;
 	struct voter_report r = { .host_life = known->life,
 				  .registered = known->registered,
 				  .quorate = known->quorate };
@@ -245,7 +246,7 @@ static void decider_feed_config(struct world *w, struct node *n)
 static void decider_feed(struct world *w, struct node *n)
 {
 	struct decider *d = &n->decider;
-	struct voter_report report = voter_report(w, &n->voter.known);
+	struct voter_report report = decider_voter_report(w, n);
 	struct fitness fitness = {
 		.known = true, .fit = !n->unfit, .score = !n->unfit, .score_max = 1
 	};
@@ -393,7 +394,7 @@ void decider_continue(struct world *w, struct node *n)
 
 void decider_start(struct world *w, struct node *n)
 {
-	struct voter_report report = voter_report(w, &n->voter.known);
+	struct voter_report report = decider_voter_report(w, n);
 	struct publication left = n->voter.page;
 	struct identity me;
 

@@ -45,6 +45,8 @@ enum ev_kind {
 	EV_READ_END,
 	/* votequorum.c */
 	EV_RING_FORM,
+	EV_TOKEN_LOST,
+	EV_ENDER_STEP,
 	EV_RING_INSTALL,
 	EV_RING_INFO,
 	EV_RING_ACTIVATE,
@@ -67,7 +69,7 @@ enum ev_kind {
 	EV_WITNESS, /* the witness is back */
 };
 
-enum { EV_ORDER_BITS = 34 };
+enum { EV_ORDER_BITS = 32 };
 
 /* key: the time and the place among the events of that time.  One comparison orders two events. */
 struct ev {

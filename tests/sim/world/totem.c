@@ -109,12 +109,22 @@ static void form_later(struct world *w, uint64_t mask, uint64_t at, bool again)
 	fault_ring(w, mask, at);
 }
 
+void totem_form_in(struct world *w, uint64_t mask, uint64_t us)
+{
+	for (uint32_t i = 0; i < FORMS; i++) {
+		if ((w->net.form[i].mask & mask) != 0)
+			w->net.form[i].used = false;
+	}
+	form_later(w, mask, w->now + us, false);
+}
+
 /* Connectivity has changed. All nodes that can talk to each other will form a ring, unless they
  * have one of exactly these members. */
 void totem_topology(struct world *w)
 {
 	uint64_t seen = 0;
 
+	gather_topology(w);
 	for (uint32_t i = 0; i < FORMS; i++) {
 		bool live = false;
 
@@ -139,7 +149,9 @@ void totem_topology(struct world *w)
 			if ((mask & slot_bit(k)) == 0)
 				continue;
 			same &= r >= 0 && r == w->node[i].vq.ring && w->net.ring[r].members == mask;
-			loss |= r >= 0 && (w->net.ring[r].members & ~mask) != 0;
+			same &= !w->node[k].vq.totem.gathers;
+			loss |= r >= 0 &&
+				(w->net.ring[r].members & ~w->node[k].vq.totem.failed & ~mask) != 0;
 		}
 		if (!same)
 			form_later(w, mask, w->now + detection(w, loss, w->net.quick_loss), false);
@@ -168,6 +180,13 @@ static uint64_t whole_rings(struct world *w, uint64_t mask)
 	return in;
 }
 
+/* The longest time until rings merge that hear each other. A long consensus does not delay that. */
+static uint64_t merge_us(const struct world *w)
+{
+	return w->policy.end_consensus ? w->policy.token_ms * (uint64_t)1200
+				       : w->policy.consensus_ms * MS;
+}
+
 void totem_form(struct world *w, const struct ev *e)
 {
 	struct form *f = &w->net.form[e->arg];
@@ -190,7 +209,7 @@ void totem_form(struct world *w, const struct ev *e)
 		form_later(w, f->mask,
 			   w->now + rng_range(&w->rng, 5 * MS,
 					      gentle ? (uint64_t)w->policy.settle_ms * 250
-						     : (uint64_t)w->policy.consensus_ms * 1000),
+						     : merge_us(w)),
 			   true);
 		if (sub == 0)
 			return;
@@ -212,6 +231,7 @@ void totem_form(struct world *w, const struct ev *e)
 		if ((sub & slot_bit(i)) == 0)
 			continue;
 		w->node[i].vq.seq = r->id.seq;
+		gather_committed(w, &w->node[i]);
 		if (w->net.install_delay_node == i + 1) {
 			at += rng_range(&w->rng, 50 * MS, (uint64_t)w->policy.token_ms * 1000);
 			w->net.install_delay_node = 0;
@@ -219,4 +239,5 @@ void totem_form(struct world *w, const struct ev *e)
 		queue_push(w, at, EV_RING_INSTALL, i, w->node[i].vq.epoch, w->net.ring_count);
 	}
 	w->net.ring_count++;
+	gather_topology(w);
 }

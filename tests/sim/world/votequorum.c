@@ -183,6 +183,8 @@ static void install(struct world *w, struct node *n, int ring)
 
 	v->ring = ring;
 	v->ring_at = w->now;
+	gather_committed(w, n);
+	gather_topology(w);
 	if (r->id.seq > v->seq)
 		v->seq = r->id.seq;
 	r->installed |= slot_bit(n->index);
@@ -451,6 +453,7 @@ void vq_start(struct world *w, struct node *n)
 	n->vq.life = rng_next(&w->rng) | 1;
 	n->vq.life_at = w->now;
 	TRACE(w, "node %u: corosync starts", n->id);
+	ender_start(w, n);
 	totem_topology(w);
 }
 
@@ -503,6 +506,12 @@ void vq_event(struct world *w, const struct ev *e)
 	switch ((enum ev_kind)e->kind) {
 	case EV_RING_FORM:
 		totem_form(w, e);
+		break;
+	case EV_TOKEN_LOST:
+		gather_token_lost(w, n, e);
+		break;
+	case EV_ENDER_STEP:
+		ender_step(w, n, e);
 		break;
 	case EV_RING_INSTALL:
 		ring_install(w, e);

@@ -46,6 +46,7 @@ struct node {
 	uint64_t incarnation; /* of its decider */
 	struct decider decider;
 	struct voter voter;
+	struct ender ender;
 	struct worker worker[ARBITERS_MAX]; /* by arbiter */
 	struct fence fence;
 	struct dog dog;
@@ -55,6 +56,7 @@ struct node {
 	struct landings landings;
 	struct blob *submitted; /* its last block for any arbiter */
 	struct history history;
+	struct silence silence; /* its last one that is over */
 	struct lasting lasting;
 	struct crash_loop loop;
 };
@@ -72,7 +74,8 @@ struct world {
 	uint32_t nodes;
 	struct node *node;
 	struct policy policy;
-	bool plain; /* neither decisions ahead nor extended leases */
+	bool plain;	  /* neither decisions ahead nor extended leases */
+	bool no_profiles; /* the times are never those of a profile */
 	bool wait_for_all;
 	bool slower;	      /* some nodes have longer times */
 	uint64_t takeover_ms; /* the longest takeover time of any node */
@@ -159,7 +162,9 @@ void digest_actions(struct world *w, const struct node *n, const struct actions 
 void digest_poll(struct world *w, const struct node *n, const struct poll *p);
 
 /* cluster.c: its timings, algorithm, votes and workload, and nodes that cannot cast */
-enum { CLUSTER_TIMINGS = 5 };
+enum profile { PROFILE_DEFAULT, PROFILE_FAST, PROFILE_FAST_PATIENT, PROFILE_CLOUD, PROFILES };
+/* The timings of the profiles follow the simulator's own. */
+enum { OWN_TIMINGS = 5, CLUSTER_TIMINGS = OWN_TIMINGS + PROFILES };
 void cluster_open(struct world *w);
 
 #endif

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * sim: G1. By ending totem's wait, a node drops no member that corosync's default times would keep,
+ * unless that member could not be told from a dead one. Pacemaker fences a node that is dropped.
+ */
+#include "model/timing.h"
+#include "tests/sim/world/world.h"
+
+/* Has the ring already lost a member that still runs? */
+static bool ring_has_split(const struct world *w, const struct node *n)
+{
+	const struct ring *old = &w->net.ring[n->vq.ring];
+
+	for (uint32_t r = (uint32_t)n->vq.ring + 1; r < w->net.ring_count; r++) {
+		const struct ring *next = &w->net.ring[r];
+
+		if ((next->installed & old->members) != 0 &&
+		    (next->members & slot_bit(n->index)) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* With the default times, totem misses the token after 0.8 token at the earliest, and then waits
+ * for 1.2 token. */
+static bool default_drops(const struct world *w, const struct node *n, const struct node *k)
+{
+	uint64_t token_us = (3000 + 650 * (uint64_t)(w->nodes - 2)) * MS;
+	const struct totem *t = &n->vq.totem;
+
+	return w->now >= t->broken_at + 2 * token_us &&
+	       w->now >= t->link[k->index].down_at + token_us * 6 / 5;
+}
+
+/* Did k fall silent on its link and on the arbiters within moments, and stay so? */
+static bool passes_for_dead(const struct world *w, const struct node *n, const struct node *k)
+{
+	uint64_t moments_us = (w->policy.token_ms + (uint64_t)w->policy.dead_ms) * MS;
+	uint64_t down_at = n->vq.totem.link[k->index].down_at;
+	struct silence s = k->silence;
+
+	/* A silence that has just ended counts until the others have had time to read that. */
+	if (w->now >= k->history.landed_at + timing_own_takeover_ms(&w->policy) * 900)
+		s = (struct silence){ k->history.landed_at, w->now };
+	return s.until_at + moments_us >= w->now && s.from_at + moments_us >= down_at &&
+	       s.from_at <= down_at + moments_us;
+}
+
+void note_silence(const struct world *w, struct node *n, uint64_t last_at)
+{
+	if (w->now >= last_at + timing_own_takeover_ms(&w->policy) * 900)
+		n->silence = (struct silence){ last_at, w->now };
+}
+
+void check_dropped(struct world *w, const struct node *n, uint64_t dropped)
+{
+	if (!n->vq.totem.gathers)
+		fail(w, "G1: node %u breaks up a ring that does not wait", n->id);
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *k = &w->node[i];
+		bool same_corosync = k->vq.up && k->vq.ring >= 0 &&
+				     k->vq.life_at < n->vq.totem.link[i].down_at;
+
+		if ((dropped & slot_bit(i)) == 0 || ring_has_split(w, n))
+			continue;
+		w->cover[COVER_JUDGED_G1]++;
+		if ((n->vq.totem.hears & slot_bit(i)) != 0 && n->vq.totem.link[i].down_at == 0)
+			fail(w, "G1: node %u drops node %u, which it hears", n->id, k->id);
+		else if (same_corosync && !default_drops(w, n, k) && !passes_for_dead(w, n, k))
+			fail(w, "G1: node %u drops node %u, which the default times keep", n->id,
+			     k->id);
+	}
+}
