@@ -112,6 +112,8 @@
 	X(TEXT, 8, 8, failing, IPCWIRE_TEXT_SIZE) /* names of the checks that fail */ \
 	X(MEMBER, 9, 9, uint32_t, quorum_votes) /* from votequorum */ \
 	X(MEMBER, 10, 9, uint32_t, expected_votes) /* from votequorum; 0: both are unknown */ \
+	X(MEMBER, 15, 10, uint64_t, gathers_since_ms) /* totem waits for consensus; 0: not known to */ \
+	X(MEMBER, 16, 10, bool, lacks_force_gather) /* so end_consensus has no effect */ \
 	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
 	X(TEXT, 14, 9, watchdog_failure, IPCWIRE_TEXT_SIZE) /* why it is not armed, or empty */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \

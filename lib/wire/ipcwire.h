@@ -24,7 +24,8 @@ enum ipcwire_version {
 	IPCWIRE_OLDEST = 5, /* release 0.1.0 */
 	IPCWIRE_0_2 = 8,
 	IPCWIRE_0_3 = 9,
-	IPCWIRE_VERSION = IPCWIRE_0_3,
+	IPCWIRE_0_4 = 10,
+	IPCWIRE_VERSION = IPCWIRE_0_4,
 };
 
 enum {

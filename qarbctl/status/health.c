@@ -32,12 +32,14 @@ static const char *const grave_facts[][2] = {
 	{ "no-corosync", "start the cluster on this node" },
 	{ "not-registered", "see 'journalctl -u qarbd'" },
 	{ "quorum-too-low", "correct corosync.conf at once, and reload it" },
+	{ "stands-still", "repair the cluster network: 'corosync-cfgtool -s' shows the links" },
 	{ "no-arbiter", "run 'qarbctl setup'" },
 	{ "wait-for-all", "start the missing nodes" },
 	{ "no-watchdog", "free the device or load its driver: fence_qarb cannot fence this node" },
 };
 static const char *const other_facts[][2] = {
 	{ "not-fit", "run 'qarbctl heuristics' on that node" },
+	{ "no-force-gather", "run 'qarbctl timing --apply --profile=default'" },
 	{ "configuration-refused", "run 'qarbctl check'" },
 	{ "", "look up these words in troubleshooting.md" },
 };

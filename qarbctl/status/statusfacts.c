@@ -106,6 +106,10 @@ static void check_corosync(const struct scope *w)
 		ADD(w, QUORUM_TOO_LOW, 0, s->quorum_votes, s->expected_votes);
 	if (s->wait_for_all == IPC_WFA_WAITING)
 		ADD(w, WAIT_FOR_ALL, 0, list_missing(s));
+	if (s->gathers_since_ms != 0 && s->gathers_since_ms <= s->arb.now_ms)
+		ADD(w, STANDS_STILL, 0, s->arb.now_ms - s->gathers_since_ms);
+	if (s->lacks_force_gather)
+		ADD(w, NO_FORCE_GATHER, 0);
 }
 
 static void check_settings(const struct scope *w)

@@ -67,6 +67,8 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	if (RULE(wait_for_all_is_reported))
 		s->wait_for_all = (enum ipc_wait_for_all)atomic_load(&m->wait_for_all);
 	s->config_refused = atomic_load(&m->config_refused) != 0;
+	s->gathers_since_ms = atomic_load(&m->gathers_since_ms);
+	s->lacks_force_gather = atomic_load(&m->lacks_force_gather) != 0;
 	fill_fitness(m, s);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;

@@ -469,9 +469,41 @@ static void a_watchdog_that_is_not_armed_is_an_error(void **state)
 	free(l);
 }
 
+static void a_ring_that_stands_still_is_not_healthy(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	shown.status.gathers_since_ms = shown.status.arb.now_ms - 700;
+	show_all_forms();
+	assert_printed("error: corosync has lost contact with a member, and has waited for "
+		       "consensus for 700 ms");
+	shown.status.arb.quorate = true;
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_UNPROTECTED);
+	assert_non_null(strstr(health_judge(&shown)->advice, "corosync-cfgtool -s"));
+	free(l);
+}
+
+static void a_corosync_without_force_gather_is_reported(void **state)
+{
+	struct lab *l = lab_ring_of_two();
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	shown.status.lacks_force_gather = true;
+	show_all_forms();
+	assert_printed("warning: end_consensus has no effect");
+	shown.status.arb.quorate = true;
+	assert_int_not_equal(health_judge(&shown)->verdict, HEALTH_HEALTHY);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_ring_that_stands_still_is_not_healthy),
+		cmocka_unit_test(a_corosync_without_force_gather_is_reported),
 		cmocka_unit_test(a_daemon_without_corosync_and_arbiters_shows_what_it_waits_for),
 		cmocka_unit_test(another_device_in_the_place_of_ours_is_named),
 		cmocka_unit_test(a_quorum_that_has_wrapped_around_is_an_error),
