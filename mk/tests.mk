@@ -100,7 +100,7 @@ check: host-free
 		check-crm,check-vqsim,check-deps,check-qarb-cts/check-fuzz check-cts-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm qarb-cts templates model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
+		crm qarb-cts templates two-faults model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
 		cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
@@ -147,6 +147,8 @@ check-cts-short: host-free lab-build
 	@tests/cts/run --check --jobs $(if $(LONG),1,2)
 check-cts: host-free lab-build
 	@tests/cts/run
+check-two-faults: host-free lab-build
+	@tests/cts/two-faults
 check-pairs: host-free lab-build
 	@tests/cts/run --without each
 check-systemd check-pcs: host-free deps
@@ -185,4 +187,4 @@ bench-sim: $(BUILD)/fast/sim
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
-	qarb-cts cts-lab)
+	qarb-cts cts-lab two-faults)

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+#
+# One cell of two-faults, run as a scenario. node2 serves. The first fault hits the last node, and the second one
+# node1. The witness has a network of its own.
+SCENARIO_TEXT="one cell of the table of two faults"
+LAB_DEVICE=qarb
+LAB_DISK=witness
+LAB_WITNESS_HOSTS=10.78.0.98
+LAB_SERVICE_NODE=node2
+LAB_FIRST=none          # none | witness | qarbd | death | cut
+LAB_SECOND=death        # blip | cut | death
+LAB_PROFILE=default     # or fast-patient
+
+# Longer than the consensus of fast-patient, and than two of the default for four nodes.
+TWO_FAULTS_WATCH_S=28
+
+scenario_prepare()
+{
+	lab_default_times
+	[[ $LAB_PROFILE == default ]] || { LAB_TOKEN=1000 && scene_patient_times; }
+}
+
+# Cut a node from all others, in addition to earlier cuts.
+cut_off()
+{
+	local n
+	for n in $(lab_node_names); do
+		[[ $n == "$1" ]] || lab_cut "$1" "$n"
+	done
+}
+
+first_fault()
+{
+	case $LAB_FIRST in
+	witness) lab_in "$1" ip route add blackhole "$LAB_WITNESS_HOSTS" && sleep 8 ;;
+	qarbd) lab_device_stop "$1" && sleep 8 ;;
+	death) lab_power_off "$1" && sleep 2.5 ;;
+	cut) cut_off "$1" && sleep 2.5 ;;
+	esac
+}
+
+scenario()
+{
+	scene_patient_start
+	first_fault "node$LAB_NODES"
+	lab_stamp lab second-fault
+	case $LAB_SECOND in
+	death) lab_power_off node1 ;;
+	cut) cut_off node1 ;;
+	blip)
+		cut_off node1
+		sleep 3
+		if [[ $LAB_FIRST == cut ]]; then
+			lab_split "$(seq -s, 1 $((LAB_NODES - 1)))" "$LAB_NODES"
+		else
+			lab_heal
+		fi
+		;;
+	esac
+	sleep "$TWO_FAULTS_WATCH_S"
+}
+
+# Who was fenced, and how many seconds after the second fault. The table judges that. The other audits hold here too.
+scenario_audit()
+{
+	awk '$2 == "lab" && $3 == "second-fault" { second = $1 }
+		$3 == "bmc" && second && !seen[$2]++ { printf "FENCED %s %.1f\n", $2, ($1 - second) / 1e9 }' \
+		"$LAB_DIR/events" | sort
+	! "$LAB_BIN/labaudit" "$LAB_DIR" 2>&1 | grep -E '^FAIL (overlap|twice|corosync|blind|scenario)'
+}
