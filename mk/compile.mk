@@ -88,7 +88,7 @@ record   = @mkdir -p $(@D); text='$(subst ','\'',$1)'; \
 .PHONY: FORCE
 
 $(BUILD)/include/qarb-commit.h: FORCE
-	$(call record,#define QARB_COMMIT "$(shell packaging/commit)")
+	$(call record,#define QARB_COMMIT "$(COMMIT)")
 
 # variant-rules VARIANT
 define variant-rules

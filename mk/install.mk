@@ -31,7 +31,7 @@ $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must c
 endif
 
 # sed scripts: fill in @sbindir@ and the like, and adapt the links to pages that all lie in one directory.
-FILL  = $(foreach v,sbindir docdir optionsdir pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g
+FILL  = $(foreach v,sbindir docdir optionsdir pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g;s,@commit@,$(COMMIT),g
 LINKS = s,](doc/,](,g;s,](\.\./\([A-Z]\),](\1,g
 
 AGENTS := workload health
@@ -125,8 +125,8 @@ uninstall: uninstall-node uninstall-pacemaker uninstall-cts
 $(PARTS:%=uninstall-%): uninstall-%:
 	$(call files.$*,remove)
 
-$(BUILD)/release/qarb-check: agents/qarb-check Makefile
-	$(call show,GEN) sed 's,@version@,$(VERSION),g' $< >$(tmp) && chmod 755 $(tmp) $(finish)
+$(BUILD)/release/qarb-check: agents/qarb-check Makefile $(BUILD)/include/qarb-commit.h
+	$(call show,GEN) sed '$(FILL)' $< >$(tmp) && chmod 755 $(tmp) $(finish)
 
 # The schemas of JSON and XML are printed by a program that runs the tools' own output code. It needs no nbdkit.
 schemas: $(SCHEMAS)
@@ -165,4 +165,4 @@ rpm:
 CONTAINER_ENGINE ?= $(if $(shell command -v podman),podman,docker)
 container:
 	BUILDAH_FORMAT=docker $(CONTAINER_ENGINE) build -f packaging/Containerfile -t qarb-witness:$(VERSION) \
-		-t qarb-witness:latest $(CONTAINER_OPTIONS) .
+		--build-arg COMMIT=$(COMMIT) -t qarb-witness:latest $(CONTAINER_OPTIONS) .

@@ -13,6 +13,7 @@
 #include "base/check.h"
 #include "base/number.h"
 #include "cli/utf8.h"
+#include "qarb-commit.h"
 
 /* getopt_long() returns this plus the index for a long option, and a letter for a short one. */
 enum { COMMAND_FIRST = 256 };
@@ -56,7 +57,7 @@ static int command_misused(const char *name, const char *before, const char *wor
 
 static int command_version(void)
 {
-	(void)printf("%s %s\n", command_program, QARB_VERSION);
+	(void)printf("%s %s (commit %s)\n", command_program, QARB_VERSION, QARB_COMMIT);
 	return COMMAND_DONE;
 }
 
