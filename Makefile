@@ -40,11 +40,13 @@ DIR.witness := witness
 DIR.bridge  := fence-bridge
 DIR.agent   := fence-bridge/agent
 DIR.crm     := crm-snippets
-LIBRARIES   := $(SHARED) daemon tool witness bridge agent crm
+DIR.check   := qarb-check
+LIBRARIES   := $(SHARED) daemon tool witness bridge agent crm check
 
 # The libraries of each program. The first one has the program's main.c.
 LIBS.qarbd             := daemon $(SHARED)
 LIBS.qarbctl           := tool $(SHARED)
+LIBS.qarb-check        := check cli sys model base
 LIBS.qarb-fence-bridge := bridge client cli sys wire model base
 LIBS.fence_qarb        := agent client cli sys wire model base
 LIBS.qarb-crm          := crm bridge config cli sys wire model base
@@ -82,10 +84,10 @@ report-left-out = $(if $(NO_PACEMAKER)$(NO_NBDKIT),@echo 'qarb: left out because
 	$(if $(NO_NBDKIT),'qarb-witness (headers: $(NO_NBDKIT))'))
 
 PACEMAKER_PROGRAMS := qarb-fence-bridge fence_qarb qarb-crm
-PROGRAMS := qarbd qarbctl $(if $(WITH_PACEMAKER),$(PACEMAKER_PROGRAMS))
+PROGRAMS := qarbd qarbctl qarb-check $(if $(WITH_PACEMAKER),$(PACEMAKER_PROGRAMS))
 WITNESS  := $(BUILD)/witness/qarb-witness $(BUILD)/witness/nbdkit-qarb-plugin.so
 
-$(foreach v,$(FLAVORS),$(foreach p,qarbd qarbctl $(PACEMAKER_PROGRAMS),$(call program,$v,$p)))
+$(foreach v,$(FLAVORS),$(foreach p,qarbd qarbctl qarb-check $(PACEMAKER_PROGRAMS),$(call program,$v,$p)))
 $(call program,witness,qarb-witness)
 $(call link,witness,nbdkit-qarb-plugin.so,witness/plugin.c witness/preload.c,$(LIBS.qarb-witness))
 LDFLAGS.nbdkit-qarb-plugin.so := -shared -Wl,--exclude-libs,ALL

@@ -125,9 +125,6 @@ uninstall: uninstall-node uninstall-pacemaker uninstall-cts
 $(PARTS:%=uninstall-%): uninstall-%:
 	$(call files.$*,remove)
 
-$(BUILD)/release/qarb-check: agents/qarb-check Makefile $(BUILD)/include/qarb-commit.h
-	$(call show,GEN) sed '$(FILL)' $< >$(tmp) && chmod 755 $(tmp) $(finish)
-
 # The schemas of JSON and XML are printed by a program that runs the tools' own output code. It needs no nbdkit.
 schemas: $(SCHEMAS)
 $(call link,release,generate-schema,doc/schema/generate.c witness/status_emit.c,$(LIBS.qarbctl))

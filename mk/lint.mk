@@ -10,7 +10,7 @@ lint:
 	@$(MAKE) check-lint
 check-lint: lint-build
 	@MAKE='$(MAKE)' tests/lint/run '$(BUILD)' $(PROGRAMS:%=$(BUILD)/release/%)
-lint-build: witness schemas $(addprefix $(BUILD)/release/,$(PROGRAMS) qarb-check) $(AGENT_MANUALS)
+lint-build: witness schemas $(addprefix $(BUILD)/release/,$(PROGRAMS)) $(AGENT_MANUALS)
 
 # The files that differ from BASE. The default is the commit at which this branch left its upstream.
 lint-changed:

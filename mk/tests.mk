@@ -17,8 +17,10 @@ CRM_TESTS     := $(call tests-including,crm-snippets/)
 BRIDGE_TESTS  := $(filter-out $(AGENT_TESTS),$(call tests-including,fence-bridge/|crm-snippets/))
 SYSTEM_TESTS  := $(call tests-including,(qarbd|qarbctl|crm-snippets|cli|client|config|disk|sys)/)
 WITNESS_TESTS := $(call tests-including,fixture_witness|witness/)
-PURE_TESTS    := $(filter-out $(AGENT_TESTS) $(BRIDGE_TESTS) $(SYSTEM_TESTS) $(WITNESS_TESTS),$(UNIT_TESTS))
+CHECK_TESTS   := $(call tests-including,qarb-check/)
+PURE_TESTS    := $(filter-out $(CHECK_TESTS) $(AGENT_TESTS) $(BRIDGE_TESTS) $(SYSTEM_TESTS) $(WITNESS_TESTS),$(UNIT_TESTS))
 unit-libraries = $(if $(filter $1,$(CRM_TESTS)),crm) $(if $(filter $1,$(BRIDGE_TESTS)),bridge) \
+	$(if $(filter $1,$(CHECK_TESTS)),check) \
 	$(if $(filter $1,$(AGENT_TESTS)),agent) $(if $(filter $1,$(SYSTEM_TESTS)),tool daemon) \
 	$(if $(filter $1,$(WITNESS_TESTS)),witness) $(if $(filter $1,$(PURE_TESTS)),$(PURE),$(SHARED))
 CFLAGS.tests/unit := $(if $(IS_32_BIT),$(foreach f,open fopen,-D__wrap_$f=__wrap_$f64 -D__real_$f=__real_$f64))
@@ -66,7 +68,7 @@ sim-long-build: $(BUILD)/fast/sim $(BUILD)/fast8/sim
 fuzz-build: $(FUZZERS:%=$(BUILD)/fuzz/%)
 demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,$(PROGRAMS) $(LAB_PROGRAMS:%=cts/%))
 lab-build: demo-build witness schemas \
-	$(addprefix $(BUILD)/release/,qarb-check $(LAB_SHIMS:%=cts/%.so)) \
+	$(addprefix $(BUILD)/release/,$(LAB_SHIMS:%=cts/%.so)) \
 	$(addprefix $(BUILD)/release-mutants/,$(filter qarbd qarb-fence-bridge,$(PROGRAMS)))
 check-build: lab-build unit-build sim-build fuzz-build
 

@@ -1,74 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The checks that come with qarb (agents/qarb-check), called in the same way as by the
- * daemon. */
+/* The checks of qarb-check. test_gateway.c has those that send a ping. */
 #include <arpa/inet.h>
 #include <netinet/in.h>
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
-#include <cmocka.h>
-
-#include "fixture_skip.h"
-
-static char said[512];
-
-/* in: words, for a shell.  returns: the exit status. */
-static int check(const char *words)
-{
-	char line[512];
-	FILE *f;
-	int status;
-
-	(void)snprintf(line, sizeof(line), "sh agents/qarb-check %s 2>&1", words);
-	f = popen(line, "re");
-	assert_non_null(f);
-	said[fread(said, 1, sizeof(said) - 1, f)] = 0;
-	status = pclose(f);
-	assert_true(WIFEXITED(status));
-	return WEXITSTATUS(status);
-}
-
-static void expect(const char *words, int status, const char *phrase)
-{
-	int got = check(words);
-
-	if (got != status || strstr(said, phrase) == NULL || strchr(said, '\n') == NULL ||
-	    strchr(said, '\n')[1] != 0)
-		fail_msg("%s: exit status %d, not %d, or not one line with '%s':\n%s", words, got,
-			 status, phrase, said);
-}
+#include "fixture_readycheck.h"
+#include "qarb-check/checks.h"
 
 static void wrong_words_are_refused_in_one_line(void **state)
 {
 	(void)state;
-	expect("frob", 2, "unknown check 'frob'");
+	expect("frob", 2, "'frob'");
 	expect("gateway", 2, "no host");
-	expect("gateway -f", 2, "'-f' is not a host name");
-	expect("gateway 'a;b'", 2, "'a;b' is not a host name");
+	expect("gateway -f", 2, "unknown option '-f'");
+	expect("gateway a;b", 2, "'a;b' is not a host name");
 	expect("gateway --need=3 a b", 2, "must be 1 to 2");
+	expect("gateway --need=0 a b", 2, "must be 1 to 2");
 	expect("tcp localhost", 2, "a host and a port");
 	expect("tcp localhost 65536", 2, "1 to 65535");
-	expect("tcp '$(id)' 1", 2, "is not a host name");
+	expect("tcp $(id) 1", 2, "is not a host name");
 	expect("mounted srv", 2, "is not an absolute path");
 	expect("link ../lo", 2, "is not an interface name");
-}
-
-static void one_gateway_of_several_is_enough(void **state)
-{
-	(void)state;
-	if (system("command -v fping >/dev/null && fping -q 127.0.0.1 2>/dev/null") != 0)
-		skip_because("fping is not there, or not permitted");
-	expect("gateway 127.0.0.1", 0, "1 of 1 answer");
-	expect("gateway 127.0.0.1 host.invalid", 0, "1 of 2 answer");
-	expect("gateway --need=2 127.0.0.1 host.invalid", 1, "1 of 2 answer, minimum 2");
 }
 
 static void a_port_is_open_or_closed(void **state)
@@ -108,7 +60,6 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(wrong_words_are_refused_in_one_line),
-		cmocka_unit_test(one_gateway_of_several_is_enough),
 		cmocka_unit_test(a_port_is_open_or_closed),
 		cmocka_unit_test(a_filesystem_must_be_mounted_and_take_a_file),
 		cmocka_unit_test(an_interface_has_a_link),

@@ -57,7 +57,6 @@ lab_shown_unfit()
 scene_router_up()
 {
 	local n
-	command -v fping >/dev/null || lab_fail "fping is not installed"
 	lab_power_on qnetd
 	for n in $(lab_node_names); do
 		lab_require 20 "$n is fit" lab_is_fit "$n"
