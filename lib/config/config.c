@@ -89,9 +89,9 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 				"must be off with poll_ahead = off: it needs the decision ahead");
 	config_take_tie_breaker(&p);
 	config_take_self_fence(&p);
+	config_take_totem(&p);
 	config_take_fitness(&p);
 	config_take_quorum(&p);
-	config_take_totem(&p);
 	config_take_arbiters(&p);
 	config_check_votequorum(&p);
 	c->hashed_evict_after_ms = c->policy.evict_after_ms;

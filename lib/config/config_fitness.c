@@ -3,7 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/util.h"
 #include "config/config_parser.h"
+#include "model/gateway.h"
+#include "model/timing.h"
+
+/* A run of `qarb-check gateway` that gets no answer, with time for its start. */
+enum { CONFIG_GATEWAY_RUN_MS = GATEWAY_WAIT_MS + 150 };
 
 static void config_take_check(struct config_parser *p)
 {
@@ -46,6 +52,22 @@ static void config_take_check(struct config_parser *p)
 		memcpy(&h->check[h->count++], &c, sizeof(c));
 }
 
+/* A pulled cable also splits the cluster. The node must be unfit before that split is decided, or
+ * it wins by its weight. So the check must fail within three quarters of the time that corosync
+ * needs. The rest is for the heartbeat that publishes it. The interval is shortened first, then
+ * tko. */
+static void config_fit_gateway_times(struct check_config *c, const struct policy *policy)
+{
+	uint64_t allowed_ms = timing_detection_ms(policy) * 3 / 4;
+	uint64_t intervals_ms = allowed_ms - min_u64(allowed_ms, GATEWAY_WAIT_MS);
+
+	while (c->tko > 1 && intervals_ms / c->tko < CONFIG_GATEWAY_RUN_MS)
+		c->tko--;
+	c->interval_ms = (uint32_t)min_u64(c->interval_ms, intervals_ms / c->tko);
+	c->interval_ms = max_u32(c->interval_ms, CONFIG_GATEWAY_RUN_MS);
+	c->timeout_ms = min_u32(c->timeout_ms, c->interval_ms);
+}
+
 /* `gateway: ADDRESS...` is short for a check with the name gateway. */
 static void config_take_gateway(struct config_parser *p, const char *text)
 {
@@ -56,8 +78,8 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 	    text[strspn(text, LETTERS_AND_DIGITS ".:%_- ,")] != 0 || text[0] == '-' ||
 	    strstr(text, " -") != NULL || strstr(text, ",-") != NULL) {
 		config_complain(p, KEY_gateway,
-				"must be names or addresses, separated by commas: one of them must "
-				"answer a ping");
+				"must be auto, or names or addresses, separated by commas: one of "
+				"them must answer a ping");
 		return;
 	}
 	if ((size_t)snprintf(c->program, sizeof(c->program), "%s%s", command, text) >=
@@ -73,6 +95,9 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 	c->interval_ms = config_keys[KEY_check_interval_ms].fallback;
 	c->timeout_ms = c->interval_ms / 2;
 	c->tko = config_keys[KEY_check_tko].fallback;
+	/* With addresses, the times are those of earlier releases, because nodes compare them. */
+	if (strcmp(text, GATEWAY_AUTO) == 0)
+		config_fit_gateway_times(c, &p->c->policy);
 	p->c->heuristics.count = 1;
 }
 

@@ -2,6 +2,7 @@
 /* The configuration of the checks of a node's fitness, and `qarbctl heuristics --run`. */
 #include "fixture_tool.h"
 #include "base/util.h"
+#include "model/gateway.h"
 #include "sys/checkrun.h"
 #include "config/confile.h"
 #include "qarbctl/shared/ctl.h"
@@ -22,17 +23,22 @@ static void configure(const char *text)
 	write_conf(whole);
 }
 
-static const struct heuristics *parsed(const char *text)
+static const struct heuristics *parsed_file(void)
 {
 	static struct config_items items;
 	static struct config_problems problems;
 	static struct config config;
 	char error[CONFIG_LINE_SIZE];
 
-	configure(text);
 	assert_int_equal(confile_read(conf, &items, error, sizeof(error)), RC_OK);
 	assert_int_equal(config_parse(&items, &config, &problems), RC_OK);
 	return &config.heuristics;
+}
+
+static const struct heuristics *parsed(const char *text)
+{
+	configure(text);
+	return parsed_file();
 }
 
 static void a_check_has_the_documented_defaults(void **state)
@@ -54,6 +60,41 @@ static void a_check_has_the_documented_defaults(void **state)
 	assert_false(h->check[1].shell);
 	/* (5 + 1) / 2 */
 	assert_int_equal(h->min_score, 3);
+}
+
+/* Otherwise a node whose cable was pulled would still be fit when the split is decided. */
+static void the_routers_are_missed_before_a_split_is_decided(void **state)
+{
+	static const struct {
+		const char *totem;
+		uint32_t decided_ms, interval_ms, tko;
+	} cases[] = {
+		{ "token: 1000", 2200, 900, 1 },
+		{ "token: 1640", 3608, 978, 2 },
+		{ "token: 3000", 6600, 1400, 3 },
+		{ "token: 1000\n consensus: 20000", 21000, 2000, 3 },
+		{ "token: 30000", 66000, 2000, 3 },
+	};
+	char text[1024];
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const struct check_config *c;
+
+		(void)snprintf(text, sizeof(text),
+			       "totem {\n version: 2\n cluster_name: demo\n %s\n}\n%s"
+			       "   gateway: auto\n  }\n }\n}\n",
+			       cases[i].totem, strstr(before, "nodelist"));
+		write_conf(text);
+		c = &parsed_file()->check[0];
+		assert_string_equal(c->program, "qarb-check gateway auto");
+		assert_int_equal(c->interval_ms, cases[i].interval_ms);
+		assert_int_equal(c->tko, cases[i].tko);
+		assert_in_range(c->timeout_ms, GATEWAY_WAIT_MS + 1, c->interval_ms);
+		assert_true(c->tko * c->interval_ms + c->timeout_ms < cases[i].decided_ms);
+	}
+	/* Nodes of earlier releases compare these times. */
+	assert_int_equal(parsed("   gateway: 192.0.2.1\n")->check[0].interval_ms, 2000);
 }
 
 static void one_line_makes_the_check_of_gateways(void **state)
@@ -250,6 +291,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_check_has_the_documented_defaults),
+		cmocka_unit_test(the_routers_are_missed_before_a_split_is_decided),
 		cmocka_unit_test(one_line_makes_the_check_of_gateways),
 		cmocka_unit_test(bad_keys_are_refused_in_one_line),
 		cmocka_unit_test(a_program_that_is_not_here_is_warned_of),

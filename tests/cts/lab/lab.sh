@@ -322,6 +322,7 @@ lab_create()
 	: >"$LAB_DIR/loops"
 	ln -s "$LAB_BIN" "$LAB_DIR/bin"
 	[[ ! -x $LAB_FENCE_AGENT ]] || ln -s "$LAB_FENCE_AGENT" "$LAB_DIR/fence_qarb"
+	ln -s "${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-check" "$LAB_DIR/qarb-check"
 	[[ $LAB_FENCE_IPMI != "$LAB_BUILD"/* ]] || ln -s "$LAB_FENCE_IPMI" "$LAB_DIR/fence_ipmilan"
 	# Keep the disks and the nodes' files in memory. Otherwise a slow fsync of a busy machine would look
 	# like a quorum disk that is slow by some hundred milliseconds.
