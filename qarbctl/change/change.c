@@ -317,14 +317,15 @@ static void find_key(const struct config *c, uint32_t i, char line[KEYFILE_LINE_
 
 static void make_input(void)
 {
+	static char keys[ARBITERS_MAX][KEYFILE_LINE_SIZE]; /* ssh asks for a password only once */
 	bool good;
 
 	input_fd = memfd_create("change", MFD_CLOEXEC);
 	good = dprintf(input_fd, "%s%c%s%c", before.text, 0, after.text, 0) > 0;
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
-		char key[KEYFILE_LINE_SIZE] = "";
+		char *key = keys[i];
 
-		if ((flags & (FLAG_INITIALISE | FLAG_BACK)) == FLAG_INITIALISE)
+		if ((flags & (FLAG_INITIALISE | FLAG_BACK)) == FLAG_INITIALISE && key[0] == 0)
 			find_key(&after.config, i, key);
 		good = good && dprintf(input_fd, "%s%c", key, 0) > 0;
 	}
@@ -442,6 +443,22 @@ static void print_plan(const struct conf *f)
 			"Quorum and services stay, if no node fails while the device is stopped.");
 }
 
+/* An unfinished change keeps its choice.  returns: the file to go on with. */
+static const struct conf *ask_routers(const struct change_options *o, const struct conf *f)
+{
+	if (o->without_routers == NULL || lost != 0 || (flags & FLAG_RESUMED) != 0)
+		return f;
+	if (act("routers"))
+		return f;
+	/* The files differ only in the check, so the rest of after.config stays. */
+	memset(&after.config.heuristics, 0, sizeof(after.config.heuristics));
+	free(after.text);
+	after.text = strdup(node_raise_version(o->without_routers->text, before.text));
+	(void)close(input_fd);
+	make_input();
+	return o->without_routers;
+}
+
 int change_apply(const struct change_options *o, const struct conf *f)
 {
 	bool unchanged = unfinished == NULL && !o->initialise && node_same(before.text, f->text);
@@ -461,6 +478,7 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	find_nodes(o, f);
 	if (meet(0) && unchanged && (flags & FLAG_RESUMED) == 0 && act("voting"))
 		return puts("Nothing to do.\nvote: YES on all nodes") < 0;
+	f = ask_routers(o, f);
 	if (lost != 0 || (!o->undo && !act("check")))
 		return command_refuse(check_code == COMMAND_UNSAFE ? COMMAND_UNSAFE
 								   : COMMAND_FAILED,

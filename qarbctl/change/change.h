@@ -18,6 +18,8 @@ struct change_options {
 	bool initialise; /* initialise the arbiters even if they stay the same */
 	bool repair;	 /* do that if the file stays the same, and a node has no vote */
 	bool undo;	 /* take back an unfinished change */
+	/* If set, it replaces the new file unless the routers answer on all nodes. */
+	const struct conf *without_routers;
 };
 
 /* The rows of a command's option table, and their help. */

@@ -28,6 +28,8 @@ void conf_set_number(struct conf *f, const char *key, uint32_t value);
 /* Remove a key, or a section with all that is in it. */
 void conf_remove(struct conf *f, const char *path);
 
+/* Whether qarb is the quorum device. */
+bool conf_has_qarb(const struct conf *f);
 /* Make qarb the quorum device, with the times for the token, and remove the options of votequorum
  * that conflict with it. The settings of corosync-qdevice are converted. If the device already is
  * qarb, its settings stay.  in: pacemaker, whether it is installed. */

@@ -68,9 +68,14 @@ static void conf_convert(struct conf *f, bool pacemaker)
 			    "the vote last");
 }
 
+bool conf_has_qarb(const struct conf *f)
+{
+	return conf_has(f, DEVICE "model", "qarb");
+}
+
 void conf_use_qarb(struct conf *f, bool pacemaker)
 {
-	if (!conf_has(f, DEVICE "model", "qarb"))
+	if (!conf_has_qarb(f))
 		conf_convert(f, pacemaker);
 	FOR_EACH_KEY (k) {
 		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])

@@ -16,6 +16,7 @@
 #include "config/confile.h"
 #include "disk/witness.h"
 #include "model/timing.h"
+#include "qarbctl/change/gateway.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/clock.h"
 
@@ -423,6 +424,7 @@ static const struct {
 	{ "identify", act_identify },
 	{ "check", act_check },
 	{ "voting", act_voting },
+	{ "routers", gateway_try },
 	{ "save", act_save },
 	{ "restore-keys", act_restore_keys },
 	{ "forget", act_forget },

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "qarbctl/change/gateway.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/timing/timing.h"
 
@@ -43,6 +44,7 @@ int setup_main(int argc, char **argv)
 	struct change_options o = { 0 };
 	struct timing_view times = { .suggest = true };
 	const char *profile = NULL;
+	bool is_new;
 	const struct command_option options[] = {
 		{ "profile", 0, .text = &profile },
 		CHANGE_OPTIONS(o),
@@ -68,11 +70,14 @@ int setup_main(int argc, char **argv)
 					      "corosync on all nodes",
 					      fixed[i]);
 	}
+	is_new = !conf_has_qarb(&f);
 	conf_use_qarb(&f, CHANGE_ASK("crm_node", "--version"));
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
 	if (profile != NULL)
 		timing_write(&f, &times);
+	if (is_new)
+		o.without_routers = gateway_propose(&f);
 	o.repair = true;
 	return change_apply(&o, &f);
 }

@@ -39,6 +39,7 @@ struct mock_node {
 	struct mock_file file[MOCK_FILES];
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
 	bool qarbd, masked, enabled, qdevice;
+	bool router_answers;
 };
 
 static struct mock {
@@ -244,6 +245,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		  timeout },
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
 		{ "cibadmin", mock->agents, "" },
+		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
+		  "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-enabled", true, "" },
 		{ "systemctl cat", true, unit != NULL ? unit : "" },

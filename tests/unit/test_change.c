@@ -106,6 +106,64 @@ static void try_each_change(const char *text, enum mock_fault fault, int stride)
 	assert_true(undone > 0 || fault == FAULT_KILL || fault == FAULT_NODE_LOST);
 }
 
+static bool has_gateway(void)
+{
+	return strstr(mock->node[1].loaded, "gateway: auto") != NULL;
+}
+
+static void set_routers(bool on_node1, bool on_node2)
+{
+	mock->node[0].router_answers = on_node1;
+	mock->node[1].router_answers = on_node2;
+}
+
+static void the_gateway_is_written_if_the_routers_answer_on_all_nodes(void **state)
+{
+	(void)state;
+	begin(two_node);
+	set_routers(true, true);
+	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	demand(has_gateway() && said("note: gateway: auto is chosen"));
+	begin(two_node);
+	set_routers(true, false);
+	demand(setup("--yes", "witness:w3") == 0 && is_done() && !has_gateway());
+	demand(said("node2: note: gateway: auto would fail here: 0 of 1 answer\n"));
+	demand(said("note: gateway: auto is not chosen") && !said("auto is chosen: the default"));
+	demand(strstr(strstr(mock_output, "Fetching") + 1, "Fetching") == NULL);
+	for (int answers = 0; answers < 2; answers++) {
+		begin(two_node);
+		set_routers(answers, answers);
+		demand(setup("--yes", "--no-ssh", "witness:w3") == 0 && has_gateway() == answers);
+	}
+}
+
+static void the_gateway_is_not_added_to_settings_of_the_administrator(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	set_routers(true, true);
+	demand(setup("--yes", "witness:w3") == 0 && !has_gateway());
+	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
+			"  heuristics {\n   mode: on\n   exec_a: /bin/true\n  }\n }\n"));
+	set_routers(true, true);
+	demand(setup("--yes", "witness:w3") == 0 && !has_gateway() && said("its own heuristics"));
+}
+
+static void an_unfinished_setup_keeps_its_choice_of_the_gateway(void **state)
+{
+	(void)state;
+	for (int answers = 0; answers < 2; answers++) {
+		begin(two_node);
+		set_routers(answers, answers);
+		mock->fault = FAULT_KILL;
+		mock->fault_at = 14;
+		demand(setup("--yes", "witness:w3") != 0);
+		demand(mock_text(0, NODE_SAVED "/new.conf") != NULL);
+		set_routers(!answers, !answers);
+		demand(setup("--yes", "witness:w3") == 0 && is_done() && has_gateway() == answers);
+	}
+}
+
 static void a_failed_step_is_undone(void **state)
 {
 	(void)state;
@@ -441,6 +499,9 @@ int main(int argc, char **argv)
 		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
 	};
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_gateway_is_written_if_the_routers_answer_on_all_nodes),
+		cmocka_unit_test(the_gateway_is_not_added_to_settings_of_the_administrator),
+		cmocka_unit_test(an_unfinished_setup_keeps_its_choice_of_the_gateway),
 		cmocka_unit_test(a_failed_step_is_undone),
 		cmocka_unit_test(a_signal_undoes_the_change),
 		cmocka_unit_test(the_same_command_finishes_after_a_kill),

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `gateway: auto`, which `qarbctl setup` writes if the routers answer on all nodes. */
+#ifndef QARBCTL_CHANGE_GATEWAY_H
+#define QARBCTL_CHANGE_GATEWAY_H
+
+#include "qarbctl/change/change.h"
+
+/* Add the key to a finished file, unless the file has heuristics. Call this last.
+ * returns: the file without the key, for change_options.without_routers; NULL if f did not get it.
+ */
+const struct conf *gateway_propose(struct conf *f);
+
+/* The action "routers" of a change.  returns: whether the check passes; if not, it prints why. */
+bool gateway_try(void);
+
+#endif
