@@ -130,6 +130,20 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
 }
 
+/* A node keeps its weight when its cable is pulled, and only a check can tell that it is useless.
+ */
+static bool weighs_without_heuristics(const struct health *h)
+{
+	const struct policy *p = &h->s->arb.policy;
+
+	if (!p->workload || h->s->fitness.count != 0 || h->s->node_count < 2)
+		return false;
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (h->node[i].peer->weight != 0)
+			return true;
+	return p->workload_auto;
+}
+
 void health_print(const struct health *h, uint32_t rows)
 {
 	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
@@ -145,6 +159,11 @@ void health_print(const struct health *h, uint32_t rows)
 		(void)printf("%s\nproblem: %s%s%s\ndo:      %s",
 			     h->s->arb.quorate ? ", but has quorum" : "", h->problem,
 			     h->next[0] != 0 ? "\nnext:    " : "", h->next, h->advice);
+	else if (weighs_without_heuristics(h))
+		(void)printf(
+			"\nadvice:  without heuristics, the serving node wins a split even if its "
+			"cable was pulled\ndo:      if 'qarb-check gateway auto' passes on all "
+			"nodes, set 'gateway: auto' (qarb.conf(5))");
 	if (stuck)
 		(void)printf("\nlast resort, only if the missing nodes are certainly off (they may "
 			     "have newer data):\n         run 'qarbctl alone --others-are-off'");
