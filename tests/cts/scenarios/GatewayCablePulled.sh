@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="gateway: auto, and a witness on its own path: the serving node's cable is pulled, and the other node wins and serves, against weight and tie_breaker"
 LAB_DEVICE=qarb
 LAB_DISK=witness

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="The witness and two nodes are upgraded from the previous release and go back to it, one by one: quorum stays, and the users of the service notice nothing"
 # The earlier release is built first.
 SCENARIO_SECONDS=900
