@@ -30,6 +30,7 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	struct slot *own = &a->round.own;
 
 	cold_adopt(a, block);
+	standing_adopt(a, block);
 	*own = *block;
 	if (own->node_id != a->node_id) {
 		/* The slot had another owner. This node inherits the ballots of the last block, but

@@ -66,6 +66,8 @@ static void complete_round(struct step *st, const struct read *r)
 	liveness_take_round(st, &r->io, r->used); /* which nodes are alive? */
 	if (register_round(st, &previous))	  /* which value is agreed on? */
 		why_accept(a, &previous);
+	standing_round(a); /* have this node's services moved? */
+	outage_round(a);   /* which nodes are not back since an outage of the arbiters? */
 	if (majority_is(a, ARBITER_SHARED)) {
 		grant_run(st); /* as leader: which nodes may vote? */
 		slots_run(st); /* as leader: which node has which slot? */
@@ -223,6 +225,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	times_run(a);
 	lease_run(a);
 	fitness_run(a);
+	standing_run(&st);
 	if (node_update_block(a))
 		round_now(a);
 	arbiter_log_lost(&st);

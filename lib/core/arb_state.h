@@ -216,6 +216,19 @@ struct leader {
 	struct decision_status proposed;
 };
 
+/* ---- grant/outage.c: the nodes that have not returned since an outage of the arbiters ---- */
+
+struct outage {
+	uint64_t live;		   /* the available nodes of the last complete round */
+	uint64_t weight;	   /* the sum of their weights */
+	uint64_t weight_before;	   /* that sum before the outage */
+	uint64_t absent;	   /* nodes that were available before it, and are not back yet */
+	uint64_t back_ms;	   /* when the outage ended for this node */
+	uint64_t until_ms;	   /* when the wait for the absent nodes ends */
+	uint64_t logged_ms;	   /* the until_ms that was logged */
+	uint64_t beats[NODES_MAX]; /* of each absent node at back_ms */
+};
+
 /* ---- vote/cast.c: does the accepted grant let this node vote? ---- */
 
 /* Three things are easily confused. `active` means that a yes may be published. vote.counting means
@@ -336,6 +349,24 @@ struct evictor {
 	bool unfit_acted; /* on_loss was carried out for this loss of fitness */
 };
 
+/* ---- standing.c: this node's weight, and whether it can run resources ---- */
+
+struct standing {
+	uint64_t host_life; /* the corosync instance to which all of this belongs */
+	enum unable unable; /* as published */
+	uint32_t kept;	    /* at least this weight is published */
+	uint64_t others;    /* the highest weight of all other nodes since `kept` was set */
+	bool awaits_bridge; /* `kept` includes the weight of a bridge that reports nothing now */
+	bool logged;
+	uint64_t trusted_ms;	/* since when this node has quorum and awaits no bridge */
+	uint64_t unreported_ms; /* since when it has quorum and no report of a bridge */
+	uint64_t quorate_seq;	/* the last ring in which it certainly had quorum */
+	/* at the end of the previous step */
+	bool quorate;
+	bool bridge_weighs; /* `reported` includes a weight from the bridge */
+	uint32_t reported;
+};
+
 struct arb {
 	uint32_t node_id;
 	uint64_t incarnation;
@@ -365,7 +396,8 @@ struct arb {
 	bool yields; /* this node does not vote, because it is unfit and another node is fit */
 	/* since when this node has been unfit while another node was fit; 0: not the case */
 	uint64_t less_fit_ms;
-	uint32_t weight;
+	uint32_t weight; /* the sum that the agents report */
+	struct standing standing;
 	/* shutdown */
 	bool leaving;
 	bool left;
@@ -384,6 +416,7 @@ struct arb {
 	struct read_summary scan;
 	struct agreement reg;
 	struct leader leader;
+	struct outage outage;
 	struct decision_status decision; /* the last one, for status */
 	struct casting cast;
 	struct times times;

@@ -5,6 +5,16 @@
 
 #include "core/evict/evict.h"
 
+/* --- standing.c */
+/* After each event: follow the reports of the agents and of the fence bridge, or keep the last. */
+void standing_run(struct step *st);
+/* After a complete round: stop keeping the weight that has moved to other nodes. */
+void standing_round(struct arb *a);
+/* Inherit the weight and the ability to run resources from the previous daemon's last block. */
+void standing_adopt(struct arb *a, const struct slot *block);
+/* The weight to publish. */
+uint32_t standing_weight(const struct arb *a);
+
 /* --- node.c */
 /* Put this node's state into its next block.  returns: whether the block has changed. */
 bool node_update_block(struct arb *a);

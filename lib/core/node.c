@@ -2,20 +2,12 @@
 /* Changes of this node that involve several layers. */
 #include "core/core.h"
 
-/* The weights that agents report, plus the weight of the resources that the fence bridge found. */
-static uint32_t own_weight(const struct arb *a)
-{
-	uint64_t found = a->policy.workload_auto ? a->evictor.facts.weight : 0;
-
-	return (uint32_t)min_u64(a->weight + found, UINT32_MAX);
-}
-
 bool node_update_block(struct arb *a)
 {
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
-	uint32_t weight = own_weight(a);
-	uint32_t hints = (uint32_t)a->evictor.facts.unable | cold_hint(a);
+	uint32_t weight = standing_weight(a);
+	uint32_t hints = (uint32_t)a->standing.unable | cold_hint(a);
 	bool registered = self_policy_registered(a);
 	bool changed = own->registered != registered || own->fit != a->fit ||
 		       own->score != a->score || own->score_max != a->score_max ||

@@ -117,7 +117,7 @@ static void a_weight_moves_no_grant_in_a_healthy_ring(void **state)
 	free(l);
 }
 
-static void a_restarted_daemon_has_no_weight_until_it_is_reported_again(void **state)
+static void a_restarted_daemon_keeps_its_weight(void **state)
 {
 	struct lab *l = ring_of_two(true);
 
@@ -127,9 +127,7 @@ static void a_restarted_daemon_has_no_weight_until_it_is_reported_again(void **s
 	lab_start(l, 1, 102);
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 2000);
-	assert_int_equal(l->disk[1].weight, 0);
-	set_weight(l, 1, 10);
-	lab_run(l, 500);
+	assert_int_equal(l->disk[1].weight, 10);
 	split(l);
 	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
@@ -144,7 +142,7 @@ int main(void)
 		cmocka_unit_test(weights_decide_nothing_when_switched_off),
 		cmocka_unit_test(a_weight_that_lapsed_before_the_split_decides_nothing),
 		cmocka_unit_test(a_weight_moves_no_grant_in_a_healthy_ring),
-		cmocka_unit_test(a_restarted_daemon_has_no_weight_until_it_is_reported_again),
+		cmocka_unit_test(a_restarted_daemon_keeps_its_weight),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -185,6 +185,24 @@ static bool await_members(struct arb *a, const struct contender *w)
 	return true;
 }
 
+/* After an outage of the arbiters, wait for the nodes that might win against w. */
+static bool await_return(struct step *st, const struct choice *c, const struct contender *w)
+{
+	struct arb *a = st->a;
+	struct outage *o = &a->outage;
+	uint64_t awaited = outage_awaited(a, c, w);
+
+	if (awaited == 0 || !await_time(a, o->until_ms))
+		return false;
+	report_wait(a, WAIT_CLASSIFY, awaited, o->until_ms);
+	if (o->logged_ms != o->until_ms)
+		step_log(st, LOG_AWAITS_RETURN, awaited, o->until_ms - a->now_ms);
+	o->logged_ms = o->until_ms;
+	/* This wait has a fixed end, so the leader is not stuck. */
+	a->leader.stuck_since_ms = 0;
+	return true;
+}
+
 /* Before a ring's first grant, wait for hellos from the members with a registered device (S6). */
 static bool await_hellos(struct arb *a, const struct contender *w)
 {
@@ -341,7 +359,7 @@ void grant_run(struct step *st)
 		return;
 	}
 	w = choose_successor(a, &c, &c.contender[best]);
-	if (await_survivors(a, &c, w) || await_members(a, w))
+	if (await_survivors(a, &c, w) || await_members(a, w) || await_return(st, &c, w))
 		return;
 	move_grant(st, &c, w, &c.contender[best]);
 }

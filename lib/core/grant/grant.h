@@ -64,6 +64,12 @@ uint64_t fitness_patience_ms(const struct arb *a);
  * must yield? */
 bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct contender *own);
 
+/* --- outage.c: after an outage of the arbiters, heavier nodes get time to return */
+/* After a complete round: record which nodes have not returned yet. */
+void outage_round(struct arb *a);
+/* The nodes that have not returned yet, if they might win against w. Otherwise 0. */
+uint64_t outage_awaited(const struct arb *a, const struct choice *c, const struct contender *w);
+
 /* --- why.c: the reasons for a decision, for status */
 /* Record why the leader proposes a revocation in favour of w, a grant to w, or more holders in w.
  * `best` is the highest-ranked contender, or NULL. */

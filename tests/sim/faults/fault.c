@@ -366,8 +366,18 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		break;
 	case OP_WEIGHT:
 		TRACE(w, "node %u: workload %u", n->id, param);
+		n->weight_lost = max_u32(n->weight_lost, n->weight);
 		n->weight = param;
 		decider_wake(w, n);
+		break;
+	case OP_SERVICES:
+		fencing_report(w, n, param, n->fence.bridge.facts.unable);
+		break;
+	case OP_UNABLE:
+		fencing_report(w, n, n->fence.bridge.facts.weight, (enum unable)param);
+		break;
+	case OP_BRIDGE_GONE:
+		fencing_bridge_gone(w, n);
 		break;
 	case OP_UNFIT:
 		unfit(w, n, param);

@@ -98,6 +98,9 @@ enum op {
 	OP_READ_ONLY, /* param: ms in which its writes fail */
 	OP_MAINTENANCE,
 	OP_FENCING,	  /* param: 0: stonith-enabled is false */
+	OP_SERVICES,	  /* param: the weight that its fence bridge reports */
+	OP_UNABLE,	  /* param: the enum unable that its fence bridge reports */
+	OP_BRIDGE_GONE,	  /* its fence bridge reports nothing until one of these two */
 	OP_TAPE,	  /* faults of a tape are due */
 	OP_SUSPEND,	  /* param: ms */
 	OP_PAUSE,	  /* param: ms */

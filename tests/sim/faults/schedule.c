@@ -106,6 +106,9 @@ static void heal(struct world *w)
 		n->device.away_until = n->device.away_until > w->now ? w->now
 								     : n->device.away_until;
 		fault_do(w, OP_UNFIT, n, 0, 0);
+		/* The services that were stopped start again. */
+		if (n->weight < n->weight_lost)
+			fault_do(w, OP_WEIGHT, n, n->weight_lost, 0);
 		/* A disk that lost a write stays out of use until its daemon is restarted. */
 		if (heal_workers(w, n) || w->corruption.any)
 			proc_kill(w, n, PROC_DECIDER);

@@ -210,7 +210,7 @@ void cluster_open(struct world *w)
 	p->tie_node_id = w->node[rng_below(&w->frng, w->nodes)].id;
 	if (w->story)
 		p->tie_breaker = TIE_LOWEST;
-	p->workload = true;
+	p->workload = p->workload_auto = true;
 	p->arbiter_count = w->arbiters;
 	p->witnesses = w->witnesses;
 	p->hash = 1;

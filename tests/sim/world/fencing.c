@@ -92,6 +92,21 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing)
 		post_bridge(w, &w->node[i]);
 }
 
+void fencing_report(struct world *w, struct node *n, uint32_t weight, enum unable unable)
+{
+	TRACE(w, "node %u: the bridge reports weight %u, unable %u", n->id, weight, unable);
+	post_bridge(w, n);
+	n->fence.bridge.facts.weight = weight;
+	n->fence.bridge.facts.unable = unable;
+}
+
+void fencing_bridge_gone(struct world *w, struct node *n)
+{
+	TRACE(w, "node %u: the bridge is gone", n->id);
+	memset(&n->fence.bridge.facts, 0, sizeof(n->fence.bridge.facts));
+	decider_wake(w, n);
+}
+
 /* A new decider gets what the bridge knows about Pacemaker and about earlier fencings. */
 void fencing_start(struct world *w, struct node *n)
 {

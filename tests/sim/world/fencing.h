@@ -46,6 +46,9 @@ void fencing_power_cycle(struct world *w, struct node *t, uint64_t us);
 void fencing_ring(struct world *w, struct node *n, uint64_t members);
 /* Set what the bridges report about Pacemaker. */
 void fencing_allowed(struct world *w, bool maintenance, bool fencing);
+/* The fence bridge of n reports what runs there, or reports nothing any more. */
+void fencing_report(struct world *w, struct node *n, uint32_t weight, enum unable unable);
+void fencing_bridge_gone(struct world *w, struct node *n);
 void fencing_event(struct world *w, const struct ev *e);
 
 /* watchdog.c */

@@ -30,6 +30,7 @@
 struct node {
 	uint32_t index, id;
 	uint32_t votes, weight;
+	uint32_t weight_lost; /* the highest weight that a fault has taken from it */
 	bool power;
 	uint32_t boot; /* counts the losses and returns of power */
 	bool absent;   /* the daemon is not installed here */
