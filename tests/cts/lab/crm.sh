@@ -138,3 +138,27 @@ scene_health_kept()
 	sleep 10
 	scene_health_unfailed
 }
+
+# Both nodes lose each other and the witness, and Pacemaker stops the service on node2. Then node1 reaches the
+# witness again, and node2 three seconds later. node2 must serve again, although tie_breaker prefers node1.
+scene_witness_late()
+{
+	lab_expect service stop:node2 start:node2
+	lab_expect fenced node1
+	lab_split "$(lab_id_of node1)" "$(lab_id_of node2)" "$(lab_id_of witness)"
+	lab_require 30 "node2 has lost quorum" lab_not_quorate node2
+	lab_require 30 "Pacemaker has stopped the service" lab_holds_weight node2 0
+	lab_expect novote node1
+	sleep 2
+	lab_switch nft -f - <<-END
+		flush chain bridge lab cuts
+		add rule bridge lab cuts iifname p$(lab_id_of node2) drop
+		add rule bridge lab cuts oifname p$(lab_id_of node2) drop
+	END
+	sleep 3
+	lab_split "$(lab_id_of node1)" "$(lab_id_of node2)"
+	lab_demand 20 weight "node2 has the vote" scene_alone_with_vote node2
+	lab_require 30 "node1 is fenced" lab_was_fenced node1
+	lab_require 30 "node2 serves" lab_service_runs node2
+	lab_expect voting node2
+}
