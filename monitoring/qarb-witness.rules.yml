@@ -23,6 +23,17 @@ groups:
           summary: qarb-witness on {{ $labels.instance }} cannot serve all nodes
           description: It hangs, or a key, its certificate or its storage has failed. 'qarb-witness status' shows the reason.
 
+      - alert: QarbWitnessStorageFailed
+        expr: qarb_witness_storage_state > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The witness on {{ $labels.instance }} cannot write to its storage, so it cannot decide a failover
+          description: >-
+            The state is {{ $value }} (1 read-only, 2 full, 3 write errors, 4 hanging). If the storage is full, free
+            space. Otherwise see the kernel log, and repair or replace the storage.
+
       - alert: QarbWitnessOverloaded
         expr: qarb_witness_overloaded == 1
         for: 5m

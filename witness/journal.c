@@ -61,6 +61,7 @@ static struct {
 	struct journal_write *queue;
 	bool flushing;
 	uint64_t writing_since_us; /* 0: no write is in progress */
+	uint64_t idle_since_ms;	   /* the end of the last flush, or the start */
 	struct journal_stats stats;
 	uint64_t commit_ms; /* when journal_commit() is due; 0: it is not */
 	uint64_t recent_minute;
@@ -273,6 +274,7 @@ int journal_open(int dir)
 	int error = 0;
 
 	journal.dir = dir;
+	journal.idle_since_ms = clock_now_ms();
 	for (uint32_t i = 0; i < JOURNAL_FILES && error == 0; i++) {
 		error = read_file(file_name[i], &file[i], &size[i]);
 		if (error == 0)
@@ -450,6 +452,7 @@ static void flush(void)
 	took_us = clock_now_us() - journal.writing_since_us;
 	journal.writing_since_us = 0;
 	count_flush(took_us, error);
+	journal.idle_since_ms = clock_now_ms();
 	journal.commit_ms = clock_now_ms() + COMMIT_MS;
 	/* On slow storage a node sends its next block as soon as it has the reply. Without a pause
 	 * it would just miss the next flush each time, and always wait for two. */
@@ -492,6 +495,14 @@ int journal_wait(struct journal_write *w)
 	}
 	(void)pthread_mutex_unlock(&journal.lock);
 	return w->error;
+}
+
+void journal_flush_if_idle(uint32_t idle_ms)
+{
+	(void)pthread_mutex_lock(&journal.lock);
+	if (!journal.flushing && clock_now_ms() >= journal.idle_since_ms + idle_ms)
+		flush();
+	(void)pthread_mutex_unlock(&journal.lock);
 }
 
 /* A write changes the file's time. ext4 would commit that 5 s later, and hold up any write during

@@ -36,6 +36,10 @@ void journal_submit(struct journal_write *w, const char *cluster, uint32_t slot_
  * a crash all the same. */
 int journal_wait(struct journal_write *w);
 
+/* Write a batch without records, if no flush has ended for idle_ms. That tests the very files that
+ * the next record needs. journal_stats() has the result. */
+void journal_flush_if_idle(uint32_t idle_ms);
+
 /* Call this often. Once the writes pause, it lets the filesystem commit the journal's metadata. */
 void journal_commit(void);
 

@@ -21,6 +21,7 @@
 #include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/service.h"
+#include "witness/storage_watch.h"
 
 #define THREAD_MODEL NBDKIT_THREAD_MODEL_SERIALIZE_REQUESTS
 
@@ -135,6 +136,8 @@ static int plugin_after_fork(void)
 	error = pthread_create(&thread, NULL, wait_for_stop, &signals);
 	if (error == 0)
 		error = clusters_start();
+	if (error == 0)
+		error = storage_watch_start();
 	if (error == 0)
 		error = gate_start(plugin_keys != NULL);
 	if (error == 0)

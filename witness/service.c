@@ -17,8 +17,9 @@
 #include "witness/gate.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
+#include "witness/storage_watch.h"
 
-enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_HANG_US = 5000000 };
+enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000 };
 
 static int listener = -1;
 
@@ -54,6 +55,7 @@ static void fill(struct service *s)
 			       .connections_max = clusters.connections_max,
 			       .clusters_max = clusters.disks_max,
 			       .overloaded = overloaded != NULL,
+			       .storage_state = storage_watch_judge(&journal),
 			       .flushes = journal.flushes,
 			       .written_bytes = journal.bytes,
 			       .storage_errors = journal.errors,
@@ -66,14 +68,7 @@ static void fill(struct service *s)
 	if (overloaded != NULL)
 		(void)snprintf(s->warning, sizeof(s->warning), "new clusters are refused: %s",
 			       overloaded);
-	if (journal.last_error != 0)
-		(void)snprintf(s->error, sizeof(s->error),
-			       "the last write to the storage failed: %s",
-			       strerror(journal.last_error));
-	if (journal.flush_us_running >= ANSWER_HANG_US)
-		(void)snprintf(s->error, sizeof(s->error),
-			       "a write to the storage has been hanging for %" PRIu64 " s",
-			       journal.flush_us_running / 1000000);
+	storage_watch_explain(&journal, s->error, sizeof(s->error));
 }
 
 /* The answer is complete before it is sent, so that a slow reader holds up no session. */

@@ -28,6 +28,8 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 	X(connections_max, "connections_max", "Maximum number of connections.") \
 	X(clusters_max, "disks_max", "Maximum number of clusters with a disk (--clusters).") \
 	X(overloaded, "overloaded", "1 while new clusters are refused because of overload.") \
+	X(storage_state, "storage_state", \
+	  "The storage 0: works, 1: is read-only, 2: is full, 3: fails to write, 4: hangs.") \
 	X(flushes, "storage_flushes_total", "Flushes of the journal since the start.") \
 	X(written_bytes, "storage_written_bytes_total", "Bytes written to the journal.") \
 	X(storage_errors, "storage_errors_total", "Failed writes and flushes since the start.") \

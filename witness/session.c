@@ -311,11 +311,14 @@ static bool is_valid_request(const struct session *s, uint32_t size, uint64_t of
 	       size <= HEADWIRE_DISK_SIZE - offset;
 }
 
-static int log_storage_error(const struct session *s, int error)
+/* NBD has few error codes. nbdkit would send EROFS as EPERM and most others as EINVAL, and these
+ * two mean that a block was refused.  returns: 0, or the errno for the client. */
+static int report_storage_error(const struct session *s, int error)
 {
-	if (error != 0)
-		log_rarely(LOG_ERR, "%s: its disk cannot be written: %s", s->who, strerror(error));
-	return error;
+	if (error == 0)
+		return 0;
+	log_rarely(LOG_ERR, "%s: its disk cannot be written: %s", s->who, strerror(error));
+	return error == ENOSPC || error == EDQUOT ? ENOSPC : EIO;
 }
 
 /* Only nodes draw conclusions from what they have read before a crash of the witness. */
@@ -327,7 +330,7 @@ static int recover_slots(struct session *s, uint64_t slots)
 	while (!is_over(s) && s->name.role == EXPORT_NODE &&
 	       (error = store_recover(store, slots, clock_now_ms() - clusters.start_ms)) == EAGAIN)
 		store_wait(store, WAIT_MS);
-	return is_over(s) ? ESHUTDOWN : log_storage_error(s, error);
+	return is_over(s) ? ESHUTDOWN : report_storage_error(s, error);
 }
 
 int session_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
@@ -385,7 +388,7 @@ static int write_blocks(struct session *s, const uint8_t *data, uint32_t size, u
 		s->sending_ms = (uint32_t)min_u64(
 			max_u64(SENDING_INTERVALS * interval_ms, SENDING_MIN_MS), SENDING_MAX_MS);
 	}
-	return log_storage_error(s, error);
+	return report_storage_error(s, error);
 }
 
 /* Replace the present disk with the completed new image. */
@@ -409,8 +412,8 @@ static int make_disk(struct session *s)
 	error = statedir_check_room(clusters.dir, store->name, clusters.disks_max);
 	if (error == 0)
 		error = store_replace(store, s->new_image);
-	if (log_storage_error(s, error) != 0)
-		return error;
+	if (error != 0)
+		return report_storage_error(s, error);
 	end_all(s->cluster, s);
 	s->new_image = NULL;
 	log_info("cluster %s: new quorum disk created by %s", store->name, s->peer);

@@ -88,13 +88,19 @@ static bool id_of(int fd, char id[STATEDIR_ID_SIZE])
 	return true;
 }
 
-static bool id_is_known(int dir, const char *cluster, int disk)
+/* out: same, whether this is the file that was recorded. returns: EIO if the storage cannot tell.
+ */
+static int id_compare(int dir, const char *cluster, int disk, bool *same)
 {
 	char known[STATEDIR_ID_SIZE] = "";
 	char id[STATEDIR_ID_SIZE];
+	ssize_t n = smallfile_read(dir, name_of(cluster, ID).text, O_NOFOLLOW, known,
+				   sizeof(known) - 1);
 
-	(void)smallfile_read(dir, name_of(cluster, ID).text, O_NOFOLLOW, known, sizeof(known) - 1);
-	return id_of(disk, id) && strcmp(known, id) == 0;
+	if (n < 0 && errno == EIO)
+		return EIO;
+	*same = id_of(disk, id) && strcmp(known, id) == 0;
+	return 0;
 }
 
 /* ---- progress ---- */
@@ -148,6 +154,7 @@ static int read_image(int fd, uint8_t *image)
 int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const char **why)
 {
 	struct stat st;
+	bool same = false;
 	int error = 0;
 
 	*why = NULL;
@@ -162,7 +169,9 @@ int statedir_load(int dir, const char *cluster, struct statedir_disk *d, const c
 		error = errno;
 	else if (!S_ISREG(st.st_mode) || st.st_size != HEADWIRE_DISK_SIZE)
 		*why = "it is not a regular file of 532480 bytes";
-	else if (!id_is_known(dir, cluster, d->fd))
+	else if (id_compare(dir, cluster, d->fd, &same) != 0)
+		error = EIO;
+	else if (!same)
 		*why = "it is a copy, for example from a backup, and may lack later writes; create "
 		       "the disk again with qarbctl disk init";
 	else
@@ -185,7 +194,10 @@ bool statedir_is_linked(const struct statedir_disk *d)
 {
 	struct stat st;
 
-	return fstat(d->fd, &st) == 0 && st.st_nlink != 0;
+	/* XFS fails even this call after an error of the storage. That has not removed the file. */
+	if (fstat(d->fd, &st) != 0)
+		return errno == EIO;
+	return st.st_nlink != 0;
 }
 
 bool statedir_has(int dir, const char *cluster)

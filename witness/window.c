@@ -8,6 +8,7 @@
 #include "witness/log.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
+#include "witness/storage_watch.h"
 
 int64_t window_export_size(const struct session *s)
 {
@@ -61,6 +62,8 @@ int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 			memcpy(out + WINDOWWIRE_LENGTH_SIZE, delta, length);
 			(void)delta_apply(s->mirror + r.offset, r.size, delta, length);
 		}
+		if (windowwire_has_padding(size, (uint32_t)length))
+			out[size - 1] = (uint8_t)storage_watch_state();
 	}
 	free(now);
 	return error;

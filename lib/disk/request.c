@@ -11,6 +11,7 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 
+#include "base/bytes.h"
 #include "base/util.h"
 #include "disk/diagnose.h"
 #include "sys/clock.h"
@@ -148,24 +149,61 @@ void witness_send(struct witness *w, struct witness_request *request)
 
 /* ---- replies ---- */
 
-/* in: error, the errno in the witness's reply. */
+static enum rc explain_with(struct witness *w, enum rc rc, const char *why)
+{
+	(void)snprintf(w->why, sizeof(w->why), "%s", why);
+	return rc;
+}
+
+/* An error code says less about the storage than the witness has said in an earlier reply. */
+static enum rc explain_storage(struct witness *w, enum storage_state state, const char *why)
+{
+	if (w->storage == STORAGE_WORKS)
+		w->storage = state;
+	return explain_with(w, RC_IO, why);
+}
+
+/* A witness of release 0.3.0 or earlier also sends EPERM if its storage is read-only.
+ * in: error, the errno in the witness's reply. */
 static enum rc explain_refusal(struct witness *w, int error)
 {
-	const char *text = "the witness cannot read or write its file";
+	if (error == ESHUTDOWN)
+		return explain_with(
+			w, RC_GONE,
+			"the witness closed the session: this node has connected again, "
+			"or the disk was replaced");
+	if (error == EINVAL)
+		return explain_with(w, RC_REFUSED, "the witness refuses the block: see its log");
+	if (error == EPERM && w->role == EXPORT_NODE)
+		return explain_storage(w, STORAGE_READ_ONLY,
+				       "the storage of the witness is read-only: see its log");
+	if (error == EPERM)
+		return explain_with(w, RC_REFUSED,
+				    "the witness refuses the write: its log says whether a disk is "
+				    "in the way or its storage is read-only");
+	if (error == ENOSPC)
+		return explain_storage(w, STORAGE_FULL,
+				       "no space left on the witness: see its log");
+	if (error == EIO)
+		return explain_storage(w, STORAGE_FAILS,
+				       "the storage of the witness has failed: see its log");
+	return explain_with(w, RC_IO, "the witness cannot read or write its file");
+}
 
-	if (error == ESHUTDOWN)
-		text = "the witness closed the session: this node has connected again, or the disk "
-		       "was replaced";
-	else if (error == EPERM)
-		text = "the witness refuses the write: it already has a quorum disk";
-	else if (error == EINVAL)
-		text = "the witness refuses the block: see its log";
-	else if (error == ENOSPC)
-		text = "no space left on the witness: see its log";
-	(void)snprintf(w->why, sizeof(w->why), "%s", text);
-	if (error == ESHUTDOWN)
-		return RC_GONE;
-	return error == EPERM || error == EINVAL ? RC_REFUSED : RC_IO;
+/* in: sent, a read that has succeeded. */
+static void take_storage_state(struct witness *w, struct transfer sent)
+{
+	const uint8_t *reply = sent.data;
+	enum storage_state state = STORAGE_WORKS;
+
+	if (reply == w->exchange->mirror.in) {
+		if (!windowwire_has_padding(sent.size, bytes_load_u32(reply)))
+			return;
+		state = storage_state_of_number(reply[sent.size - 1]);
+	}
+	/* An earlier witness never reports a failure here, not even after a write that failed. */
+	if (state != STORAGE_WORKS || w->exchange->error == 0)
+		w->storage = state;
 }
 
 /* in: error, an errno, or 0 if the witness has closed the connection. */
@@ -197,6 +235,8 @@ static enum rc take_reply(struct witness *w, int part)
 		x->request->rc[part] = rc;
 		return rc == RC_GONE ? RC_GONE : RC_OK;
 	}
+	if (part == REQUEST_READ)
+		take_storage_state(w, x->sent[part]);
 	if (x->sent[part].data == x->mirror.in)
 		rc = mirror_take(&x->mirror, x->request->part[part], x->sent[part]);
 	if (rc == RC_AGAIN) {

@@ -450,6 +450,8 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	w->why[0] = 0;
 	w->nbd = NULL;
 	w->exchange = NULL;
+	w->role = params->name->role;
+	w->storage = STORAGE_WORKS;
 	w->heard = w->rejected = w->banned = false;
 	if (open_descriptors(&d))
 		ending = try_all(&d);

@@ -7,6 +7,7 @@
 #define QARB_DISK_WITNESS_H
 
 #include "disk/mirror.h"
+#include "model/storage_state.h"
 #include "sys/keyfile.h"
 #include "wire/exportname.h"
 #include "wire/witnessaddr.h"
@@ -68,8 +69,10 @@ struct witness {
 	bool heard;		    /* while connecting: a server answered, even if it refused */
 	bool rejected; /* while connecting: other credentials might have been accepted */
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
-	struct exchange *exchange; /* NULL until the first request */
-	uint32_t round_trip_ms;	   /* as TCP measured it on the last connection that was used */
+	enum export_role role;
+	enum storage_state storage; /* as the last replies have shown it */
+	struct exchange *exchange;  /* NULL until the first request */
+	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
 	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */
 	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
 };

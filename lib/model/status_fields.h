@@ -217,7 +217,8 @@
 	X(NESTED, 6, 5, struct ipc_latency read, walk_latency(l, &r->read)) \
 	X(NESTED, 7, 5, struct ipc_latency write, walk_latency(l, &r->write)) \
 	X(TEXT, 8, 9, failure, IPCWIRE_WHY_SIZE) /* why it does not answer or is not open */ \
-	X(TEXT, 9, 9, key_warning, IPCWIRE_WHY_SIZE) /* why a witness's key file is not used */
+	X(TEXT, 9, 9, key_warning, IPCWIRE_WHY_SIZE) /* why a witness's key file is not used */ \
+	X(BYTE, 10, 10, enum storage_state, storage, STORAGE_STATE_LAST) /* of a witness */
 
 /* struct peer_status: one node, as its slot on one arbiter shows it. An arbiter that does not
  * answer has old data, so its metrics show no node as live or available. */

@@ -17,6 +17,7 @@
 #include "base/rc.h"
 #include "model/weight.h"
 #include "model/status.h"
+#include "model/storage_state.h"
 #include "wire/codec.h"
 
 /* Each release that changes a message has a new version. No release had the versions 6 and 7. */

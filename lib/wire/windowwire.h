@@ -3,6 +3,8 @@
  * The window of a witness: offsets beyond the disk, at which requests carry only deltas
  * (witness/README.md). Both ends of a connection keep a mirror of the disk, which begins as zeros.
  * The data of a request or reply is a length (u32), a delta against the mirror, and padding.
+ * The last byte of a reply's padding is an enum storage_state. Release 0.3.0 sends 0 and ignores
+ * it.
  */
 #ifndef QARB_WIRE_WINDOWWIRE_H
 #define QARB_WIRE_WINDOWWIRE_H
@@ -35,6 +37,12 @@ static inline bool windowwire_valid(struct window_range r)
 {
 	return r.size != 0 && (r.offset | r.size) % HEADWIRE_BLOCK_SIZE == 0 &&
 	       r.offset <= HEADWIRE_DISK_SIZE && r.size <= HEADWIRE_DISK_SIZE - r.offset;
+}
+
+/* in: size, of a reply; length, of its delta. A delta that does not fit is left out. */
+static inline bool windowwire_has_padding(uint32_t size, uint32_t length)
+{
+	return size > WINDOWWIRE_LENGTH_SIZE && length != size - WINDOWWIRE_LENGTH_SIZE;
 }
 
 static inline uint64_t windowwire_offset(struct window_range r)

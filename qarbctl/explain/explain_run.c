@@ -339,11 +339,13 @@ void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t
 {
 	FOR_EACH_SLOT (k, h->members) {
 		const struct health_node *n = &h->node[k];
+		bool recorded = arbiters_are_majority(n->reached & ~h->without_storage,
+						      h->s->arb.arbiter_count);
 
 		for (uint32_t i = 0; i < list->count; i++)
 			if (list->node_id[i] == n->node_id)
 				weight[i] = n->peer->weight;
-		if ((h->voters & slot_bit(k)) == 0)
+		if ((h->voters & slot_bit(k)) == 0 || !recorded)
 			(void)members_add(&s->cut_off, n->node_id);
 		if (n->peer->live && !n->peer->fit)
 			(void)members_add(&s->unfit, n->node_id);

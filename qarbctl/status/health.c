@@ -112,6 +112,7 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 	uint32_t total = 0, votes = 0, most = 0, device = s->device_votes;
 	bool all_vote = true;
 
+	failed |= h->without_storage;
 	for (uint32_t i = 0; i < s->node_count; i++) {
 		bool voter = (h->voters & slot_bit(i)) != 0;
 		bool loses = voter && !arbiters_are_majority(h->node[i].reached & ~failed,
@@ -143,6 +144,7 @@ static bool survives_split(void)
 	if (count == 2)
 		return (h->members & ~h->fatal_nodes) != 0;
 	return count > 2 && h->voters == h->members &&
+	       arbiters_are_majority(h->reached & ~h->without_storage, h->s->arb.arbiter_count) &&
 	       (h->s->arb.policy.algorithm == ALGORITHM_LMS ||
 		(count == h->s->node_count && h->able == h->members));
 }
@@ -243,6 +245,15 @@ static void report_arbiter(const struct health_node *n)
 				   witness ? "network path" : "storage path", lost));
 }
 
+static void report_storage(uint32_t k)
+{
+	const struct ipc_disk *d = &h->s->disk[k];
+
+	report(status_text("the storage of arbiter %s %s, so it cannot decide a failover", d->name,
+			   storage_state_text(d->storage)),
+	       status_text("on the host of %s, %s", d->name, storage_state_remedy(d->storage)));
+}
+
 static void check_facts(const char *const (*advice)[2], size_t count)
 {
 	const struct facts *facts = statusfacts_collect(h->s);
@@ -269,6 +280,8 @@ static enum health_verdict diagnose(void)
 				   health_names(h, ~h->members, false, "and")),
 		       "start the missing nodes");
 	exposed = h->problem[0] != 0 || h->fatal_nodes != 0 || h->fatal_arbiters != 0;
+	if (h->without_storage != 0)
+		report_storage(slot_first(h->without_storage));
 	check_nodes(STOPPED, SPLIT);
 	/* A member without the vote comes first. Only this node knows why it has none. */
 	for (size_t i = 0; i < ARRAY_SIZE(order); i++)
@@ -329,6 +342,9 @@ static const char *foresee(void)
 const struct health *health_judge(const struct ipc_response *r)
 {
 	*h = (struct health){ .r = r, .s = &r->status };
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
+		if (h->s->disk[k].storage != STORAGE_WORKS && !h->s->arb.disk[k].idle)
+			h->without_storage |= 1U << k;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		survey_node(&h->node[i], i);
 	for (uint8_t i = slot_first(h->members); i < NODES_MAX; i = slot_next(h->members, i))

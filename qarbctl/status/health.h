@@ -34,6 +34,7 @@ struct health {
 	uint64_t able;	      /* members that can run resources */
 	uint64_t fatal_nodes; /* the cluster would not survive the loss of one of these */
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
+	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */
 };
 

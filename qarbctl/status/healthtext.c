@@ -79,11 +79,14 @@ static void print_row(const struct health *h, uint32_t i, size_t width)
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
 		const char *text = known && (n->reached >> k & 1) != 0 ? "ok" : "?";
 		bool lost = (n->lost >> k & 1) != 0;
+		bool no_storage = (h->without_storage >> k & 1) != 0;
 		uint64_t ms = n->lost_ms[k];
 
 		if (lost)
 			text = ms != UINT64_MAX ? status_text("LOST %s", status_time(ms)) : "LOST";
-		print_cell(lost ? RED : PLAIN, arbiter_width(h, k), text);
+		else if (no_storage)
+			text = "NO STORAGE";
+		print_cell(lost || no_storage ? RED : PLAIN, arbiter_width(h, k), text);
 	}
 	print_cell(PLAIN, 0, status_text("%s\n", n->note));
 }

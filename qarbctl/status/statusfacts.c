@@ -190,6 +190,9 @@ static void check_arbiter(const struct scope *w)
 		ADD(w, KEY_UNUSABLE, 0, w->device->key_warning);
 	if (d->idle)
 		return;
+	if (w->device->storage != STORAGE_WORKS)
+		ADD(w, WITNESS_STORAGE, 0, storage_state_text(w->device->storage),
+		    storage_state_remedy(w->device->storage));
 	if (d->foreign)
 		ADD(w, FOREIGN, 0);
 	else if (d->phase == DISK_OUT)

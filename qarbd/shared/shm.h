@@ -84,6 +84,7 @@ struct shm_disk {
 struct shm_trouble {
 	char failure[IPCWIRE_WHY_SIZE];
 	char key_warning[IPCWIRE_WHY_SIZE];
+	enum storage_state storage; /* of a witness */
 };
 
 struct shm_diskio {

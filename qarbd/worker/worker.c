@@ -73,16 +73,29 @@ static void worker_publish(struct worker *w)
 	shm_wake(w->m, PROC_DECIDER);
 }
 
+static void worker_log_storage(const struct worker *w, enum storage_state state)
+{
+	if (state != STORAGE_WORKS)
+		log_err("arbiter=%s: the storage of the witness %s, so it cannot decide a failover",
+			w->config->name, storage_state_text(state));
+	else if (w->remote->w.nbd != NULL)
+		log_info("arbiter=%s: the storage of the witness works again", w->config->name);
+}
+
 /* Tell the status why the arbiter cannot be used.  in: why, empty if it can. */
 static void worker_report(void *context, const char *why)
 {
 	struct worker *w = context;
-	struct shm_trouble now = { "", "" };
+	struct shm_trouble now = { "", "", STORAGE_WORKS };
 
 	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
-	if (w->remote != NULL)
+	if (w->remote != NULL) {
 		(void)snprintf(now.key_warning, sizeof(now.key_warning), "%s",
 			       w->remote->rekey.warning);
+		now.storage = w->remote->w.storage;
+		if (now.storage != w->trouble.storage)
+			worker_log_storage(w, now.storage);
+	}
 	if (memcmp(&now, &w->trouble, sizeof(now)) == 0)
 		return;
 	w->trouble = now;

@@ -94,7 +94,8 @@ END {
 	if (has("cost-qarb", "ns") || has("cost-100", "ns"))
 		print "Costs are extrapolated from the time watched. They leave out starts, failovers and rarer events:\n" \
 			"0 flushes in N seconds only shows that there are fewer than 86400 / N regular ones a day.\n" \
-			"An idle node causes one flush in 65536 heartbeats, which is about five a day."
+			"An idle node causes one flush in 65536 heartbeats, which is about five a day.\n" \
+			"The test of the storage adds one in 30 s for the whole witness."
 	if (has("scale", "chosen"))
 		print "A gap lasts from the start of a heartbeat to the end of the next one; the lease is 1125 ms.\n" \
 			"The nodes share this machine's CPUs with the witness, which makes starts and restarts slower.\n" \

@@ -25,6 +25,7 @@ static struct {
 static struct path {
 	bool cut, busy;
 	const char *failure; /* as the I/O process reports it */
+	enum storage_state storage;
 	uint64_t since_ms;
 	struct action request;
 	struct slot block;
@@ -216,6 +217,7 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 		(void)snprintf(d->name, NAME_SIZE, "%s%u", shape.disks ? "san" : "w", k + 1);
 		if (!shape.disks)
 			(void)snprintf(d->device, sizeof(d->device), "witness:w%u/web", k + 1);
+		d->storage = paths[i][k].storage;
 		if (paths[i][k].cut && paths[i][k].failure != NULL)
 			(void)snprintf(d->failure, sizeof(d->failure), "%s", paths[i][k].failure);
 	}

@@ -236,6 +236,42 @@ static void the_only_arbiter_is_away(void **state)
 	free(l);
 }
 
+/* The nodes have the vote, because the witness keeps their heartbeats in memory. */
+static void the_only_witness_cannot_write(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	paths[0][0].storage = STORAGE_READ_ONLY;
+	assert_golden(l, 0, "witness-storage");
+	assert_int_equal(winner(l, 0), 2);
+	status_of(l, 0);
+	assert_printed("the storage of the witness is read-only, so it cannot decide a failover");
+	paths[0][0].storage = STORAGE_FULL;
+	health_of(l, 0, 0);
+	assert_printed("do:      on the host of w1, free space in the state directory\n");
+	paths[0][0].storage = STORAGE_WORKS;
+	health_of(l, 0, 0);
+	assert_printed("HEALTHY\n");
+	free(l);
+}
+
+static void one_and_then_two_of_three_witnesses_cannot_write(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 3 });
+
+	(void)state;
+	paths[0][1].storage = STORAGE_HANGS;
+	health_of(l, 0, 0);
+	assert_printed("AT RISK, but has quorum\nproblem: the storage of arbiter w2 hangs");
+	assert_true(health_judge(&shown)->survives_split);
+	paths[0][2].storage = STORAGE_FAILS;
+	cluster_ask(l, 0, 0);
+	assert_false(health_judge(&shown)->survives_split);
+	paths[0][1].storage = paths[0][2].storage = STORAGE_WORKS;
+	free(l);
+}
+
 static void the_loser_of_a_split(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -432,6 +468,8 @@ int main(void)
 		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),
 		cmocka_unit_test(the_only_arbiter_is_away),
+		cmocka_unit_test(the_only_witness_cannot_write),
+		cmocka_unit_test(one_and_then_two_of_three_witnesses_cannot_write),
 		cmocka_unit_test(the_loser_of_a_split),
 		cmocka_unit_test(a_member_has_no_qarbd),
 		cmocka_unit_test(a_cold_start_waits),

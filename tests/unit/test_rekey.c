@@ -144,7 +144,7 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 
 static void wait_for_failure(const struct shm *m, const char *words)
 {
-	struct shm_trouble t = { "?", "" };
+	struct shm_trouble t = { "?", "", STORAGE_WORKS };
 
 	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == NULL : t.failure[0] != 0; i++) {
 		if (i == 6000)

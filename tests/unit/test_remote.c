@@ -36,6 +36,73 @@ static void blocks_are_written_and_read(void **state)
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 }
 
+static int witness_error; /* of each reply; 0: as the witness has sent it */
+
+int __real_nbd_get_errno(void);
+int __wrap_nbd_get_errno(void);
+int __wrap_nbd_get_errno(void)
+{
+	return witness_error != 0 ? witness_error : __real_nbd_get_errno();
+}
+
+static enum storage_state storage_in_status(void)
+{
+	struct shm_trouble trouble = { .storage = STORAGE_WORKS };
+
+	(void)LATEST_GET(&shm->diskio[0].trouble, &trouble);
+	return trouble.storage;
+}
+
+static void read_header(void)
+{
+	submit(&shm->diskio[0].read, 0, HEADWIRE_SLOT_OFFSET);
+	assert_true(ended(&shm->diskio[0].read, PATIENCE_MS));
+	assert_int_equal(shm->diskio[0].read.rc, RC_OK);
+}
+
+/* The journal is created by the first block, which a directory in its place lets fail. */
+static void fail_to_store_a_block(struct shm_disk *disk, char journal[BLKDEV_PATH_SIZE])
+{
+	start_with_disk(disk);
+	witness_error = 0; /* the worker has its own copy */
+	fixture_path("state/journal.0", journal);
+	assert_int_equal(mkdir(journal, 0700), 0);
+	submit_block(disk, 1);
+	assert_true(ended(&shm->diskio[0].write, PATIENCE_MS));
+	assert_int_equal(shm->diskio[0].write.rc, RC_IO);
+}
+
+static void the_state_of_the_storage_reaches_the_status(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	char journal[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	fail_to_store_a_block(&disk, journal);
+	expect_logged("write failed: the storage of the witness has failed");
+	read_header();
+	assert_int_equal(storage_in_status(), STORAGE_FAILS);
+	assert_int_equal(rmdir(journal), 0);
+	submit_block(&disk, 2);
+	assert_true(ended(&shm->diskio[0].write, PATIENCE_MS));
+	read_header();
+	assert_int_equal(storage_in_status(), STORAGE_WORKS);
+	expect_logged("the storage of the witness works again");
+}
+
+/* A witness of release 0.3.0 sends EROFS as EPERM. */
+static void read_only_storage_of_an_earlier_witness_is_named(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	char journal[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	witness_error = EPERM;
+	fail_to_store_a_block(&disk, journal);
+	expect_logged("write failed: the storage of the witness is read-only");
+	assert_int_equal(storage_in_status(), STORAGE_READ_ONLY);
+}
+
 /* The worker finds both requests when it wakes up. */
 static void submit_round(const struct shm_disk *disk, uint64_t sequence)
 {
@@ -294,6 +361,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		with_witness(blocks_are_written_and_read),
+		with_witness(the_state_of_the_storage_reaches_the_status),
+		with_witness(read_only_storage_of_an_earlier_witness_is_named),
 		with_witness(the_read_does_not_wait_for_the_reply_to_the_write),
 		with_witness(a_witness_without_a_window_gets_plain_blocks),
 		with_witness(a_slow_witness_keeps_its_connection),

@@ -261,9 +261,10 @@ static void storage_that_fails_or_hangs_is_an_error(void **state)
 {
 	(void)state;
 	assert_int_equal(status_with((struct journal_stats){ .errors = 2, .last_error = EIO }), 1);
-	assert_printed("error: the last write to the storage failed: Input/output error\n");
+	assert_printed("error: the last write to the storage failed: Input/output error; no ");
 	assert_int_equal(status_with((struct journal_stats){ .flush_us_running = 7000000 }), 1);
-	assert_printed("error: a write to the storage has been hanging for 7 s\n");
+	assert_printed("error: a write to the storage has been hanging for 7 s; no failover ");
+	assert_printed(": see the kernel log, and repair or replace the storage\n");
 	assert_int_equal(
 		status_with((struct journal_stats){ .errors = 2, .flush_us_recent_max = 7000000 }),
 		0);

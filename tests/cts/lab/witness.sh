@@ -303,6 +303,50 @@ scene_witness_blinks()
 	lab_expect voting node1 node2
 }
 
+# Both nodes have the vote and must keep it, and the witness has nothing left to write.
+scene_witness_idle()
+{
+	scene_both_vote
+	lab_expect steady node1 node2
+	lab_expect casting node1 node2
+	scene_health ': HEALTHY' node1 node2
+	sleep 8
+}
+
+# All writes to the filesystem of the witness hang. No signal ends such a write, so a process outside the test
+# cluster thaws the filesystem when this shell closes the pipe, however the shell ends.
+lab_witness_freeze()
+{
+	local directory
+	exec {directory}<"/proc/$(lab_node_pid witness)/root$LAB_WITNESS_STATE"
+	# Never freeze a filesystem of the machine itself.
+	[[ $(stat -L -c %d "/proc/self/fd/$directory") == "$(stat -c %r "$(<"$LAB_DIR/disk/witness.dev")")" ]] ||
+		lab_fail "the state of the witness is not on its loop device"
+	fsfreeze -f "/proc/self/fd/$directory" || lab_fail "the filesystem of the witness cannot be frozen"
+	exec {LAB_THAW}> >(
+		trap '' INT TERM HUP
+		read -r -t 90
+		fsfreeze -u "/proc/self/fd/$directory"
+	)
+	exec {directory}<&-
+}
+
+lab_witness_thaw() { echo >&"$LAB_THAW"; }
+
+# The storage has just failed, and everybody says so within a minute:
+# scene_witness_storage_failed WORDS-OF-THE-NODES WORDS-OF-THE-WITNESS
+scene_witness_storage_failed()
+{
+	local program said="UNPROTECTED.* problem: the storage of arbiter witness $1.* do: on the host of witness, "
+	program=$(lab_program witness qarb-witness)
+	lab_demand 55 reported "health names the storage" lab_health_says node1 "$said"
+	scene_health "$said.*not survive: the loss of node1 or node2 a network split" node1 node2
+	lab_answers witness 1 ": failing.*error: .*$2.*repair or replace" "$program" status
+	lab_answers witness 1 'qarb_witness_storage_state [1-4]' "$program" status --output-as=prometheus
+	lab_demand 5 reported "the witness logs the failure" lab_witness_said "$2"
+	lab_demand 5 reported "node1 logs the failure" scene_logged node1 "the storage of the witness $1"
+}
+
 # These nodes have the vote within 40 s, and none of them has ever seen a disk that was rolled back.
 scene_vote_returns()
 {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2153
-SCENARIO_TEXT="The cluster is idle for 15 s: the witness writes nothing to its storage"
+SCENARIO_TEXT="The cluster is idle for 35 s: the witness writes to its storage, which keeps a disk awake, but only a few blocks"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
@@ -24,8 +24,8 @@ scenario()
 	sleep 12
 	before=$(sectors_written)
 	((before > 0)) || lab_fail "the kernel does not count the writes to a loop device"
-	sleep 15
+	sleep 35
 	written=$(($(sectors_written) - before))
-	((written == 0)) || lab_blame idle "the witness wrote $written sectors in 15 s"
+	((written > 0 && written <= 256)) || lab_blame idle "the witness wrote $written sectors in 35 s"
 	lab_expect voting node1 node2
 }
