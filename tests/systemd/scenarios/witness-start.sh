@@ -35,10 +35,17 @@ step "status notices that the service cannot read it" within 10 not on arbiter q
 step "a restart repairs its owner" restart
 step "it serves" on arbiter qarb-witness status
 
-step "a key file is damaged" on arbiter sh -c "echo damaged >$tls/cluster-other.psk"
-step "the start fails" not restart
-step "the log names the file" within 10 says 'cluster-other.psk:1: expected a key'
+step "the key file of one cluster is damaged" on arbiter sh -c "echo damaged >$tls/cluster-other.psk"
+step "it starts" restart
+step "the key of another cluster works" opens "$tls/cluster-lab.psk"
+step "status fails" not on arbiter qarb-witness status
+step "status names the file" on arbiter sh -c "qarb-witness status | grep -F 'cluster-other.psk:1: expected a key'"
 step "the file is deleted" on arbiter rm "$tls/cluster-other.psk"
+
+step "the shared key is damaged" on arbiter sh -c "cp $key /root/copy && echo damaged >$key"
+step "the start fails" not restart
+step "the log names the file" within 10 says 'keys.psk:1: expected a key'
+step "the file is repaired" on arbiter cp /root/copy "$key"
 
 step "another program has the port" on arbiter sh -c 'systemctl stop qarb-witness && nbdkit -P /run/other.pid null'
 step "the start fails" not restart
