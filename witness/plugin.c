@@ -40,8 +40,13 @@ static int plugin_config(const char *key, const char *value)
 		*path = nbdkit_absolute_path(value);
 		return *path != NULL ? 0 : -1;
 	}
-	if (strcmp(key, "background") == 0)
+	if (strcmp(key, "background") == 0) {
+		/* qarb-witness always gives this parameter. If its LD_PRELOAD has failed, nbdkit
+		 * has asked to exit with the parent. Otherwise preload_prctl() ignores this call,
+		 * too. */
+		(void)prctl(PR_SET_PDEATHSIG, 0);
 		return nbdkit_parse_int("background", value, &plugin_parent);
+	}
 	if (strcmp(key, "clusters") == 0) {
 		if (nbdkit_parse_uint32_t("clusters", value, &clusters.disks_max) != 0)
 			return -1;
@@ -111,8 +116,6 @@ static bool report_ready(void)
 		clock_sleep_ms(100);
 	if (plugin_parent < 0)
 		return true;
-	/* nbdkit 1.32 exits with its parent even if it was not asked to. */
-	(void)prctl(PR_SET_PDEATHSIG, 0);
 	log_to_syslog();
 	null = open("/dev/null", O_RDWR | O_CLOEXEC);
 	for (int fd = 0; fd <= STDERR_FILENO; fd++)

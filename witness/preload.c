@@ -3,9 +3,12 @@
  * nbdkit tells a plugin neither the socket of a connection nor the key that its client has proved.
  * So qarb-witness also loads the plugin with LD_PRELOAD, and the plugin wraps two functions that
  * nbdkit calls. If that fails, nbdkit checks clients against keys.psk, and only shared keys work.
+ * A third wrapper keeps nbdkit from exiting with its parent.
  */
 #include <dlfcn.h>
 #include <gnutls/gnutls.h>
+#include <linux/prctl.h>
+#include <stdarg.h>
 #include <string.h>
 #include <sys/socket.h>
 
@@ -17,6 +20,7 @@
 
 int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size) WRAPS("getpeername");
 int preload_handshake(gnutls_session_t session) WRAPS("gnutls_handshake");
+int preload_prctl(int option, ...) WRAPS("prctl");
 
 static gnutls_psk_server_credentials_t preload_credentials;
 _Thread_local int preload_socket = -1;
@@ -30,6 +34,24 @@ int preload_getpeername(int fd, struct sockaddr *address, socklen_t *size)
 	*(void **)&next = dlsym(RTLD_NEXT, "getpeername");
 	preload_socket = fd;
 	return next(fd, address, size);
+}
+
+/* nbdkit 1.32 asks for SIGTERM at its parent's exit even without --exit-with-parent. It does so
+ * before it loads the plugin, so the plugin could undo that only after a moment of danger. */
+int preload_prctl(int option, ...)
+{
+	__typeof__(&preload_prctl) next;
+	unsigned long argument[4];
+	va_list ap;
+
+	if (option == PR_SET_PDEATHSIG)
+		return 0;
+	va_start(ap, option);
+	for (int i = 0; i < 4; i++)
+		argument[i] = va_arg(ap, unsigned long);
+	va_end(ap);
+	*(void **)&next = dlsym(RTLD_NEXT, "prctl");
+	return next(option, argument[0], argument[1], argument[2], argument[3]);
 }
 
 static int look_up(gnutls_session_t session, const char *name, gnutls_datum_t *secret)
