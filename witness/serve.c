@@ -20,6 +20,7 @@
 #include <unistd.h>
 
 #include "base/util.h"
+#include "witness/filesystem.h"
 #include "witness/keyring.h"
 #include "witness/options.h"
 
@@ -173,11 +174,18 @@ int serve_run(const struct witness_options *c, int dir)
 {
 	const char *shared = word("%s/" KEYRING_SHARED, c->keys);
 	const char *given = getenv("LISTEN_PID");
+	struct filesystem_flaw flaw;
 	struct rlimit files;
 
 	(void)umask(077);
 	if (access(c->state, W_OK | X_OK) != 0)
 		return commands_refuse_state(c, errno);
+	if (filesystem_find_flaw(dir, &flaw)) {
+		if (flaw.refused)
+			return command_refuse(COMMAND_UNSAFE, "--state=%s: %s", c->state,
+					      flaw.text);
+		command_warn("--state=%s: %s", c->state, flaw.text);
+	}
 	if (!c->tls)
 		command_warn(
 			"--tls=off: anyone who can reach port %u can read and write every disk",

@@ -8,6 +8,7 @@
 #include <sys/statvfs.h>
 #include <time.h>
 
+#include "witness/filesystem.h"
 #include "witness/options.h"
 #include "witness/store.h"
 
@@ -141,10 +142,6 @@ static void print_details(const struct status *status)
 		(void)puts("warning: no further cluster can create a disk: raise --clusters");
 	if (s->flush_max_us > STATUS_SLOW_US)
 		(void)puts("warning: the storage is slow, which delays a failover");
-	if (s->warning[0] != 0)
-		(void)printf("warning: %s\n", s->warning);
-	if (s->error[0] != 0)
-		(void)printf("error: %s\n", s->error);
 }
 
 static void print_text(const struct status *s)
@@ -161,6 +158,10 @@ static void print_text(const struct status *s)
 	else if (state != SERVICE_STOPPED)
 		(void)puts("info: no details: the service is from an earlier release and needs a "
 			   "restart, or it could not create " SERVICE_SOCKET);
+	if (s->service.warning[0] != 0)
+		(void)printf("warning: %s\n", s->service.warning);
+	if (s->service.error[0] != 0)
+		(void)printf("error: %s\n", s->service.error);
 }
 
 /* Only a disk without a connected node can be one that the service refuses. Opening the journal
@@ -184,6 +185,19 @@ static void check_disks(int dir, struct status *s)
 	}
 }
 
+/* What the service itself reports is more urgent. */
+static void check_filesystem(int dir, struct service *s)
+{
+	struct filesystem_flaw flaw;
+	char *text;
+
+	if (!filesystem_find_flaw(dir, &flaw))
+		return;
+	text = flaw.refused ? s->error : s->warning;
+	if (text[0] == 0)
+		(void)snprintf(text, SERVICE_TEXT_SIZE, "%s", flaw.text);
+}
+
 /* returns: 0 or an errno. */
 static int collect(int dir, struct status *s)
 {
@@ -196,6 +210,7 @@ static int collect(int dir, struct status *s)
 		error = statedir_walk(dir, add_cluster, s);
 	if (error == 0 && s->service.state == SERVICE_ANSWERS)
 		check_disks(dir, s);
+	check_filesystem(dir, &s->service);
 	return error;
 }
 

@@ -82,7 +82,7 @@ void status_print_json(const struct status *s)
 	FIELD(&e, "error", FIELD_IF(service->error[0] != 0, service->error),
 	      "Why the service is failing, as free text.");
 	FIELD(&e, "warning", FIELD_IF(service->warning[0] != 0, service->warning),
-	      "Overload, or what its certificate needs, as free text.");
+	      "Overload, or what its certificate or filesystem needs, as free text.");
 	print_numbers(&e, s);
 	field_open(&e, FIELD_LIST, "clusters", "The clusters that have a disk here.");
 	for (uint32_t i = 0; i < s->count; i++) {
