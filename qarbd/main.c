@@ -92,6 +92,7 @@ static int main_check_config(const char *path)
 	if (confile_read(path, items, error, sizeof(error)) != RC_OK)
 		return command_refuse(COMMAND_FAILED, "%s", error);
 	if (config_parse(items, &config, &problems) == RC_OK &&
+	    sbdfile_spares(NULL, &config.policy, &problems) &&
 	    sbdfile_allows(NULL, &config.policy, &problems)) {
 		(void)printf("%s: good: %u nodes, %u arbiters, dead_ms %u\n", path,
 			     config.nodes.count, config.policy.arbiter_count,

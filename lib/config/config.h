@@ -110,6 +110,12 @@ typedef bool sbdfile_ask(const char *device, uint32_t *seconds);
  * returns: RC_OK | RC_NOTFOUND, RC_IO: the given path cannot be opened or read. */
 RC_MUST_CHECK enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 				   struct config_problems *warnings);
+/* Check that an sbd without a disk does not reset this node because of sync_timeout.
+ * in and out: as for sbdfile_allows(). */
+bool sbdfile_spares(const char *path, const struct policy *y, struct config_problems *problems);
+/* sbd reads its file only when it starts. Check that a running sbd without a disk has the timeout
+ * of its file, unless sbd's default is long enough.  out: as for sbdfile_allows(). */
+bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems);
 /* Check that sbd does not rule out end_consensus.  in: path, as for sbdfile_warn().
  * out: problems, with the reason as the only line if the result is false. */
 bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems);

@@ -5,8 +5,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/number.h"
 #include "config/config_parser.h"
+#include "config/duration.h"
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
@@ -15,8 +15,9 @@
 #define SBDFILE_DEFAULT "5"
 #endif
 
+#define SBDFILE_PID "/run/sbd.pid"
+
 enum {
-	SBDFILE_MAX_S = 4000000,
 	SBDFILE_LINE_SIZE = 400,
 };
 
@@ -24,6 +25,8 @@ struct sbdfile {
 	const char *path;
 	char timeout[SBDFILE_LINE_SIZE];
 	char devices[SBDFILE_LINE_SIZE];
+	char options[SBDFILE_LINE_SIZE];
+	const char *timeout_key; /* where the timeout is set */
 	bool has_lines;
 	bool has_disk;
 };
@@ -64,32 +67,38 @@ static void sbdfile_warn_of_disks(char *devices, sbdfile_ask *ask, const struct 
 	else if ((uint64_t)seconds * 1000 <= y->sync_timeout_ms)
 		config_problem(warnings,
 			       "SBD_DEVICE = %.100s: its watchdog timeout is %u s but must be "
-			       "above %u ms (quorum.device.sync_timeout), or a node that waits for "
-			       "a decision would be reset",
+			       "above %u ms (quorum.device.sync_timeout), or sbd resets every node "
+			       "that loses this disk",
 			       device, seconds, y->sync_timeout_ms);
 }
 
-/* A ring may wait for the arbiter for as long as sync_timeout. During that time corosync
- * delivers nothing. sbd lets the watchdog fire if the cluster is silent for longer than sbd's
- * own timeout. */
-static void sbdfile_warn_of_timeout(const char *timeout, const char *path, const struct policy *y,
+/* sbd distrusts the quorum of any device whose sync_timeout is longer than its watchdog's timeout.
+ * Without a disk, it then resets the node at once. With equal times, it resets a node whose ring
+ * waits for the arbiter, because corosync delivers nothing meanwhile.
+ * returns: whether it added a line. */
+static bool sbdfile_warn_of_timeout(const struct sbdfile *s, const struct policy *y,
 				    struct config_problems *warnings)
 {
-	uint64_t seconds;
+	bool given = s->timeout[0] != 0;
+	uint64_t ms;
 
-	if (!number_read(timeout[0] != 0 ? timeout : SBDFILE_DEFAULT, SBDFILE_MAX_S, &seconds))
-		config_problem(
-			warnings,
-			"SBD_WATCHDOG_TIMEOUT = %.100s (%s): must be a whole number of seconds, up "
-			"to %d: otherwise it cannot be compared with quorum.device.sync_timeout",
-			timeout, path, SBDFILE_MAX_S);
-	else if (seconds * 1000 <= y->sync_timeout_ms)
+	if (!duration_read(given ? s->timeout : SBDFILE_DEFAULT, &ms)) {
 		config_problem(warnings,
-			       "SBD_WATCHDOG_TIMEOUT = %s (%s): must be above %u ms "
-			       "(quorum.device.sync_timeout), or a node that waits for a decision "
-			       "would be reset",
-			       timeout[0] != 0 ? timeout : "(not given: " SBDFILE_DEFAULT ")", path,
-			       y->sync_timeout_ms);
+			       "%s = %.100s (%s): must be a whole number of seconds: otherwise it "
+			       "cannot be compared with quorum.device.sync_timeout",
+			       s->timeout_key, s->timeout, s->path);
+		return true;
+	}
+	/* sbd counts whole seconds. */
+	if (ms / 1000 * 1000 > y->sync_timeout_ms)
+		return false;
+	config_problem(warnings,
+		       "%s = %s (%s): must be above %u ms (quorum.device.sync_timeout), or sbd "
+		       "resets this node: choose a shorter token, or first raise that timeout and "
+		       "restart the cluster",
+		       s->timeout_key, given ? s->timeout : "(not given: " SBDFILE_DEFAULT ")",
+		       s->path, y->sync_timeout_ms);
+	return true;
 }
 
 bool sbd_is_enabled(void)
@@ -98,6 +107,32 @@ bool sbd_is_enabled(void)
 
 	return lstat("/etc/systemd/system/corosync.service.requires/sbd.service", &st) == 0 ||
 	       lstat("/etc/systemd/system/pacemaker.service.requires/sbd.service", &st) == 0;
+}
+
+/* An sbd that was disabled runs on until corosync stops. */
+static bool sbdfile_is_in_use(void)
+{
+	return sbd_is_enabled() || access(SBDFILE_PID, F_OK) == 0;
+}
+
+/* sbd's option -1 overrides SBD_WATCHDOG_TIMEOUT. */
+static void sbdfile_take_options(struct sbdfile *s)
+{
+	char *rest = NULL;
+
+	for (const char *word = strtok_r(s->options, " \t", &rest); word != NULL;
+	     word = strtok_r(NULL, " \t", &rest)) {
+		const char *value = word + 2;
+
+		if (strncmp(word, "-1", 2) != 0)
+			continue;
+		if (value[0] == 0)
+			value = strtok_r(NULL, " \t", &rest);
+		if (value == NULL)
+			return;
+		(void)snprintf(s->timeout, sizeof(s->timeout), "%s", value);
+		s->timeout_key = "-1 in SBD_OPTS";
+	}
 }
 
 /* in: path, NULL for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
@@ -110,7 +145,7 @@ static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 	if (path == NULL)
 		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
 							     : "/etc/sysconfig/sbd";
-	*s = (struct sbdfile){ .path = path };
+	*s = (struct sbdfile){ .path = path, .timeout_key = "SBD_WATCHDOG_TIMEOUT" };
 	f = fopen(path, "re");
 	if (f == NULL)
 		return RC_NOTFOUND;
@@ -118,7 +153,9 @@ static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 		s->has_lines = true;
 		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", s->timeout);
 		sbdfile_take(line, "SBD_DEVICE=", s->devices);
+		sbdfile_take(line, "SBD_OPTS=", s->options);
 	}
+	sbdfile_take_options(s);
 	s->has_disk = s->devices[strspn(s->devices, "; \t")] != 0;
 	rc = ferror(f) != 0 ? RC_IO : RC_OK;
 	(void)fclose(f);
@@ -129,15 +166,55 @@ enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 		     struct config_problems *warnings)
 {
 	struct sbdfile s;
-	enum rc rc = path != NULL || sbd_is_enabled() ? sbdfile_read(path, &s) : RC_NOTFOUND;
+	enum rc rc = path != NULL || sbdfile_is_in_use() ? sbdfile_read(path, &s) : RC_NOTFOUND;
 
 	if (rc != RC_OK)
 		return path != NULL ? rc : RC_OK;
 	if (!s.has_disk)
-		sbdfile_warn_of_timeout(s.timeout, s.path, y, warnings);
+		(void)sbdfile_warn_of_timeout(&s, y, warnings);
 	else if (ask != NULL)
 		sbdfile_warn_of_disks(s.devices, ask, y, warnings);
 	return RC_OK;
+}
+
+/* An empty given file means "no sbd". sbdfile_warn() reports an unreadable one.
+ * returns: whether this node has sbd. */
+static bool sbdfile_find(const char *path, struct sbdfile *s)
+{
+	if (path == NULL && !sbdfile_is_in_use())
+		return false;
+	(void)sbdfile_read(path, s);
+	return path == NULL || s->has_lines;
+}
+
+bool sbdfile_spares(const char *path, const struct policy *y, struct config_problems *problems)
+{
+	struct sbdfile s;
+
+	if (!sbdfile_find(path, &s) || s.has_disk)
+		return true;
+	problems->count = 0;
+	return !sbdfile_warn_of_timeout(&s, y, problems);
+}
+
+bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems)
+{
+	struct stat started, edited;
+	struct sbdfile s;
+	uint64_t default_ms = 0;
+
+	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
+	if (y->sync_timeout_ms < default_ms || !sbdfile_find(NULL, &s) || s.has_disk)
+		return true;
+	if (stat(SBDFILE_PID, &started) != 0 || stat(s.path, &edited) != 0 ||
+	    edited.st_mtime <= started.st_mtime)
+		return true;
+	problems->count = 0;
+	config_problem(problems,
+		       "%s was edited after sbd started, and sbd resets this node if its old "
+		       "watchdog timeout is below %u ms: first restart the cluster on this node",
+		       s.path, y->sync_timeout_ms);
+	return false;
 }
 
 /* Without a disk, sbd resets a node only after it has lost quorum. If the qarbd of a cut-off node
@@ -146,11 +223,7 @@ bool sbdfile_allows(const char *path, const struct policy *y, struct config_prob
 {
 	struct sbdfile s;
 
-	if (!y->end_consensus || (path == NULL && !sbd_is_enabled()))
-		return true;
-	/* An empty given file means "no sbd". sbdfile_warn() reports an unreadable one. */
-	(void)sbdfile_read(path, &s);
-	if (s.has_disk || (path != NULL && !s.has_lines))
+	if (!y->end_consensus || !sbdfile_find(path, &s) || s.has_disk)
 		return true;
 	problems->count = 0;
 	config_problem(

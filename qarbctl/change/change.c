@@ -416,6 +416,24 @@ static void choose_steps(const struct change_options *o)
 			flags |= FLAG_ONE_WAY;
 }
 
+/* Without ssh, each command shows the warnings of its own node. */
+static void print_node_warnings(void)
+{
+	for (uint32_t n = 0; n < after.config.nodes.count; n++) {
+		const char *name = after.config.node_name[n];
+		char *rest;
+
+		if (n != self && !use_ssh)
+			continue;
+		if (call(n, "warn") != 0)
+			(void)printf("warning: %s: its warnings are not known\n", name);
+		rest = said;
+		for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+			if (line[0] != 0)
+				(void)printf("warning: %s: %s\n", name, line);
+	}
+}
+
 static void print_plan(const struct conf *f)
 {
 	static struct config_problems warnings;
@@ -434,6 +452,7 @@ static void print_plan(const struct conf *f)
 	confile_show(stdout, "note: ", &f->notes);
 	config_warn(&f->items, c, &warnings);
 	confile_show(stdout, "warning: ", &warnings);
+	print_node_warnings();
 	if ((flags & FLAG_ONE_WAY) != 0)
 		(void)printf(
 			"note: the old setup is broken: there is no way back from step %u on.\n",

@@ -18,6 +18,7 @@
 #include "model/timing.h"
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/manage/check.h"
 #include "sys/clock.h"
 
 #define PVE_CONFIG "/etc/pve/corosync.conf"
@@ -165,6 +166,16 @@ static void refuse_fencing_by_timeout(void)
 				     names[i]);
 }
 
+static void refuse_reset_by_sbd(void)
+{
+	static struct config_problems problems;
+	const struct policy *p = &after.config.policy;
+	bool rises = p->sync_timeout_ms > before.config.policy.sync_timeout_ms;
+
+	if (!sbdfile_spares(NULL, p, &problems) || (rises && !sbdfile_is_in_force(p, &problems)))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
+}
+
 static bool act_check(void)
 {
 	const char *present = node_load(CTL_CONFIG);
@@ -180,6 +191,7 @@ static bool act_check(void)
 	if ((flags & FLAG_PAUSE) != 0 && c->watchdog[0] != 0 && nowayout_is(NULL, c->watchdog))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
 			     c->watchdog);
+	refuse_reset_by_sbd();
 	if (c->policy.end_consensus)
 		refuse_fencing_by_timeout();
 	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {
@@ -193,6 +205,17 @@ static bool act_check(void)
 	}
 	path = ctl_memory_file(after.text);
 	return check_main(3, (char *[]){ (char[]){ "check" }, (char[]){ "-c" }, path, NULL }) == 0;
+}
+
+/* The engine discards the standard output of an action. */
+static bool act_warn(void)
+{
+	static struct config_problems warnings;
+
+	warnings.count = 0;
+	(void)!check_warn_of_node(&after.config, NULL, true, &warnings);
+	confile_show(stderr, "", &warnings);
+	return true;
 }
 
 static bool act_forget(void)
@@ -423,6 +446,7 @@ static const struct {
 } actions[] = {
 	{ "identify", act_identify },
 	{ "check", act_check },
+	{ "warn", act_warn },
 	{ "voting", act_voting },
 	{ "routers", gateway_try },
 	{ "save", act_save },

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/manage/check.h"
 #include "sys/child.h"
 
 enum {
@@ -134,6 +135,19 @@ static enum check_place check_ask_corosync(const char *path)
 	return CHECK_ELSEWHERE;
 }
 
+enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
+			   struct config_problems *warnings)
+{
+	enum rc rc;
+
+	config_warn_local(c, warnings);
+	if (labels)
+		config_warn_labels(c, warnings);
+	rc = sbdfile_warn(sbd, check_ask_sbd, &c->policy, warnings);
+	nowayout_warn(NULL, c, warnings);
+	return rc;
+}
+
 int check_main(int argc, char **argv)
 {
 	const char *path = NULL;
@@ -155,7 +169,8 @@ int check_main(int argc, char **argv)
 	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
 		path = ctl_memory_file(text);
 	ctl_validate(&check_items, &check_config);
-	if (!sbdfile_allows(sbd, &check_config.policy, &check_problems))
+	if (!sbdfile_spares(sbd, &check_config.policy, &check_problems) ||
+	    !sbdfile_allows(sbd, &check_config.policy, &check_problems))
 		COMMAND_FAIL(COMMAND_FAILED, "%s", check_problems.line[0]);
 	check_node_ids(&check_items, &check_config);
 	check_path_failover(&check_config);
@@ -167,12 +182,8 @@ int check_main(int argc, char **argv)
 		(void)printf("warning: this machine is not in the node list: also run this command "
 			     "on a node to find out whether corosync starts\n");
 	config_warn(&check_items, &check_config, &check_problems);
-	config_warn_local(&check_config, &check_problems);
-	if (place == CHECK_HERE && geteuid() == 0)
-		config_warn_labels(&check_config, &check_problems);
-	if (sbdfile_warn(sbd, check_ask_sbd, &check_config.policy, &check_problems) != RC_OK)
+	if (check_warn_of_node(&check_config, sbd, place == CHECK_HERE, &check_problems) != RC_OK)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
-	nowayout_warn(NULL, &check_config, &check_problems);
 	confile_show(stdout, "warning: ", &check_problems);
 	if (place == CHECK_UNKNOWN)
 		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "

@@ -19,6 +19,7 @@
 #include <cmocka.h>
 
 #include "disk/witness.h"
+#include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/child.h"

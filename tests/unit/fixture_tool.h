@@ -14,6 +14,7 @@
 #include <cmocka.h>
 
 #include "fixture_device.h"
+#include "fixture_no_sbd.h"
 
 /* Where commands look for programs. If corosync is installed, `check` asks it, but the files of
  * these tests are too short for corosync. */

@@ -58,7 +58,7 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 {
 	static const struct {
 		const char *text;
-		bool warned;
+		bool too_short;
 	} table[] = {
 		{ "", false },
 		{ "#SBD_WATCHDOG_TIMEOUT=1\n", false },
@@ -69,14 +69,16 @@ static void the_watchdog_of_sbd_outlasts_sync_timeout(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		int status;
+
 		assert_true(fixture_file("disk", 0, path));
 		assert_true(fixture_put(path, table[i].text, strlen(table[i].text), 0));
 		plant(DEVICE, "sync_timeout: 4000\n  timeout: 450\n }\n}\n"
 			      "totem {\n token: 6000\n}\nquorum {\n device {");
-		assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL),
-				 0);
-		if ((strstr(out, "SBD_WATCHDOG_TIMEOUT = ") != NULL) != table[i].warned ||
-		    lines_of(out) != (table[i].warned ? 2u : 1u))
+		status = call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+		if (table[i].too_short)
+			refused(status, 1, "must be above 4000 ms (quorum.device.sync_timeout)");
+		else if (status != 0 || lines_of(out) != 1)
 			fail_msg("'%s':\n%s%s", table[i].text, out, err);
 	}
 	refused(call(check_main, "check", "--sbd", "/nonexistent", "--config", "/nonexistent",

@@ -47,8 +47,13 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 		/* The time on the disk counts, and is not looked at. */
 		{ "SBD_DEVICE=/dev/x\nSBD_WATCHDOG_TIMEOUT=5\n", 30000, 0 },
 		{ "", 30000, 1 },
+		{ "SBD_WATCHDOG_TIMEOUT=1m\n", 59999, 0 },
+		{ "SBD_WATCHDOG_TIMEOUT=5s\n", 4000, 0 },
+		{ "SBD_WATCHDOG_TIMEOUT=5900ms\n", 5000, 1 },
+		{ "SBD_OPTS=\"-v -1 5\"\nSBD_WATCHDOG_TIMEOUT=60\n", 7500, 1 },
+		{ "SBD_OPTS=-160\n", 7500, 0 },
+		{ "SBD_OPTS=-1\n", 4000, 0 },
 		/* Whatever sbd makes of these. */
-		{ "SBD_WATCHDOG_TIMEOUT=1m\n", 4000, 1 },
 		{ "SBD_WATCHDOG_TIMEOUT=\"0.5\"\n", 4000, 1 },
 		{ "SBD_WATCHDOG_TIMEOUT=${X:-1}\n", 4000, 1 },
 		{ "SBD_WATCHDOG_TIMEOUT=-5\n", 4000, 1 },

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The part of `qarbctl check` that the plan of a change shows for each node. */
+#ifndef QARBCTL_MANAGE_CHECK_H
+#define QARBCTL_MANAGE_CHECK_H
+
+#include "config/config.h"
+
+/* Add the warnings that depend on this machine.
+ * in: sbd, as for sbdfile_warn(); labels, whether to search all disks for them, which needs root.
+ * returns: as sbdfile_warn(). */
+RC_MUST_CHECK enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
+					 struct config_problems *warnings);
+
+#endif
