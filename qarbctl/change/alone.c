@@ -69,6 +69,46 @@ static const struct alone_step {
 	{ 0 },
 };
 
+static void alone_require_others_off(const struct ipc_status *s)
+{
+	if (s->arb.view.members.count != 1)
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node must be the only member");
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		const struct peer_status *peers = s->arb.disk[i].peer;
+
+		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
+			if (p->node_id != s->arb.node_id &&
+			    (p->reach == REACH_OK ||
+			     (p->state == SLOT_RUNNING && status_usable(s, i) &&
+			      p->silent_ms < s->arb.policy.dead_ms)))
+				COMMAND_FAIL(COMMAND_UNSAFE, "node %u is not off: it writes to %s",
+					     p->node_id, s->disk[i].name);
+	}
+}
+
+static void alone_require_other_votes(const struct ipc_status *s)
+{
+	if (s->arb.view.members.count < 2 && !status_has_vote(s))
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum: first start the other "
+					     "nodes, or repair the arbiter");
+}
+
+/* The question may have waited for hours. */
+static void alone_check_again(enum alone_task task)
+{
+	const struct ipc_status *s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })
+					      ->status;
+	size_t size;
+
+	if (strcmp(ctl_load(CTL_CONFIG, &size), before.text) != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     CTL_CONFIG " was edited meanwhile: nothing was changed");
+	if (task == UNDO)
+		alone_require_other_votes(s);
+	else
+		alone_require_others_off(s);
+}
+
 static int alone_run(const struct change_options *o, enum alone_task task)
 {
 	uint32_t count = 0, number = 0;
@@ -81,6 +121,7 @@ static int alone_run(const struct change_options *o, enum alone_task task)
 	if (task != UNDO)
 		(void)puts("If another node still runs the services, this destroys their data.");
 	change_confirm(o);
+	alone_check_again(task);
 	change_catch_signals();
 	for (const struct alone_step *s = steps; good && s->tasks != 0; s++) {
 		if (!(s->tasks & task))
@@ -124,20 +165,7 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 	uint32_t total = config_total_votes(&config), own = 0;
 	bool can_vote;
 
-	if (s->arb.view.members.count != 1)
-		return command_refuse(COMMAND_UNSAFE, "this node must be the only member");
-	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
-		const struct peer_status *peers = s->arb.disk[i].peer;
-
-		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
-			if (p->node_id != s->arb.node_id &&
-			    (p->reach == REACH_OK ||
-			     (p->state == SLOT_RUNNING && status_usable(s, i) &&
-			      p->silent_ms < s->arb.policy.dead_ms)))
-				return command_refuse(COMMAND_UNSAFE,
-						      "node %u is not off: it writes to %s",
-						      p->node_id, s->disk[i].name);
-	}
+	alone_require_others_off(s);
 	for (uint32_t i = 0; i < config.nodes.count; i++)
 		own += config.nodes.node_id[i] == s->arb.node_id ? config.nodes.votes[i] : 0;
 	can_vote = status_current(s) && s->fitness.fit &&
@@ -183,8 +211,6 @@ int alone_main(int argc, char **argv)
 		return alone_begin(&o, s, votes_key, saved);
 	if (!saved)
 		return puts("Nothing to do: this node has its usual votes.") < 0;
-	if (s->arb.view.members.count < 2 && !status_has_vote(s))
-		return command_refuse(COMMAND_UNSAFE, "this node would lose quorum: first start "
-						      "the other nodes, or repair the arbiter");
+	alone_require_other_votes(s);
 	return alone_run(&o, UNDO);
 }

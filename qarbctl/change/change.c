@@ -478,9 +478,30 @@ static const struct conf *ask_routers(const struct change_options *o, const stru
 	return o->without_routers;
 }
 
+static int refuse_after_check(void)
+{
+	return command_refuse(check_code == COMMAND_UNSAFE ? COMMAND_UNSAFE : COMMAND_FAILED,
+			      "a check failed: nothing was changed");
+}
+
+/* The question may have waited for hours, so everything is checked again.
+ * in: maintains, whether this node found that the change needs maintenance mode. */
+static bool plan_still_holds(const struct change_options *o, bool maintains)
+{
+	if ((flags & FLAG_PAUSE) != 0 && needs_maintenance() != maintains) {
+		check_code = command_refuse(COMMAND_UNSAFE, "maintenance mode or the resources "
+							    "of qarb were changed meanwhile");
+		flags |= FLAG_FAILED;
+	}
+	if (!meet(0) || !act("unedited"))
+		return false;
+	return o->undo || act("check");
+}
+
 int change_apply(const struct change_options *o, const struct conf *f)
 {
 	bool unchanged = unfinished == NULL && !o->initialise && node_same(before.text, f->text);
+	bool maintains;
 
 	if (o->undo ? unfinished == NULL : unchanged && !o->repair)
 		return puts("Nothing to do.") < 0;
@@ -494,14 +515,13 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	node_parse(&after, o->undo ? unfinished : node_raise_version(f->text, before.text));
 	flags = (unfinished != NULL ? FLAG_RESUMED : 0U) | (o->undo ? FLAG_BACK : 0U);
 	choose_steps(o);
+	maintains = (flags & FLAG_MAINTENANCE) != 0;
 	find_nodes(o, f);
 	if (meet(0) && unchanged && (flags & FLAG_RESUMED) == 0 && act("voting"))
 		return puts("Nothing to do.\nvote: YES on all nodes") < 0;
 	f = ask_routers(o, f);
-	if (lost != 0 || (!o->undo && !act("check")))
-		return command_refuse(check_code == COMMAND_UNSAFE ? COMMAND_UNSAFE
-								   : COMMAND_FAILED,
-				      "a check failed: nothing was changed");
+	if (lost != 0 || !act(o->undo ? "unedited" : "check"))
+		return refuse_after_check();
 	if (o->undo)
 		(void)puts("Plan: take all nodes back to " NODE_SAVED "/old.conf.");
 	else
@@ -509,6 +529,8 @@ int change_apply(const struct change_options *o, const struct conf *f)
 	change_confirm(o);
 	if (!meet(0))
 		return command_refuse(COMMAND_FAILED, "nothing was changed");
+	if (!plan_still_holds(o, maintains))
+		return refuse_after_check();
 	change_catch_signals();
 	return (o->undo ? undo(SAVE, "undone") : run_steps()) ? COMMAND_DONE : COMMAND_FAILED;
 }

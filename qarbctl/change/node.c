@@ -176,16 +176,60 @@ static void refuse_reset_by_sbd(void)
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
 
+static uint64_t version_of(const char *text)
+{
+	static struct conf f;
+	const char *version;
+	uint64_t number = 0;
+
+	conf_begin(&f, text);
+	version = config_find(&f.items, "totem.config_version");
+	if (version != NULL)
+		(void)number_read(version, UINT32_MAX, &number);
+	return number;
+}
+
+static bool is_old_or_new(const char *text)
+{
+	return node_same(text, before.text) || node_same(text, after.text);
+}
+
+/* returns: the path of a file that has something which the change would overwrite, or NULL. */
+static const char *foreign_file(void)
+{
+	const char *present = node_load(CTL_CONFIG), *pve = node_load(PVE_CONFIG);
+
+	if (!is_old_or_new(present))
+		return CTL_CONFIG;
+	/* Proxmox copies an edit to the nodes only later, and only if its version is higher. */
+	if (pve != NULL)
+		return is_old_or_new(pve) ? NULL : PVE_CONFIG;
+	if ((flags & FLAG_RESUMED) == 0 && version_of(present) > version_of(after.text))
+		return CTL_CONFIG;
+	return NULL;
+}
+
+static bool act_unedited(void)
+{
+	const char *path = foreign_file();
+
+	if (path != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s was edited meanwhile, and the plan would overwrite that", path);
+	return true;
+}
+
 static bool act_check(void)
 {
-	const char *present = node_load(CTL_CONFIG);
+	const char *foreign = foreign_file();
 	struct config *c = &after.config;
 	char *path;
 
-	if (!node_same(present, before.text) && !node_same(present, after.text))
+	if (foreign != NULL)
 		COMMAND_FAIL(COMMAND_UNSAFE,
-			     CTL_CONFIG " differs between the nodes: copy the right "
-					"one to all of them, and reload it");
+			     "%s differs from the other copies: copy the right one to all nodes, "
+			     "and reload it",
+			     foreign);
 	if ((flags & FLAG_PAUSE) == 0 && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
 	if ((flags & FLAG_PAUSE) != 0 && c->watchdog[0] != 0 && nowayout_is(NULL, c->watchdog))
@@ -446,6 +490,7 @@ static const struct {
 } actions[] = {
 	{ "identify", act_identify },
 	{ "check", act_check },
+	{ "unedited", act_unedited },
 	{ "warn", act_warn },
 	{ "voting", act_voting },
 	{ "routers", gateway_try },

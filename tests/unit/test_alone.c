@@ -43,6 +43,19 @@ const struct ipc_response *__wrap_ctl_answer(const struct ipc_request *q);
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 int __wrap_change_apply(const struct change_options *o, const struct conf *f);
 
+void __real_change_confirm(const struct change_options *o);
+void __wrap_change_confirm(const struct change_options *o);
+
+static void (*meanwhile)(void); /* happens once, while the question waits */
+
+void __wrap_change_confirm(const struct change_options *o)
+{
+	if (meanwhile != NULL)
+		meanwhile();
+	meanwhile = NULL;
+	__real_change_confirm(o);
+}
+
 static bool has(const char *text, const char *key, const char *value)
 {
 	conf_begin(&parsed, text);
@@ -221,6 +234,35 @@ static void the_way_back_keeps_what_was_changed_meanwhile(void **state)
 	assert_null(strstr(node.loaded, "votes"));
 }
 
+static void edit_the_token(void)
+{
+	strstr(node.file, "token: ")[7]++;
+}
+
+static void toggle_the_other_nodes(void)
+{
+	arb->view.members.count = arb->view.members.count == 1 ? 3 : 1;
+}
+
+static void what_happens_while_the_question_waits_counts(void **state)
+{
+	(void)state;
+	meanwhile = edit_the_token;
+	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
+	assert_non_null(strstr(err, "edited meanwhile"));
+	meanwhile = toggle_the_other_nodes;
+	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
+	assert_int_equal(node.changes, 0);
+	toggle_the_other_nodes();
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	toggle_the_other_nodes();
+	meanwhile = edit_the_token;
+	assert_int_equal(alone("--undo"), COMMAND_UNSAFE);
+	meanwhile = toggle_the_other_nodes;
+	assert_int_equal(alone("--undo"), COMMAND_UNSAFE);
+	assert_true(has(node.file, "totem.token", "5000") && has(node.file, DEVICE "votes", "0"));
+}
+
 static void cold_start_is_lifted_only_until_quorum_has_come(void **state)
 {
 	(void)state;
@@ -345,6 +387,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(it_refuses_while_another_node_is_seen, start),
 		cmocka_unit_test_setup(the_way_back_keeps_what_was_changed_meanwhile, start),
+		cmocka_unit_test_setup(what_happens_while_the_question_waits_counts, start),
 		cmocka_unit_test_setup(cold_start_is_lifted_only_until_quorum_has_come, start),
 		cmocka_unit_test(a_failure_is_undone_and_a_second_run_finishes_the_job),
 		cmocka_unit_test_setup(arbiters_are_added_replaced_and_removed, start),

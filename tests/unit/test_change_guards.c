@@ -37,9 +37,28 @@ FILE *__wrap_fopen(const char *path, const char *mode)
 	return text != NULL ? fmemopen(text, strlen(text), "r") : __real_fopen(path, mode);
 }
 
+void __real_change_confirm(const struct change_options *o);
+void __wrap_change_confirm(const struct change_options *o);
+
+/* What a colleague does while the question waits. */
+static struct colleague {
+	int node;
+	const char *path, *text;
+	bool starts_maintenance;
+} colleague;
+
+void __wrap_change_confirm(const struct change_options *o)
+{
+	if (colleague.path != NULL)
+		mock_put(colleague.node, colleague.path, colleague.text);
+	mock->maintenance |= colleague.starts_maintenance;
+	__real_change_confirm(o);
+}
+
 static void begin(const char *text)
 {
 	mock_reset(text);
+	colleague = (struct colleague){ 0 };
 	for (int n = 0; n < 2; n++)
 		mock_put(n, CREDENTIALS_DIR "/w1.psk", "key");
 }
@@ -73,11 +92,79 @@ static void the_plan_has_the_warnings_of_each_node(void **state)
 	demand(said("warning: node2: quorum.device.qarb.on_arbiter = /opt/tell: cannot be run"));
 }
 
+static int replace_the_witness(void)
+{
+	return mock_run(arbiter_main, (const char *const[]){ "arbiter", "replace", "--yes",
+							     "witness", "witness:w3", NULL });
+}
+
+static void an_edit_while_the_question_waits_is_never_overwritten(void **state)
+{
+	static const char three[] = FILE_OF(" config_version: 7\n", PAIR NODE(3), DEVICE_WITH(""));
+	static const char later[] = FILE_OF(" config_version: 12\n", PAIR, DEVICE_WITH(""));
+	static const struct colleague edits[] = {
+		{ .node = 0, .path = CTL_CONFIG, .text = three },
+		{ .node = 1, .path = CTL_CONFIG, .text = three },
+		{ .node = 1, .path = CTL_CONFIG, .text = later },
+		{ .node = 0, .path = MOCK_PVE, .text = three },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < 3 * ARRAY_SIZE(edits); i++) {
+		int code;
+
+		begin(usual);
+		colleague = edits[i / 3];
+		if (i % 3 == 0)
+			code = apply("--yes", "--token=5000");
+		else if (i % 3 == 1)
+			code = setup("--yes", "witness:w3");
+		else
+			code = replace_the_witness();
+		demand(code == COMMAND_UNSAFE && said("was edited meanwhile") &&
+		       mock->changes == 0);
+	}
+	begin(usual);
+	colleague = edits[0];
+	demand(apply("--yes", "--no-ssh", "--token=5000") == COMMAND_UNSAFE && mock->changes == 0);
+}
+
+static void an_undo_overwrites_no_edit(void **state)
+{
+	int changes;
+
+	(void)state;
+	begin(usual);
+	mock->fault = FAULT_KILL;
+	mock->fault_at = 10;
+	demand(apply("--yes", "--token=5000") == 128 + SIGKILL);
+	changes = mock->changes;
+	colleague = (struct colleague){ .node = 1,
+					.path = CTL_CONFIG,
+					.text = FILE_OF("", PAIR NODE(3), DEVICE_WITH("")) };
+	demand(setup("--yes", "--undo") == COMMAND_UNSAFE && said("Plan"));
+	demand(setup("--yes", "--undo") == COMMAND_UNSAFE && !said("Plan"));
+	demand(mock->changes == changes);
+}
+
+static void a_maintenance_mode_that_begins_while_the_question_waits_stays(void **state)
+{
+	(void)state;
+	begin(usual);
+	mock->agents = true;
+	colleague.starts_maintenance = true;
+	demand(replace_the_witness() == COMMAND_UNSAFE && mock->maintenance);
+	demand(replace_the_witness() == 0 && mock->maintenance);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(times_that_make_sbd_reset_a_node_are_refused),
 		cmocka_unit_test(the_plan_has_the_warnings_of_each_node),
+		cmocka_unit_test(an_edit_while_the_question_waits_is_never_overwritten),
+		cmocka_unit_test(an_undo_overwrites_no_edit),
+		cmocka_unit_test(a_maintenance_mode_that_begins_while_the_question_waits_stays),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
