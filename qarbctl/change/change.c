@@ -76,9 +76,9 @@ void change_begin(struct conf *f)
 static int call(uint32_t n, const char *action)
 {
 	const char *id = status_text("%u", after.config.nodes.node_id[n]);
-	const char *const argv[] = {
-		"qarbctl", "step", action, id, status_text("%u", flags), NULL
-	};
+	const char *const argv[] = { "qarbctl", "step", QARB_VERSION,
+				     action,	id,	status_text("%u", flags),
+				     NULL };
 	bool here = n == self;
 	/* Only the wait for the vote is cut short by a signal. */
 	bool patient = strcmp(action, "await-vote") != 0 || (flags & (FLAG_BACK | FLAG_ONE_WAY));
@@ -343,10 +343,23 @@ static bool find_host(const struct conf *f, uint32_t n)
 	if (code == SSH_FAILED &&
 	    (host[n] = node_address(f, after.config.nodes.node_id[n])) != NULL)
 		code = call(n, "identify");
+	if (code == COMMAND_USAGE)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "%s has another release of qarb than this node (" QARB_VERSION
+			     "): first install the same release on all nodes",
+			     after.config.node_name[n]);
 	repeat_said(n);
 	if (code > 0 && code != SSH_FAILED)
 		COMMAND_FAIL(COMMAND_FAILED, "every node needs this release of qarb, and corosync");
 	return code == 0;
+}
+
+/* Without ssh, the commands go on only if all of them have the same digest. */
+static uint32_t digest_of_change(void)
+{
+	uint32_t release = crc32c_sum(QARB_VERSION, strlen(QARB_VERSION));
+
+	return release + crc32c_sum(after.text, strlen(after.text)) + (flags & FLAG_BACK);
 }
 
 static void find_nodes(const struct change_options *o, const struct conf *f)
@@ -369,7 +382,7 @@ static void find_nodes(const struct change_options *o, const struct conf *f)
 	for (uint32_t n = 0; use_ssh && n < c->nodes.count; n++)
 		use_ssh = find_host(f, n);
 	if (!use_ssh)
-		peers_await(c, crc32c_sum(after.text, strlen(after.text)) + (flags & FLAG_BACK));
+		peers_await(c, digest_of_change());
 }
 
 bool node_may_maintain(void)

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `qarbctl step ACTION NODE-ID FLAGS`: does one action of a change on this node. Standard input has
- * the old file, the new file and the key of each new arbiter, each ended by NUL. So nothing that an
- * administrator wrote passes through ssh's shell. Every action can be repeated.
+ * `qarbctl step RELEASE ACTION NODE-ID FLAGS`: does one action of a change on this node. Standard
+ * input has the old file, the new file and the key of each new arbiter, each ended by NUL. So
+ * nothing that an administrator wrote passes through ssh's shell. Every action can be repeated.
+ *
+ * Actions and flags may mean something else in another release. Every release must refuse a call
+ * from another one with COMMAND_USAGE. Release 0.3.0 sends no RELEASE, and refuses a fourth word.
  */
 #include "qarbctl/change/node.h"
 
@@ -525,10 +528,14 @@ int step_main(int argc, char **argv)
 {
 	size_t a = 0;
 
-	while (argc == 4 && a < ARRAY_SIZE(actions) && strcmp(argv[1], actions[a].name) != 0)
+	if (argc != 5 || strcmp(argv[1], QARB_VERSION) != 0)
+		return command_refuse(COMMAND_USAGE,
+				      "step is only for qarbctl of the same release, and this node "
+				      "has " QARB_VERSION);
+	while (a < ARRAY_SIZE(actions) && strcmp(argv[2], actions[a].name) != 0)
 		a++;
-	if (argc != 4 || a == ARRAY_SIZE(actions) || !number_read(argv[2], UINT32_MAX, &node_id) ||
-	    !number_read(argv[3], UINT32_MAX, &flags))
+	if (a == ARRAY_SIZE(actions) || !number_read(argv[3], UINT32_MAX, &node_id) ||
+	    !number_read(argv[4], UINT32_MAX, &flags))
 		return command_refuse(COMMAND_USAGE,
 				      "step is only for qarbctl of the same release");
 	__fpurge(stdin); /* the rest of the answer to the question */

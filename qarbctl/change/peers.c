@@ -41,7 +41,9 @@ static void deliver(cpg_handle_t h, const struct cpg_name *group, uint32_t node_
 		return;
 	memcpy(word, data, size);
 	if (ntohl(word[0]) != meeting)
-		COMMAND_FAIL(COMMAND_UNSAFE, "node %u makes another change, or has another file",
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "node %u makes another change, or has another file or another release "
+			     "of qarb",
 			     node_id);
 	arrived |= bit_of(node_id);
 	gathered |= ntohl(word[1]);

@@ -50,6 +50,8 @@ static struct mock {
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
+	bool older_release; /* node2 has 0.3.0 */
+	uint32_t digest;    /* of the last command without ssh */
 	enum mock_fault fault;
 	int fault_at, changes;	/* the fault comes before the change with this number */
 	int split_at, meetings; /* without ssh, node2 is missing from this meeting on */
@@ -185,6 +187,15 @@ static inline void mock_program(const char *const argv[])
 	mock_audit();
 }
 
+static inline int mock_count(const char *const argv[])
+{
+	int count = 0;
+
+	while (argv[count] != NULL)
+		count++;
+	return count;
+}
+
 /* Do an action without a process of its own, which would take most of the tests' time. */
 static inline int mock_step(const char *const argv[], int input_fd, char **output)
 {
@@ -195,7 +206,7 @@ static inline int mock_step(const char *const argv[], int input_fd, char **outpu
 	(void)dup2(errors, STDERR_FILENO);
 	mock_exit = &here;
 	if (setjmp(here) == 0)
-		mock_code = step_main(4, (char **)(uintptr_t)argv);
+		mock_code = step_main(mock_count(argv), (char **)(uintptr_t)argv);
 	mock_exit = NULL;
 	(void)dup2(saved, STDERR_FILENO);
 	*output = calloc(1, MOCK_TEXT_SIZE);
@@ -222,6 +233,10 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 	if (mock->lost) {
 		*output = strdup("ssh: No route to host\n");
 		return 255;
+	}
+	if (mock->older_release && mock_count(argv + 2) != 4) {
+		*output = strdup("qarbctl: step is only for qarbctl of the same release\n");
+		return COMMAND_USAGE;
 	}
 	mock_here = 1 - mock_here;
 	code = mock_step(argv + 2, o->input_fd, output);
@@ -346,7 +361,8 @@ bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self)
 
 void __wrap_peers_await(const struct config *c, uint32_t digest)
 {
-	(void)c, (void)digest;
+	(void)c;
+	mock->digest = digest;
 }
 
 /* node2 does what node1 does. After the split nothing is known of it. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the commands that change a cluster refuse, and what their plan warns of. */
 #include "fixture_change.h"
+#include "base/crc32c.h"
 #include "qarbctl/change/change.h"
 
 #define NODE(id)                                                                                   \
@@ -157,6 +158,28 @@ static void a_maintenance_mode_that_begins_while_the_question_waits_stays(void *
 	demand(replace_the_witness() == 0 && mock->maintenance);
 }
 
+static void nodes_of_different_releases_are_refused_in_one_line(void **state)
+{
+	const char *text = mock->node[0].loaded;
+
+	(void)state;
+	begin(usual);
+	mock->older_release = true;
+	demand(setup("--yes", "witness:w1") == COMMAND_FAILED && mock->changes == 0);
+	assert_string_equal(
+		mock_output,
+		"qarbctl: node2 has another release of qarb than this node (" QARB_VERSION
+		"): first install the same release on all nodes\n");
+	demand(mock_run(step_main, (const char *const[]){ "step", "forget", "1", "0", NULL }) ==
+	       COMMAND_USAGE);
+	demand(mock_run(step_main, (const char *const[]){ "step", "9.9.9", "forget", "1", "0",
+							  NULL }) == COMMAND_USAGE);
+	demand(said("this node has " QARB_VERSION) && mock->changes == 0);
+	/* Without ssh, 0.3.0 announces only the checksum of the new file. */
+	demand(apply("--yes", "--no-ssh", "--token=5000") == 0);
+	demand(mock->digest != crc32c_sum(text, strlen(text)));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -165,6 +188,7 @@ int main(void)
 		cmocka_unit_test(an_edit_while_the_question_waits_is_never_overwritten),
 		cmocka_unit_test(an_undo_overwrites_no_edit),
 		cmocka_unit_test(a_maintenance_mode_that_begins_while_the_question_waits_stays),
+		cmocka_unit_test(nodes_of_different_releases_are_refused_in_one_line),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
