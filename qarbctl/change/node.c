@@ -41,6 +41,7 @@ static uint64_t node_id, flags;
 void node_parse(struct node_file *f, const char *text)
 {
 	static struct conf parsed;
+	static struct config totem;
 	const char *model;
 
 	conf_begin(&parsed, text);
@@ -49,6 +50,8 @@ void node_parse(struct node_file *f, const char *text)
 	f->text = strdup(text);
 	f->qarb = model != NULL && strcmp(model, "qarb") == 0;
 	f->net = model != NULL && !f->qarb;
+	config_totem(&parsed.items, &totem, &parsed.notes);
+	f->token_ms = totem.policy.token_ms;
 	if (config_parse(&parsed.items, &f->config, &parsed.notes) != RC_OK)
 		memset(&f->config, 0, sizeof(f->config));
 }
@@ -407,9 +410,12 @@ static bool act_write(void)
 	return true;
 }
 
-/* Every node reloads, but the result is only that of the node that asks. */
+/* Every node reloads, but the result is only that of the node that asks. Up to corosync 3.1.10, a
+ * reload derives knet's timers from the previous token. So a new token needs a second reload. */
 static bool act_reload(void)
 {
+	if (from->token_ms != to->token_ms && !CHANGE_RUN("corosync-cfgtool", "-R"))
+		return false;
 	return CHANGE_RUN("corosync-cfgtool", "-R");
 }
 

@@ -28,6 +28,7 @@ enum node_flag {
 struct node_file {
 	char *text;
 	struct config config; /* zero if qarbd would refuse the file */
+	uint32_t token_ms;    /* known even then */
 	bool qarb;
 	bool net; /* the device is corosync-qdevice */
 };

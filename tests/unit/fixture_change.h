@@ -39,6 +39,7 @@ struct mock_file {
 struct mock_node {
 	struct mock_file file[MOCK_FILES];
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
+	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool router_answers;
 };
@@ -182,8 +183,10 @@ static inline void mock_program(const char *const argv[])
 		mock_put(mock_here, argv[2], mock_text(mock_here, argv[1]));
 	if (strcmp(argv[0], "timeout") == 0 && strcmp(argv[2], "pcs") == 0 && !mock->lost)
 		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
-	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++)
+	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++) {
+		memcpy(mock->node[i].knet, mock->node[i].loaded, MOCK_TEXT_SIZE);
 		memcpy(mock->node[i].loaded, mock_text(i, CTL_CONFIG), MOCK_TEXT_SIZE);
+	}
 	mock_audit();
 }
 

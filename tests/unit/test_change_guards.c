@@ -180,6 +180,25 @@ static void nodes_of_different_releases_are_refused_in_one_line(void **state)
 	demand(mock->digest != crc32c_sum(text, strlen(text)));
 }
 
+/* Each node asks for a reload, so two nodes hide a single one. */
+static void knet_gets_the_timers_of_the_token_even_if_one_node_is_left(void **state)
+{
+	const struct mock_node *n = &mock->node[0];
+	int changes;
+
+	(void)state;
+	begin(usual);
+	demand(apply("--yes", "--token=5000") == 0 && strcmp(n->knet, n->loaded) == 0);
+	changes = mock->changes;
+	for (int at = 1; at <= changes; at++) {
+		begin(usual);
+		mock->fault = FAULT_NODE_LOST;
+		mock->fault_at = at;
+		(void)apply("--yes", "--token=5000");
+		demand(n->knet[0] == 0 || strcmp(n->knet, n->loaded) == 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -189,6 +208,7 @@ int main(void)
 		cmocka_unit_test(an_undo_overwrites_no_edit),
 		cmocka_unit_test(a_maintenance_mode_that_begins_while_the_question_waits_stays),
 		cmocka_unit_test(nodes_of_different_releases_are_refused_in_one_line),
+		cmocka_unit_test(knet_gets_the_timers_of_the_token_even_if_one_node_is_left),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
