@@ -116,7 +116,8 @@ bool sbdfile_spares(const char *path, const struct policy *y, struct config_prob
 /* sbd reads its file only when it starts. Check that a running sbd without a disk has the timeout
  * of its file, unless sbd's default is long enough.  out: as for sbdfile_allows(). */
 bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems);
-/* Check that sbd does not rule out end_consensus.  in: path, as for sbdfile_warn().
+/* Check that sbd does not rule out end_consensus. This reads the disks of sbd, and waits at most
+ * a few seconds for each.  in: path, as for sbdfile_warn().
  * out: problems, with the reason as the only line if the result is false. */
 bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems);
 

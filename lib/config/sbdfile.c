@@ -1,12 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The settings of sbd. Its watchdog must allow enough time for the arbiter's decision. */
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/bytes.h"
 #include "config/config_parser.h"
 #include "config/duration.h"
+#include "model/timing.h"
+#include "sys/child.h"
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
@@ -19,6 +26,11 @@
 
 enum {
 	SBDFILE_LINE_SIZE = 400,
+	SBDFILE_DISK_WAIT_MS = 1000,
+	SBDFILE_HEADER_SIZE = 4096, /* a multiple of every sector size */
+	/* Where the header of a disk has its times, as big-endian seconds. */
+	SBDFILE_WATCHDOG_AT = 16,
+	SBDFILE_MSGWAIT_AT = 28,
 };
 
 struct sbdfile {
@@ -217,14 +229,93 @@ bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problem
 	return false;
 }
 
+/* Runs in a child: prints the watchdog timeout and msgwait of the disk argv[0]. Another node may
+ * have written the header, so the page cache is not used. */
+static int sbdfile_print_header(int argc, char **argv)
+{
+	_Alignas(SBDFILE_HEADER_SIZE) uint8_t header[SBDFILE_HEADER_SIZE];
+	int fd;
+
+	(void)argc;
+	/* A reader that hangs must not hold the daemon's locks and connections. */
+	child_close_from(STDERR_FILENO + 1);
+	fd = open(argv[0], O_RDONLY | O_DIRECT | O_CLOEXEC);
+	if (fd < 0 && errno == EINVAL)
+		fd = open(argv[0], O_RDONLY | O_CLOEXEC);
+	if (fd < 0 || read(fd, header, sizeof(header)) < SBDFILE_MSGWAIT_AT + 4 ||
+	    memcmp(header, "SBD_SBD_", 8) != 0)
+		return EXIT_FAILURE;
+	(void)dprintf(STDOUT_FILENO, "%u %u",
+		      __builtin_bswap32(bytes_load_u32(header + SBDFILE_WATCHDOG_AT)),
+		      __builtin_bswap32(bytes_load_u32(header + SBDFILE_MSGWAIT_AT)));
+	return EXIT_SUCCESS;
+}
+
+/* A child reads the disk, so that a disk that hangs delays the caller only for seconds. */
+static bool sbdfile_read_header(const char *device, uint64_t *watchdog_s, uint64_t *msgwait_s)
+{
+	const struct child_options o = { .function = sbdfile_print_header,
+					 .drop_stderr = true,
+					 .timeout_ms = SBDFILE_DISK_WAIT_MS };
+	char *text = NULL, *rest;
+	bool known = child_run((const char *const[]){ device, NULL }, &o, &text) == EXIT_SUCCESS;
+
+	if (known) {
+		*watchdog_s = strtoull(text, &rest, 10);
+		*msgwait_s = strtoull(rest, NULL, 10);
+	}
+	free(text);
+	return known;
+}
+
+/* A node that has lost its disks feeds the watchdog for as long as it has quorum. The other nodes
+ * take it for dead msgwait after their message. */
+static bool sbdfile_disks_allow(char *devices, const struct policy *y,
+				struct config_problems *problems)
+{
+	char *rest = NULL;
+	const char *first = strtok_r(devices, "; \t", &rest);
+	bool known = false;
+
+	for (const char *device = first; device != NULL; device = strtok_r(NULL, "; \t", &rest)) {
+		uint64_t watchdog_s, msgwait_s, runs_ms;
+
+		if (!sbdfile_read_header(device, &watchdog_s, &msgwait_s))
+			continue;
+		known = true;
+		runs_ms = timing_detection_ms(y) + watchdog_s * 1000;
+		if (msgwait_s * 1000 > runs_ms)
+			continue;
+		problems->count = 0;
+		config_problem(problems,
+			       QARB
+			       "end_consensus = on: must be off, because sbd's msgwait on "
+			       "%.100s is %" PRIu64 " s: it must be above %" PRIu64
+			       " ms (token + consensus + sbd's watchdog timeout), or a cut-off "
+			       "node could still run when it counts as fenced",
+			       device, msgwait_s, runs_ms);
+		return false;
+	}
+	if (known)
+		return true;
+	problems->count = 0;
+	config_problem(problems,
+		       QARB "end_consensus = on: must be off while sbd's msgwait is not known: "
+			    "%.100s cannot be read as a disk of sbd%s",
+		       first, geteuid() != 0 ? " (this needs root)" : "");
+	return false;
+}
+
 /* Without a disk, sbd resets a node only after it has lost quorum. If the qarbd of a cut-off node
  * is dead, that takes token + consensus, but the other nodes stop waiting much sooner. */
 bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems)
 {
 	struct sbdfile s;
 
-	if (!y->end_consensus || !sbdfile_find(path, &s) || s.has_disk)
+	if (!y->end_consensus || !sbdfile_find(path, &s))
 		return true;
+	if (s.has_disk)
+		return sbdfile_disks_allow(s.devices, y, problems);
 	problems->count = 0;
 	config_problem(
 		problems,

@@ -172,13 +172,15 @@ static void refuse_fencing_by_timeout(void)
 				     names[i]);
 }
 
-static void refuse_reset_by_sbd(void)
+static void refuse_conflict_with_sbd(void)
 {
 	static struct config_problems problems;
 	const struct policy *p = &after.config.policy;
 	bool rises = p->sync_timeout_ms > before.config.policy.sync_timeout_ms;
 
-	if (!sbdfile_spares(NULL, p, &problems) || (rises && !sbdfile_is_in_force(p, &problems)))
+	if (!sbdfile_spares(NULL, p, &problems) || !sbdfile_allows(NULL, p, &problems))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
+	if (rises && !sbdfile_is_in_force(p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
 
@@ -241,7 +243,7 @@ static bool act_check(void)
 	if ((flags & FLAG_PAUSE) != 0 && c->watchdog[0] != 0 && nowayout_is(NULL, c->watchdog))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
 			     c->watchdog);
-	refuse_reset_by_sbd();
+	refuse_conflict_with_sbd();
 	if (c->policy.end_consensus)
 		refuse_fencing_by_timeout();
 	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {

@@ -98,7 +98,6 @@ static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
 		{ "end_consensus: on", "SBD_PACEMAKER=yes\n", 1 },
 		{ "end_consensus: on", "#SBD_DEVICE=/dev/x\nSBD_WATCHDOG_TIMEOUT=60\n", 1 },
 		{ "end_consensus: on", "SBD_DEVICE=\"\"\r\n", 1 },
-		{ "end_consensus: on", "SBD_DEVICE=\"" A_FILE "\"\n", 0 },
 		{ "end_consensus: off", "SBD_PACEMAKER=yes\n", 0 },
 	};
 
@@ -138,6 +137,40 @@ static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 	assert_int_equal(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 0);
 	assert_non_null(strstr(out, "its watchdog timeout is 4 s but must be above 4000 ms"));
 	assert_int_equal(lines_of(out), 2);
+	(void)unlink(device);
+}
+
+/* in: msgwait_s, of a disk whose watchdog timeout is 5 s. */
+static int check_beside_sbd(const char *device, const char *devices_before, uint8_t msgwait_s)
+{
+	uint8_t header[32] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x05";
+	char text[BLKDEV_PATH_SIZE + 64];
+
+	header[31] = msgwait_s;
+	if (msgwait_s != 0)
+		assert_true(fixture_put(device, header, sizeof(header), 0));
+	(void)snprintf(text, sizeof(text), "SBD_DEVICE=\"%s%s\"\n", devices_before, device);
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, text, strlen(text), 0));
+	return call(check_main, "check", "--sbd", path, "--config", conf, NULL);
+}
+
+static void end_consensus_needs_a_msgwait_that_outlasts_a_stale_quorum(void **state)
+{
+	char device[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	write_sections("token: 1000\n consensus: 20000", "timeout: 750\n sync_timeout: 1500",
+		       "disk: " A_FILE "\n dead_ms: 1500\n end_consensus: on", GOOD_NODES);
+	assert_true(fixture_file("sbd", 4096, device));
+	refused(check_beside_sbd(device, "", 0), 1, "cannot be read as a disk of sbd");
+	refused(check_beside_sbd(device, "", 10), 1, "is 10 s: it must be above 26000 ms");
+	refused(check_beside_sbd(device, "/nonexistent;", 26), 1, "is 26 s");
+	assert_int_equal(check_beside_sbd(device, "/nonexistent;", 27), 0);
+	/* To open a FIFO blocks, like a disk that hangs. */
+	assert_int_equal(unlink(device), 0);
+	assert_int_equal(mkfifo(device, 0600), 0);
+	refused(check_beside_sbd(device, "", 0), 1, "msgwait is not known");
 	(void)unlink(device);
 }
 
@@ -232,6 +265,9 @@ int main(void)
 					  restore_corosync),
 		cmocka_unit_test_teardown(the_time_in_the_header_of_sbds_disk_counts,
 					  restore_corosync),
+		cmocka_unit_test_teardown(
+			end_consensus_needs_a_msgwait_that_outlasts_a_stale_quorum,
+			restore_corosync),
 		cmocka_unit_test_teardown(a_corosync_that_was_not_asked_is_reported,
 					  restore_corosync),
 		cmocka_unit_test_teardown(what_corosync_does_not_start_with_is_not_good,
