@@ -9,7 +9,9 @@
 #include "config/confile.h"
 #include "disk/blknet.h"
 #include "disk/witness.h"
+#include "model/timing.h"
 #include "qarbctl/change/node.h"
+#include "qarbctl/change/operations.h"
 #include "qarbctl/disk/disk.h"
 #include "sys/child.h"
 
@@ -464,6 +466,9 @@ static void print_plan(const struct conf *f)
 	}
 	confile_show(stdout, "note: ", &f->notes);
 	config_warn(&f->items, c, &warnings);
+	if (c->policy.end_consensus &&
+	    CHANGE_ASK("cibadmin", "--query", "--scope", "configuration"))
+		operations_warn(change_output, timing_detection_ms(&c->policy), &warnings);
 	confile_show(stdout, "warning: ", &warnings);
 	print_node_warnings();
 	if ((flags & FLAG_ONE_WAY) != 0)

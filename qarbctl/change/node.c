@@ -22,6 +22,7 @@
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
+#include "qarbctl/timing/patient.h"
 #include "sys/clock.h"
 
 #define PVE_CONFIG "/etc/pve/corosync.conf"
@@ -172,6 +173,26 @@ static void refuse_fencing_by_timeout(void)
 				     names[i]);
 }
 
+static void check_patience(struct config_problems *problems)
+{
+	static struct conf f;
+
+	conf_begin(&f, after.text);
+	(void)patient_check(&f.items, &after.config, problems);
+}
+
+/* A cluster that already has end_consensus must still be able to replace an arbiter. */
+static void refuse_new_end_consensus(void)
+{
+	static struct config_problems problems;
+
+	problems.count = 0;
+	if (!before.config.policy.end_consensus)
+		check_patience(&problems);
+	if (problems.count != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s; choose another profile", problems.line[0]);
+}
+
 static void refuse_conflict_with_sbd(void)
 {
 	static struct config_problems problems;
@@ -246,6 +267,7 @@ static bool act_check(void)
 	refuse_conflict_with_sbd();
 	if (c->policy.end_consensus)
 		refuse_fencing_by_timeout();
+	refuse_new_end_consensus();
 	for (uint32_t i = 0; (flags & FLAG_INITIALISE) != 0 && i < c->policy.arbiter_count; i++) {
 		bool own = (flags & FLAG_RESUMED) != 0 ||
 			   node_has_arbiter(&before.config, &c->arbiter[i]);
@@ -266,6 +288,7 @@ static bool act_warn(void)
 
 	warnings.count = 0;
 	(void)!check_warn_of_node(&after.config, NULL, true, &warnings);
+	check_patience(&warnings);
 	confile_show(stderr, "", &warnings);
 	return true;
 }

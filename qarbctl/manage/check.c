@@ -9,6 +9,7 @@
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
+#include "qarbctl/timing/patient.h"
 #include "sys/child.h"
 
 enum {
@@ -184,6 +185,7 @@ int check_main(int argc, char **argv)
 	config_warn(&check_items, &check_config, &check_problems);
 	if (check_warn_of_node(&check_config, sbd, place == CHECK_HERE, &check_problems) != RC_OK)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
+	(void)patient_check(&check_items, &check_config, &check_problems);
 	confile_show(stdout, "warning: ", &check_problems);
 	if (place == CHECK_UNKNOWN)
 		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "

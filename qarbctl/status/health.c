@@ -45,6 +45,13 @@ static const char *const other_facts[][2] = {
 };
 
 static struct health health, *const h = &health;
+static const char *noted_problem, *noted_advice;
+
+void health_note(const char *problem, const char *advice)
+{
+	noted_problem = problem;
+	noted_advice = advice;
+}
 
 static void survey_arbiter(struct health_node *n, uint32_t k)
 {
@@ -296,6 +303,8 @@ static enum health_verdict diagnose(void)
 	if (exposed && h->problem[0] != 0)
 		return HEALTH_UNPROTECTED;
 	check_facts(other_facts, ARRAY_SIZE(other_facts));
+	if (noted_problem != NULL)
+		report(noted_problem, noted_advice);
 	return h->problem[0] != 0 ? HEALTH_AT_RISK : HEALTH_HEALTHY;
 }
 

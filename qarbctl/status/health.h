@@ -40,6 +40,9 @@ struct health {
 
 /* returns: the health, which points into r and is valid until the next call. */
 const struct health *health_judge(const struct ipc_response *r);
+/* Let health_judge() report a problem that qarbd's status does not show, if there is no other one.
+ * in: texts that last until the next call; NULL for no problem. */
+void health_note(const char *problem, const char *advice);
 /* returns: a text as status_text(). in: last, the word between the last two names. */
 const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last);
 /* in: rows, how many nodes to show at most. */

@@ -7,6 +7,7 @@
 
 #include "qarbctl/explain/explain.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/timing/patient.h"
 
 enum { NAMES_WIDTH = 100, OTHER_ROWS = 14, LEAST_ROWS = 20 };
 /* The numbers of ECMA-48. */
@@ -184,11 +185,28 @@ void health_print(const struct health *h, uint32_t rows)
 	status_print_release(h->r);
 }
 
+/* This looks up names, which can take long while the network is broken. So it is done only if
+ * nothing else is wrong. */
+static void note_patience(const struct ipc_response *r)
+{
+	static struct config_problems problems;
+
+	health_note(NULL, NULL);
+	if (!r->status.arb.policy.end_consensus || health_judge(r)->verdict != HEALTH_HEALTHY)
+		return;
+	problems.count = 0;
+	(void)patient_check_running(&problems);
+	if (problems.count != 0)
+		health_note(problems.line[0], "provide that, or " PATIENT_REMEDY);
+}
+
 static int show(enum command_form form, uint32_t rows)
 {
 	static struct ipc_response r;
 	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 
+	if (exit_code == COMMAND_DONE)
+		note_patience(&r);
 	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
 		health_print(health_judge(&r), rows);
 	else if (exit_code == COMMAND_DONE)

@@ -145,3 +145,11 @@ struct times_tolerance times_tolerance(const struct policy *p, bool self_fences)
 	t.node_pause_ms = min_u64(max_u64(ring_ms * 3 / 5, t.link_cut_ms), most_ms);
 	return t;
 }
+
+/* A node gives up when its vote has run out, counted from the loss of the token. knet needs half a
+ * token to take a link up again. */
+uint64_t times_one_path_cut_ms(const struct policy *p)
+{
+	return min_u64(p->token_ms / 2 + timing_of(p).counted_ms,
+		       times_tolerance(p, false).link_cut_ms);
+}

@@ -45,11 +45,20 @@ const struct profile *timing_profile(const char *name)
 	return NULL;
 }
 
+struct policy timing_in_effect(const struct timing_view *v, const struct policy *p)
+{
+	struct policy effective = *p;
+
+	if (v->patient.cannot_end)
+		effective.end_consensus = false;
+	return effective;
+}
+
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
 	uint64_t takeover_ms = timing_own_takeover_ms(&v->policy);
-	struct policy *s = &v->suggestion.policy, wanted = v->policy;
+	struct policy *s = &v->suggestion.policy, wanted = v->policy, effective;
 
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -76,8 +85,10 @@ static void timing_view_complete(struct timing_view *v)
 			     "--profile=default with --token",
 			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
-	v->advance = times_advance(&v->policy, takeover_ms, v->beat_ms_max);
-	v->suggested = times_advance(s, timing_own_takeover_ms(s), v->beat_ms_max);
+	effective = timing_in_effect(v, &v->policy);
+	v->advance = times_advance(&effective, takeover_ms, v->beat_ms_max);
+	effective = timing_in_effect(v, s);
+	v->suggested = times_advance(&effective, timing_own_takeover_ms(s), v->beat_ms_max);
 }
 
 enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
@@ -91,6 +102,27 @@ enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
 	if (cmap_get_uint32(handle, "runtime.config.totem.token", token_ms) == CS_OK &&
 	    cmap_get_uint32(handle, "runtime.config.totem.consensus", consensus_ms) == CS_OK)
 		rc = RC_OK;
+	(void)cmap_finalize(handle);
+	return rc;
+}
+
+/* corosync creates the key with "no", and restores that after each write. In a corosync without
+ * it, a write by qarbd creates an ordinary key. */
+enum rc totem_ask_force_gather(void)
+{
+	cmap_handle_t handle;
+	unsigned int error;
+	char *value = NULL;
+	enum rc rc = RC_GONE;
+
+	if (cmap_connect(&handle, &error) != RC_OK)
+		return RC_GONE;
+	error = cmap_get_string(handle, "runtime.force_gather", &value);
+	if (error == CS_OK)
+		rc = strcmp(value, "no") == 0 ? RC_OK : RC_NOTFOUND;
+	else if (error == CS_ERR_NOT_EXIST)
+		rc = RC_NOTFOUND;
+	free(value);
 	(void)cmap_finalize(handle);
 	return rc;
 }
@@ -136,6 +168,20 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 	}
 }
 
+/* What this node lacks for end_consensus. The plan of a change shows it for each node instead. */
+static struct config_problems lacks;
+
+static void timing_check_node(const struct conf *f, const struct config *c, struct timing_view *v)
+{
+	static struct config_problems sbd;
+
+	v->patient = patient_check(&f->items, c, &lacks);
+	if (v->patient.paths == PATHS_ELSEWHERE || sbdfile_allows(NULL, &c->policy, &sbd))
+		return;
+	v->patient.cannot_end = true;
+	config_problem(&lacks, "%s", sbd.line[0]);
+}
+
 /* A suggestion needs only the times of totem. The rest of the file may be wrong: people ask for one
  * before they configure the device, or because its times are refused. */
 static void timing_from_file(const struct conf *f, struct timing_view *v)
@@ -148,6 +194,7 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	confile_show(stderr, "", &problems);
 	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
+	timing_check_node(f, &config, v);
 	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
 }
 
@@ -181,6 +228,8 @@ static bool timing_from_daemon(struct timing_view *v)
 	ctl_require(exit_code);
 	v->policy = r.status.arb.policy;
 	v->self_fences = r.status.arb.evict.watchdog_ms != 0 || v->policy.on_loss != SELF_NOTHING;
+	if (v->policy.end_consensus)
+		v->patient = patient_check_running(&lacks);
 	v->live = &r.status;
 	v->source = "the running daemon";
 	return true;
@@ -209,6 +258,7 @@ int timing_main(int argc, char **argv)
 	const struct command_line line = { "timing", timing_help, options, 0, 0, NULL };
 
 	ctl_parse(&line, &argc, &argv);
+	lacks.count = 0;
 	v.profile = timing_profile(profile);
 	v.suggest = v.suggest || apply || profile != NULL || v.token_ms != 0 ||
 		    v.round_trip_ms != 0;
@@ -233,6 +283,7 @@ int timing_main(int argc, char **argv)
 	if (form == FORM_TEXT) {
 		confile_show(stdout, "note: ", &f.notes);
 		timing_print(&v);
+		confile_show(stdout, "warning: ", &lacks);
 	} else {
 		timing_emit(&v, form);
 	}

@@ -6,6 +6,7 @@
 #include "model/timing.h"
 #include "qarbctl/change/conf.h"
 #include "qarbctl/status/statustext.h"
+#include "qarbctl/timing/patient.h"
 
 enum {
 	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a
@@ -76,6 +77,8 @@ struct times_tolerance {
 };
 
 struct times_tolerance times_tolerance(const struct policy *p, bool self_fences);
+/* link_cut_ms with end_consensus, if the arbiters fail together with the cluster network. */
+uint64_t times_one_path_cut_ms(const struct policy *p);
 
 /* Settings for a kind of cluster. The other times follow from them. */
 struct profile {
@@ -98,6 +101,7 @@ struct timing_view {
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
 	bool self_fences;	       /* a watchdog or on_loss is set */
+	struct patient patient;	       /* what this node lacks for end_consensus */
 	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
@@ -105,6 +109,9 @@ struct timing_view {
 	struct times_suggestion suggestion;
 	struct times_advance suggested; /* with the times of the suggestion */
 };
+
+/* returns: p, without end_consensus if that has no effect on this node. */
+struct policy timing_in_effect(const struct timing_view *v, const struct policy *p);
 
 void timing_print(const struct timing_view *v);
 /* Print the failover and the tolerance of the suggested times. */
@@ -117,5 +124,8 @@ void timing_write(struct conf *f, struct timing_view *v);
 /* Ask this node's corosync for its timeouts.
  * returns: RC_OK | RC_GONE: corosync is not running, or does not answer. */
 RC_MUST_CHECK enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms);
+/* Does this node's corosync have the key with which qarbd ends its wait for consensus?
+ * returns: RC_OK | RC_NOTFOUND | RC_GONE: as for totem_ask(). */
+RC_MUST_CHECK enum rc totem_ask_force_gather(void);
 
 #endif

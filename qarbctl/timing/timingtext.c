@@ -130,17 +130,36 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
 
+static struct times_tolerance tolerance_here(const struct timing_view *v, const struct policy *p)
+{
+	struct policy effective = timing_in_effect(v, p);
+	struct times_tolerance t = times_tolerance(&effective, v->self_fences);
+
+	if (effective.end_consensus && v->patient.paths == PATHS_SHARED)
+		t.link_cut_ms = times_one_path_cut_ms(p);
+	return t;
+}
+
+static const char *link_cut_condition(const struct timing_view *v, const struct policy *p)
+{
+	if (!timing_in_effect(v, p).end_consensus)
+		return "";
+	if (v->patient.paths == PATHS_SHARED)
+		return ", because the arbiter has no other path";
+	return ", if the arbiter has another path";
+}
+
 static void print_tolerance(const struct timing_view *v, const struct policy *p)
 {
-	struct times_tolerance t = times_tolerance(p, v->self_fences);
+	struct times_tolerance t = tolerance_here(v, p);
 
 	print_time("link cut", t.link_cut_ms, "the cluster network may fail for this long%s",
-		   p->end_consensus ? ", if the arbiter has another path" : "");
+		   link_cut_condition(v, p));
 	print_time("node pause", t.node_pause_ms,
 		   "a node may stand still for this long without being fenced");
 	print_time("arbiter pause", t.arbiter_pause_ms,
 		   "the arbiter may be away for this long, even if the nodes need its vote");
-	if (p->end_consensus)
+	if (timing_in_effect(v, p).end_consensus)
 		print_time("slower", timing_detection_ms(p),
 			   "token + consensus: a lasting split, or a death while qarbd is down");
 }
@@ -284,7 +303,7 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 static void emit_outlook(struct emit *e, const struct timing_view *v, const struct policy *p,
 			 const struct times_advance *a)
 {
-	struct times_tolerance t = times_tolerance(p, v->self_fences);
+	struct times_tolerance t = tolerance_here(v, p);
 
 	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
 	FIELD(e, "in_time", a->in_time, "Whether the survivors agree before the next ring forms.");

@@ -22,6 +22,7 @@
 #include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/timing/paths.h"
 #include "sys/child.h"
 
 #define MOCK_SECRET "00112233445566778899aabbccddeeff"
@@ -51,8 +52,10 @@ static struct mock {
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
-	bool older_release; /* node2 has 0.3.0 */
-	uint32_t digest;    /* of the last command without ssh */
+	bool one_path, no_force_gather; /* of node2 */
+	const char *cib;		/* the configuration, or NULL */
+	bool older_release;		/* node2 has 0.3.0 */
+	uint32_t digest;		/* of the last command without ssh */
 	enum mock_fault fault;
 	int fault_at, changes;	/* the fault comes before the change with this number */
 	int split_at, meetings; /* without ssh, node2 is missing from this meeting on */
@@ -86,6 +89,8 @@ const char *__wrap_blknet_why(void);
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
 			     const struct witness_address *a, char *why);
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+struct paths __wrap_paths_compare(const struct config_items *items, const struct config *c);
+enum rc __wrap_totem_ask_force_gather(void);
 
 static inline char *mock_text(int node, const char *path)
 {
@@ -263,6 +268,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "env CIB_file=/var/lib/pacemaker/cib/cib.xml crm_attribute --query", true,
 		  timeout },
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
+		{ "cibadmin --query --scope", mock->cib != NULL,
+		  mock->cib != NULL ? mock->cib : "" },
 		{ "cibadmin", mock->agents, "" },
 		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
 		  "0 of 1 answer\n" },
@@ -403,6 +410,19 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;
 	s->publication.until_ms = 1;
 	return COMMAND_DONE;
+}
+
+struct paths __wrap_paths_compare(const struct config_items *items, const struct config *c)
+{
+	(void)items, (void)c;
+	if (mock_here == 1 && mock->one_path)
+		return (struct paths){ .kind = PATHS_SHARED, .interface = "eth0" };
+	return (struct paths){ .kind = PATHS_SEPARATE };
+}
+
+enum rc __wrap_totem_ask_force_gather(void)
+{
+	return mock_here == 1 && mock->no_force_gather ? RC_NOTFOUND : RC_OK;
 }
 
 /* A witness opens if the node has its key. */

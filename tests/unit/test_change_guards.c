@@ -199,6 +199,62 @@ static void knet_gets_the_timers_of_the_token_even_if_one_node_is_left(void **st
 	}
 }
 
+#define PATIENT "--profile=fast-patient"
+
+static void fast_patient_is_refused_unless_every_node_meets_its_conditions(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, " two_node: 1\n"));
+	mock->one_path = true;
+	demand(setup("--yes", PATIENT, "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
+	demand(said("node2: fast-patient (end_consensus) needs a second path") && said("eth0"));
+	begin(usual);
+	mock->no_force_gather = true;
+	demand(apply("--yes", PATIENT) == COMMAND_UNSAFE && mock->changes == 0);
+	demand(said("node2: fast-patient (end_consensus) needs a corosync with the key"));
+	mock->no_force_gather = false;
+	demand(apply("--yes", PATIENT) == 0 && !said("warning"));
+	/* Once it is in force, other changes are possible, and so is the way out. */
+	mock->one_path = true;
+	demand(replace_the_witness() == 0 && said("warning: node2: fast-patient"));
+	demand(apply("--yes", "--profile=default") == 0 && !said("warning"));
+}
+
+#define META(name, value)                                                                          \
+	"<meta_attributes><nvpair name='" name "' value='" value "'/></meta_attributes>"
+#define PRIMITIVE(id, ops) "<primitive id='" id "'><operations>" ops "</operations></primitive>"
+#define SHORT "<op name='monitor' timeout='10s'/>"
+
+static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
+{
+	/* clang-format off */
+	static const char cib[] =
+		"<configuration><resources>"
+		"<clone>" META("promotable", "True") PRIMITIVE("db", SHORT
+			"<op name='start' timeout='1min'/><op name='notify'/>"
+			"<op name='promote'>" META("timeout", "5000ms") "</op>"
+			"<op name='demote' timeout='1' enabled='false'/>"
+			"<op name='methods' timeout='5'/>") "</clone>"
+		"<master><primitive id='drbd' template='t'/></master>"
+		"<template id='t'><operations>" SHORT "</operations></template>"
+		"<master>" PRIMITIVE("patient", "<op name='monitor' timeout='30'/>") "</master>"
+		"<clone>" META("promotable", "false") PRIMITIVE("ping", SHORT) "</clone>"
+		PRIMITIVE("ip", SHORT)
+		"</resources><op_defaults>" META("timeout", "15") "</op_defaults></configuration>";
+	/* clang-format on */
+
+	(void)state;
+	begin(usual);
+	mock->cib = cib;
+	demand(apply("--dry-run", PATIENT) == 0 && said("warning: resource db: "));
+	demand(said("21000 ms") && said(": monitor 10000 ms, notify 15000 ms, promote 5000 ms\n"));
+	demand(said("resource drbd") && !said("resource patient"));
+	demand(!said("resource ping") && !said("resource ip"));
+	demand(apply("--dry-run", "--profile=cloud") == 0 && !said("resource db"));
+	mock->cib = "no XML";
+	demand(apply("--dry-run", PATIENT) == 0 && !said("warning"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -209,6 +265,8 @@ int main(void)
 		cmocka_unit_test(a_maintenance_mode_that_begins_while_the_question_waits_stays),
 		cmocka_unit_test(nodes_of_different_releases_are_refused_in_one_line),
 		cmocka_unit_test(knet_gets_the_timers_of_the_token_even_if_one_node_is_left),
+		cmocka_unit_test(fast_patient_is_refused_unless_every_node_meets_its_conditions),
+		cmocka_unit_test(the_plan_of_fast_patient_warns_of_short_operations),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -138,10 +138,10 @@ static int read_all(void **state)
 	glob_t sources;
 
 	(void)state;
-	assert_int_equal(
-		glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/shared,lib/*}/*.{c,h,def}",
-		     GLOB_BRACE, NULL, &sources),
-		0);
+	assert_int_equal(glob("{qarbd,qarbd/*,fence-bridge,qarbctl/status,qarbctl/"
+			      "{shared,timing},lib/*}/*.{c,h,def}",
+			      GLOB_BRACE, NULL, &sources),
+			 0);
 	for (size_t i = 0; i < sources.gl_pathc; i++)
 		read_source(sources.gl_pathv[i]);
 	globfree(&sources);

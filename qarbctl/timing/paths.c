@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The cluster network is cut only when all links are down. So an interface of any link is no second
+ * path. Neither is a VLAN, a bond or a bridge that has a port in common with a link.
+ */
+#include "qarbctl/timing/paths.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <ifaddrs.h>
+#include <linux/rtnetlink.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "wire/witnessaddr.h"
+
+enum { INTERFACES_MAX = 1024, PATHS_ANSWER_SIZE = 4096 }; /* a bridge has a port for each guest */
+
+struct interfaces {
+	uint32_t count;
+	char name[INTERFACES_MAX][IF_NAMESIZE];
+};
+
+static bool interfaces_have(const struct interfaces *set, const char *name)
+{
+	for (uint32_t i = 0; i < set->count; i++)
+		if (strcmp(set->name[i], name) == 0)
+			return true;
+	return false;
+}
+
+static void interfaces_add(struct interfaces *set, const char *name)
+{
+	char plain[IF_NAMESIZE];
+
+	/* An address may have a label, such as eth0:1. */
+	(void)snprintf(plain, sizeof(plain), "%.*s", (int)strcspn(name, ":"), name);
+	if (set->count < INTERFACES_MAX && !interfaces_have(set, plain))
+		memcpy(set->name[set->count++], plain, sizeof(plain));
+}
+
+/* Add all interfaces on which those of the set are stacked. */
+static void interfaces_add_lower(struct interfaces *set)
+{
+	static const char prefix[] = "lower_";
+
+	for (uint32_t i = 0; i < set->count; i++) {
+		char path[sizeof("/sys/class/net/") + IF_NAMESIZE];
+		DIR *dir;
+
+		(void)snprintf(path, sizeof(path), "/sys/class/net/%s", set->name[i]);
+		dir = opendir(path);
+		if (dir == NULL)
+			continue;
+		for (const struct dirent *e; (e = readdir(dir)) != NULL;)
+			if (strncmp(e->d_name, prefix, strlen(prefix)) == 0)
+				interfaces_add(set, e->d_name + strlen(prefix));
+		(void)closedir(dir);
+	}
+}
+
+/* out: bytes, the address without the port.  returns: their number; 0 unless it is IPv4 or IPv6. */
+static size_t paths_address(const void *address, uint8_t bytes[sizeof(struct in6_addr)])
+{
+	const struct sockaddr *any = address;
+	const struct sockaddr_in *v4 = address;
+	const struct sockaddr_in6 *v6 = address;
+
+	if (any != NULL && any->sa_family == AF_INET) {
+		memcpy(bytes, &v4->sin_addr, sizeof(v4->sin_addr));
+		return sizeof(v4->sin_addr);
+	}
+	if (any != NULL && any->sa_family == AF_INET6) {
+		memcpy(bytes, &v6->sin6_addr, sizeof(v6->sin6_addr));
+		return sizeof(v6->sin6_addr);
+	}
+	return 0;
+}
+
+/* returns: the index of the interface in the kernel's answer, or 0 if it has no route. */
+static uint32_t paths_read_route(const uint8_t *answer, size_t size)
+{
+	struct nlmsghdr head;
+	struct rtattr attribute;
+	uint32_t index = 0;
+
+	memcpy(&head, answer, sizeof(head));
+	if (head.nlmsg_type != RTM_NEWROUTE)
+		return 0;
+	for (size_t at = NLMSG_SPACE(sizeof(struct rtmsg)); at + RTA_LENGTH(sizeof(index)) <= size;
+	     at += RTA_ALIGN((size_t)attribute.rta_len)) {
+		memcpy(&attribute, answer + at, sizeof(attribute));
+		if (attribute.rta_len < sizeof(attribute))
+			break;
+		if (attribute.rta_type == RTA_OIF)
+			memcpy(&index, answer + at + RTA_LENGTH(0), sizeof(index));
+	}
+	return index;
+}
+
+/* Ask the kernel, as `ip route get` does.  returns: whether there is a route. */
+static bool paths_route(const struct sockaddr *to, char interface[IF_NAMESIZE])
+{
+	struct {
+		struct nlmsghdr head;
+		struct rtmsg route;
+		struct rtattr attribute;
+		uint8_t address[sizeof(struct in6_addr)];
+	} request = { .head = { .nlmsg_type = RTM_GETROUTE, .nlmsg_flags = NLM_F_REQUEST },
+		      .route.rtm_family = (uint8_t)to->sa_family,
+		      .attribute.rta_type = RTA_DST };
+	size_t size = paths_address(to, request.address);
+	uint8_t answer[PATHS_ANSWER_SIZE];
+	int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
+	ssize_t length = 0;
+
+	if (fd < 0)
+		return false;
+	request.route.rtm_dst_len = (uint8_t)(size * 8);
+	request.attribute.rta_len = (uint16_t)RTA_LENGTH(size);
+	request.head.nlmsg_len = (uint32_t)(sizeof(request) - sizeof(request.address) + size);
+	if (send(fd, &request, request.head.nlmsg_len, 0) > 0)
+		length = recv(fd, answer, sizeof(answer), 0);
+	(void)close(fd);
+	if (length < (ssize_t)sizeof(request.head))
+		return false;
+	return if_indextoname(paths_read_route(answer, (size_t)length), interface) != NULL;
+}
+
+/* returns: a list for freeaddrinfo(), or NULL. */
+static struct addrinfo *paths_resolve(const char *host)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
+	struct addrinfo *list;
+
+	return getaddrinfo(host, NULL, &hints, &list) == 0 ? list : NULL;
+}
+
+/* Add the interfaces that have this address. */
+static void paths_add_holders(const struct ifaddrs *all, const struct sockaddr *address,
+			      struct interfaces *set)
+{
+	uint8_t wanted[sizeof(struct in6_addr)], found[sizeof(struct in6_addr)];
+	size_t size = paths_address(address, wanted);
+
+	for (const struct ifaddrs *i = all; size != 0 && i != NULL; i = i->ifa_next)
+		if (paths_address(i->ifa_addr, found) == size && memcmp(wanted, found, size) == 0)
+			interfaces_add(set, i->ifa_name);
+}
+
+/* A link uses the interface that has this node's address, also while its cable is pulled. If the
+ * address is on the loopback interface, the links use the routes to the other nodes. */
+static void paths_find_links(const struct config_items *items, struct interfaces *links)
+{
+	struct interfaces routes = { 0 };
+	struct ifaddrs *all;
+
+	if (getifaddrs(&all) != 0)
+		return;
+	for (uint32_t i = 0; i < items->count; i++) {
+		struct addrinfo *list;
+
+		if (fnmatch("nodelist.node.*.ring[0-7]_addr", items->item[i].key, 0) != 0)
+			continue;
+		list = paths_resolve(items->item[i].value);
+		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next) {
+			char interface[IF_NAMESIZE];
+
+			paths_add_holders(all, a->ai_addr, links);
+			if (paths_route(a->ai_addr, interface))
+				interfaces_add(&routes, interface);
+		}
+		if (list != NULL)
+			freeaddrinfo(list);
+	}
+	freeifaddrs(all);
+	if (interfaces_have(links, "lo"))
+		for (uint32_t i = 0; i < routes.count; i++)
+			interfaces_add(links, routes.name[i]);
+	interfaces_add_lower(links);
+}
+
+/* out: shared, only with PATHS_SHARED. */
+static enum paths_kind paths_to_address(const struct sockaddr *to, const struct interfaces *links,
+					char shared[IF_NAMESIZE])
+{
+	struct interfaces path = { .count = 1 };
+
+	if (!paths_route(to, path.name[0]))
+		return PATHS_UNKNOWN;
+	interfaces_add_lower(&path);
+	for (uint32_t i = 0; i < path.count; i++) {
+		if (interfaces_have(links, path.name[i])) {
+			memcpy(shared, path.name[i], IF_NAMESIZE);
+			return PATHS_SHARED;
+		}
+	}
+	return PATHS_SEPARATE;
+}
+
+/* qarbd tries all addresses of a witness, so one with another path is enough. */
+static enum paths_kind paths_to_witness(const struct witness_address *w,
+					const struct interfaces *links, char shared[IF_NAMESIZE])
+{
+	enum paths_kind best = PATHS_UNKNOWN;
+
+	for (uint32_t i = 0; i < w->host_count; i++) {
+		struct addrinfo *list = paths_resolve(w->host[i]);
+
+		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next) {
+			enum paths_kind kind = paths_to_address(a->ai_addr, links, shared);
+
+			if (kind != PATHS_UNKNOWN && best != PATHS_SEPARATE)
+				best = kind;
+		}
+		if (list != NULL)
+			freeaddrinfo(list);
+	}
+	return best;
+}
+
+struct paths paths_compare(const struct config_items *items, const struct config *c)
+{
+	struct paths shared = { .kind = PATHS_SHARED }, unknown = { .kind = PATHS_UNKNOWN };
+	uint32_t count = c->policy.arbiter_count, separate_set = 0, unknown_set = 0;
+	struct interfaces links = { 0 };
+
+	paths_find_links(items, &links);
+	if (links.count == 0)
+		return (struct paths){ .kind = PATHS_ELSEWHERE };
+	for (uint32_t i = 0; i < count; i++) {
+		enum paths_kind kind = PATHS_SEPARATE;
+		struct witness_address w;
+		char interface[IF_NAMESIZE] = "";
+
+		if (witnessaddr_parse(c->arbiter[i].device, &w) == NULL)
+			kind = paths_to_witness(&w, &links, interface);
+		if (kind == PATHS_SEPARATE) {
+			separate_set |= 1U << i;
+		} else if (kind == PATHS_UNKNOWN) {
+			unknown_set |= 1U << i;
+			unknown.arbiter = i;
+		} else {
+			shared.arbiter = i;
+			memcpy(shared.interface, interface, sizeof(interface));
+		}
+	}
+	if (count == 0 || arbiters_are_majority(separate_set, count))
+		return (struct paths){ .kind = PATHS_SEPARATE };
+	return arbiters_are_majority(separate_set | unknown_set, count) ? unknown : shared;
+}

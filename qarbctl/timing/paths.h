@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Does this node reach its witnesses by other interfaces than those of corosync's links? */
+#ifndef QARBCTL_TIMING_PATHS_H
+#define QARBCTL_TIMING_PATHS_H
+
+#include <net/if.h>
+
+#include "config/config.h"
+
+enum paths_kind {
+	PATHS_ELSEWHERE = 0, /* this machine has no address of the node list */
+	PATHS_SEPARATE,	     /* most arbiters have another path, or are disks */
+	PATHS_SHARED,
+	PATHS_UNKNOWN, /* that depends on a witness without an address or a route */
+};
+
+struct paths {
+	enum paths_kind kind;
+	uint32_t arbiter;	     /* SHARED, UNKNOWN: the index of a witness that is the cause */
+	char interface[IF_NAMESIZE]; /* SHARED: what that witness has in common with a link */
+};
+
+/* This looks up names, but sends nothing to a node or a witness. in: c, parsed from items. */
+struct paths paths_compare(const struct config_items *items, const struct config *c);
+
+#endif

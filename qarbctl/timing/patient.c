@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/timing/patient.h"
+
+#include <inttypes.h>
+
+#include "config/confile.h"
+#include "model/config_key.h"
+#include "qarbctl/shared/ctl.h"
+#include "qarbctl/timing/timing.h"
+
+struct patient patient_check(const struct config_items *items, const struct config *c,
+			     struct config_problems *problems)
+{
+	struct patient found = { 0 };
+	struct paths paths;
+
+	if (!c->policy.end_consensus)
+		return found;
+	paths = paths_compare(items, c);
+	found.paths = paths.kind;
+	if (paths.kind == PATHS_ELSEWHERE)
+		return found;
+	found.cannot_end = totem_ask_force_gather() == RC_NOTFOUND;
+	if (found.cannot_end)
+		config_problem(problems,
+			       "fast-patient (end_consensus) needs a corosync with the key "
+			       "runtime.force_gather: with this one, each failover takes %" PRIu64
+			       " ms",
+			       timing_detection_ms(&c->policy));
+	if (paths.kind == PATHS_SHARED)
+		config_problem(problems,
+			       "fast-patient (end_consensus) needs a second path to the arbiter: "
+			       "%.150s and the cluster network both use %s, so a cut of more than "
+			       "%" PRIu64 " ms can split the cluster",
+			       c->arbiter[paths.arbiter].device, paths.interface,
+			       times_one_path_cut_ms(&c->policy));
+	if (paths.kind == PATHS_UNKNOWN)
+		config_problem(problems,
+			       "fast-patient (end_consensus) needs a second path to the arbiter: "
+			       "this node has no address or no route for %.150s",
+			       c->arbiter[paths.arbiter].device);
+	return found;
+}
+
+struct patient patient_check_running(struct config_problems *problems)
+{
+	static struct config_problems ignored;
+	static struct config_items items;
+	static struct config c;
+	char error[CONFIG_LINE_SIZE];
+
+	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
+	    config_parse(&items, &c, &ignored) != RC_OK)
+		return (struct patient){ 0 };
+	return patient_check(&items, &c, problems);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What end_consensus, and so the profile fast-patient, needs of this node. */
+#ifndef QARBCTL_TIMING_PATIENT_H
+#define QARBCTL_TIMING_PATIENT_H
+
+#include "qarbctl/timing/paths.h"
+
+#define PATIENT_REMEDY "run 'qarbctl timing --apply --profile=default'"
+
+/* All is zero if end_consensus is off, or if this machine is none of the nodes. */
+struct patient {
+	enum paths_kind paths;
+	bool cannot_end; /* qarbd cannot end corosync's wait for consensus */
+};
+
+/* in: c, parsed from items.  out: problems, with one more line for each condition that fails. */
+struct patient patient_check(const struct config_items *items, const struct config *c,
+			     struct config_problems *problems);
+/* The same for this node's corosync.conf. A file that cannot be used gives no problem. */
+struct patient patient_check_running(struct config_problems *problems);
+
+#endif

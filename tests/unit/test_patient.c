@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What `check` and `timing` say if a condition of fast-patient fails. The test has a network
+ * namespace of its own, whose interfaces lead nowhere. Without root it is skipped.
+ */
+#include <sched.h>
+#include <sys/mount.h>
+
+#include "fixture_check.h"
+#include "qarbctl/timing/timing.h"
+#include "sys/child.h"
+
+#define LINKED(id, addresses) " node {\n  nodeid: " #id "\n  " addresses "\n }\n"
+#define PAIR_ON(net) LINKED(1, "ring0_addr: " net "1") LINKED(2, "ring0_addr: " net "2")
+#define TWO_LINKS                                                                                  \
+	LINKED(1, "ring0_addr: 10.1.0.1\n ring1_addr: 10.2.0.1")                                   \
+	LINKED(2, "ring0_addr: 10.1.0.2\n ring1_addr: 10.2.0.2")
+#define THREE(a, b, c) "arbiter_a: witness:" a "\narbiter_b: witness:" b "\narbiter_c: witness:" c
+
+static bool has_network;
+static enum rc force_gather;
+
+enum rc __wrap_totem_ask_force_gather(void);
+
+enum rc __wrap_totem_ask_force_gather(void)
+{
+	return force_gather;
+}
+
+/* The interface `over` is stacked on `one`, as a VLAN is. */
+static int make_network(void **state)
+{
+	static const char script[] =
+		"PATH=$PATH:/usr/sbin:/sbin\n"
+		"ip link add one type veth peer name two\n"
+		"ip link add over type bridge && ip link set one master over\n"
+		"ip address add 10.1.0.1/24 dev one && ip address add fd01::1/64 dev one nodad\n"
+		"ip address add 10.2.0.1/24 dev two && ip address add fd02::1/64 dev two nodad\n"
+		"ip address add 10.3.0.1/24 dev over && ip address add 10.4.0.1/32 dev lo\n"
+		"for i in lo one two over; do ip link set $i up; done\n"
+		"ip route add 10.4.0.2 dev one && ip route add 10.9.0.0/24 via 10.1.0.254\n";
+	const struct child_options o = { .timeout_ms = 60000 };
+	char *text = NULL;
+
+	if (unshare(CLONE_NEWNET | CLONE_NEWNS) == 0 &&
+	    mount("none", "/", "none", MS_REC | MS_PRIVATE, NULL) == 0 &&
+	    mount("sysfs", "/sys", "sysfs", MS_RDONLY, NULL) == 0)
+		has_network = child_run((const char *const[]){ "sh", "-ec", script, NULL }, &o,
+					&text) == 0;
+	if (text != NULL)
+		(void)fputs(text, stderr);
+	free(text);
+	return make_folder_with_corosync(state);
+}
+
+static void write_patient(const char *arbiters, const char *nodes)
+{
+	if (!has_network)
+		skip();
+	write_sections("token: 1000\n consensus: 20000", "timeout: 750\n sync_timeout: 1500",
+		       status_text("dead_ms: 1500\n end_consensus: on\n%s", arbiters), nodes);
+}
+
+static void timing_prints(const char *form, const char *phrase)
+{
+	assert_int_equal(call(timing_main, "timing", "-c", conf, "-o", form, NULL), 0);
+	if (strstr(out, phrase) == NULL)
+		fail_msg("no '%s' in:\n%s%s", phrase, out, err);
+}
+
+static void most_arbiters_need_an_interface_that_no_link_uses(void **state)
+{
+	static const struct {
+		const char *arbiters, *nodes, *warning;
+	} table[] = {
+		{ "witness: 10.1.0.9", PAIR_ON("10.1.0."), "both use one" },
+		{ "witness: 10.9.0.9", PAIR_ON("10.1.0."), "both use one" },
+		{ "witness: 10.2.0.9", PAIR_ON("10.1.0."), NULL },
+		{ "witness: 10.2.0.9", TWO_LINKS, "both use two" },
+		{ "witness: 10.2.0.9,10.1.0.9", PAIR_ON("10.1.0."), NULL },
+		{ "witness: [fd01::9]", PAIR_ON("10.1.0."), "both use one" },
+		{ "witness: [fd02::9]", PAIR_ON("fd01::"), NULL },
+		{ "witness: 10.1.0.9", PAIR_ON("fd01::"), "both use one" },
+		{ "witness: 10.3.0.9", PAIR_ON("10.1.0."), "both use one" },
+		{ "witness: 10.1.0.9", PAIR_ON("10.3.0."), "both use one" },
+		{ "witness: 10.1.0.9", PAIR_ON("10.4.0."), "both use one" },
+		{ "witness: 10.2.0.9", PAIR_ON("10.4.0."), NULL },
+		{ "witness: 10.8.0.9", PAIR_ON("10.1.0."), "no address or no route" },
+		{ THREE("10.1.0.7", "10.2.0.8", "10.2.0.9"), PAIR_ON("10.1.0."), NULL },
+		{ THREE("10.1.0.7", "10.1.0.8", "10.2.0.9"), PAIR_ON("10.1.0."), "both use one" },
+		{ "disk: " A_FILE, PAIR_ON("10.1.0."), NULL },
+		/* This machine is none of the nodes. */
+		{ "witness: 10.9.0.9", PAIR_ON("10.9.0."), NULL },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		const char *warning = table[i].warning;
+
+		write_patient(table[i].arbiters, table[i].nodes);
+		assert_int_equal(check(), 0);
+		if (warning != NULL ? strstr(out, warning) == NULL : strstr(out, "patient") != NULL)
+			fail_msg("%s with\n%s%s", table[i].arbiters, table[i].nodes, out);
+	}
+}
+
+/* On a real pair with one network, cuts of 3.1 s passed, and those of 3.5 s did not. */
+static void with_one_path_timing_gives_the_real_patience(void **state)
+{
+	(void)state;
+	write_patient("witness: 10.1.0.9", PAIR_ON("10.1.0."));
+	timing_prints("text", "link cut          2750 ms");
+	timing_prints("text", "\nwarning: fast-patient (end_consensus) needs a second path");
+	timing_prints("xml", "link_cut_ms=\"2750\"");
+	write_patient("witness: 10.2.0.9", PAIR_ON("10.1.0."));
+	timing_prints("text", "link cut         16000 ms");
+	assert_null(strstr(out, "warning"));
+}
+
+static void without_force_gather_no_fast_failover_is_promised(void **state)
+{
+	(void)state;
+	write_patient("witness: 10.2.0.9", PAIR_ON("10.1.0."));
+	force_gather = RC_NOTFOUND;
+	timing_prints("text", "failover         21000 ms");
+	timing_prints("xml", "failover_ms=\"21000\"");
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "runtime.force_gather"));
+	force_gather = RC_GONE;
+	timing_prints("text", "failover          4031 ms");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(most_arbiters_need_an_interface_that_no_link_uses),
+		cmocka_unit_test(with_one_path_timing_gives_the_real_patience),
+		cmocka_unit_test(without_force_gather_no_fast_failover_is_promised),
+	};
+
+	return cmocka_run_group_tests(tests, make_network, remove_folder);
+}
