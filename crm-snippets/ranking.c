@@ -58,7 +58,7 @@ static void add_resource(struct ranking *r, struct place *const at[2], const xml
 	if (!cluster_is_cloned(rsc)) {
 		r->priority[place] += priority;
 		if (cluster_is_workload(r->cfg, rsc))
-			r->weight[place] += (long)cibvalue_number(weight, RANKING_WEIGHT);
+			r->weight[place] += cibvalue_number(weight, RANKING_WEIGHT);
 		return;
 	}
 	/* Pacemaker adds the priority of each instance to its node, plus 1 for a promoted instance.
@@ -83,7 +83,7 @@ static void add_reports(struct ranking *r, const xmlNode *cib)
 		/* A node without Pacemaker cannot run resources, unless some were left running. */
 		if (s.unable != UNABLE_NO || (s.phase == CIBNODE_UNJOINED && !s.detached))
 			r->unable |= 1U << i;
-		r->weight[i] += r->cfg->workload_auto ? (long)s.weight : 0;
+		r->weight[i] += r->cfg->workload_auto ? s.weight : 0;
 	}
 	cibusage_close(&cluster);
 }
@@ -121,7 +121,7 @@ bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 			continue;
 		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))
 			return false;
-		r->votes[r->count] = (long)n->votes;
+		r->votes[r->count] = n->votes;
 		r->node[r->count++] = n;
 	}
 	if (r->count != 0)

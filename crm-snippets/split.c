@@ -11,9 +11,9 @@ static unsigned all_nodes(const struct ranking *r)
 	return (1U << r->count) - 1;
 }
 
-static long part_sum(const struct ranking *r, const long *values, unsigned part)
+static long long part_sum(const struct ranking *r, const long long *values, unsigned part)
 {
-	long total = 0;
+	long long total = 0;
 
 	for (size_t i = 0; i < r->count; i++)
 		if (part_has(part, i))
@@ -42,8 +42,8 @@ static bool can_win(const struct ranking *r, unsigned part)
 /* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
 static bool arbiter_prefers(const struct ranking *r, unsigned a, unsigned b)
 {
-	long votes = part_sum(r, r->votes, a) - part_sum(r, r->votes, b);
-	long weight = r->cfg->workload ? part_sum(r, r->weight, a) - part_sum(r, r->weight, b) : 0;
+	long long votes = part_sum(r, r->votes, a) - part_sum(r, r->votes, b);
+	long long weight = part_sum(r, r->weight, a) - part_sum(r, r->weight, b);
 	int active = __builtin_popcount(a) - __builtin_popcount(b);
 	bool able = (a & ~r->unable) != 0;
 
@@ -53,7 +53,7 @@ static bool arbiter_prefers(const struct ranking *r, unsigned a, unsigned b)
 		return able;
 	if (votes != 0)
 		return votes > 0;
-	if (weight != 0)
+	if (r->cfg->workload && weight != 0)
 		return weight > 0;
 	/* Before the split, all nodes were in the membership that had the vote. */
 	if (active != 0)
@@ -127,7 +127,7 @@ bool split_favoured(const struct ranking *r, unsigned part)
 
 /* Try node i in each partition that has fewer votes than its share. Try only the first empty one,
  * so that no split is repeated. Recurses for the next node, at most 16 levels deep. */
-static bool place_node(const struct ranking *r, size_t i, long share,
+static bool place_node(const struct ranking *r, size_t i, long long share,
 		       bool (*wanted)(const struct ranking *r, const struct split *s),
 		       struct split *s)
 {
@@ -151,7 +151,7 @@ bool split_find_even(const struct ranking *r,
 		     bool (*wanted)(const struct ranking *r, const struct split *s),
 		     struct split *s)
 {
-	long all = part_sum(r, r->votes, all_nodes(r));
+	long long all = part_sum(r, r->votes, all_nodes(r));
 
 	for (size_t n = 2; n <= r->count && all != 0; n++) {
 		*s = (struct split){ .count = n };

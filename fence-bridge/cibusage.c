@@ -5,6 +5,14 @@
 
 enum { CIBUSAGE_ID_SIZE = 256 };
 
+enum {
+	/* Without priorities. It is more than the number of resources in any cluster. */
+	CIBUSAGE_PROMOTED_WEIGHT = 100000,
+	/* Added for a promoted role that another node could not take over. It is more than a
+	 * thousand promoted roles, or a hundred priorities of INFINITY. */
+	CIBUSAGE_IRREPLACEABLE_WEIGHT = 100000000,
+};
+
 /* Exit codes of OCF agents. */
 enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
 
@@ -82,9 +90,24 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const x
 
 int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	int points = c->priorities ? cibvalue_score(cibusage_meta(c, rsc, "priority")) : 1;
+	enum role role = cibusage_service_role(c, rsc);
+	int priority;
 
-	return cibusage_service_role(c, rsc) == ROLE_UNKNOWN ? -1 : points > 0 ? points : 0;
+	if (role == ROLE_UNKNOWN)
+		return -1;
+	if (!c->priorities)
+		return role == ROLE_PROMOTED ? CIBUSAGE_PROMOTED_WEIGHT : 1;
+	priority = cibvalue_score(cibusage_meta(c, rsc, "priority"));
+	return priority > 0 ? priority : 0;
+}
+
+/* Is rsc the connection to a remote node? That node has the resource's id as its name. */
+static bool cibusage_is_connection(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	const xmlNode *template = cibxml_template(c->ids, rsc);
+	const xmlNode *agent = template != NULL ? template : rsc;
+
+	return cibxml_has(agent, "provider", "pacemaker") && cibxml_has(agent, "type", "remote");
 }
 
 /* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
@@ -223,9 +246,133 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *
 	return role;
 }
 
-/* Count one resource of a node's history. returns: the node_state of its guest node, or NULL. */
-static const xmlNode *cibusage_add(const struct cibusage_cluster *c, const xmlNode *history,
-				   struct cibusage *load)
+static const xmlNode *cibusage_histories(const xmlNode *state)
+{
+	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
+}
+
+/* ---- remote and guest nodes ---- */
+
+/* The first child of parent with this element name and this value of an attribute, or NULL. */
+static const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
+					  const char *attribute, const char *value)
+{
+	for (CIBXML_EACH(n, parent, element))
+		if (cibxml_has(n, attribute, value))
+			return n;
+	return NULL;
+}
+
+/* The history of a guest stays as it was when its connection failed. The connection has the
+ * guest's name, and does not always run on the guest's host. */
+static bool cibusage_guest_is_connected(const struct cibusage_cluster *c, const char *guest)
+{
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		const xmlNode *history = cibusage_child_with(cibusage_histories(state),
+							     "lrm_resource", "id", guest);
+		bool failed = false;
+
+		if (cibusage_role(c, NULL, history, &failed) == ROLE_STARTED)
+			return true;
+	}
+	return false;
+}
+
+/* in: history, of one resource on one node.
+ * returns: the node_state of the remote or guest node that this resource keeps online, or NULL. */
+static const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history)
+{
+	char guest[CIBUSAGE_ID_SIZE];
+	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
+	bool remote = cibusage_is_connection(c, rsc), failed = false;
+
+	if (!remote && guest[0] == 0)
+		return NULL;
+	if (cibusage_role(c, rsc, history, &failed) != ROLE_STARTED)
+		return NULL;
+	if (!remote && !cibusage_guest_is_connected(c, guest))
+		return NULL;
+	return cibusage_child_with(c->status, "node_state", "uname",
+				   remote ? cibxml_id(rsc) : guest);
+}
+
+/* ---- promotion scores ---- */
+
+/* The value of the node attribute "master-ID", or "master-ID:N" for a numbered instance.
+ * in: owner, the parent of the sets of attributes. */
+static const char *cibusage_score_in(const xmlNode *owner, const char *id)
+{
+	static const char prefix[] = "master-";
+	size_t length = strlen(id);
+
+	for (const xmlNode *n = owner; n != NULL; n = cibxml_walk(owner, n)) {
+		const char *name = cibxml_attribute(n, "name");
+
+		if (name == NULL || strncmp(name, prefix, strlen(prefix)) != 0)
+			continue;
+		name += strlen(prefix);
+		if (strncmp(name, id, length) == 0 && (name[length] == 0 || name[length] == ':'))
+			return cibxml_attribute(n, "value");
+	}
+	return NULL;
+}
+
+/* Does the node have a promotion score that is not negative? A transient attribute overrides a
+ * permanent one. */
+static bool cibusage_has_score(const struct cibusage_cluster *c, const xmlNode *state,
+			       const char *id)
+{
+	const xmlNode *node = cibusage_child_with(cibxml_child(c->configuration, "nodes"), "node",
+						  "id", cibxml_id(state));
+	const char *score = cibusage_score_in(cibxml_child(state, "transient_attributes"), id);
+
+	if (score == NULL)
+		score = cibusage_score_in(node, id);
+	return score != NULL && cibvalue_score(score) >= 0;
+}
+
+/* May the primitive be promoted on this cluster node, or on one of its remote or guest nodes? */
+static bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state,
+				 const char *id)
+{
+	if (cibusage_has_score(c, state, id))
+		return true;
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
+		if (cibusage_has_score(c, cibusage_attached(c, history), id))
+			return true;
+	return false;
+}
+
+/* Could a split leave the promoted role without a successor? An offline node counts too, because
+ * the other side of a split is offline in this CIB.
+ * in: host, the node_state of the cluster node that has the role. */
+static bool cibusage_is_irreplaceable(const struct cibusage_cluster *c, const xmlNode *host,
+				      const char *id)
+{
+	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
+	if (!cibusage_may_promote(c, host, id))
+		return false;
+	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
+		const xmlNode *state = cibusage_child_with(c->status, "node_state", "id",
+							   cibxml_id(node));
+
+		if (!cibxml_has(node, "type", "remote") && !cibusage_may_promote(c, state, id))
+			return true;
+	}
+	return false;
+}
+
+/* ---- the sum for a node ---- */
+
+static void cibusage_add_weight(struct cibusage *load, int weight)
+{
+	if (__builtin_add_overflow(load->weight, weight, &load->weight))
+		load->weight = UINT32_MAX;
+}
+
+/* Count one resource of a history. in: host, the node_state of the node that it counts for. */
+static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
+			 const xmlNode *history, struct cibusage *load)
 {
 	char guest[CIBUSAGE_ID_SIZE];
 	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
@@ -233,24 +380,35 @@ static const xmlNode *cibusage_add(const struct cibusage_cluster *c, const xmlNo
 	enum role needed;
 
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
-		return NULL;
+		return;
 	needed = cibusage_service_role(c, rsc);
-	if (needed != ROLE_UNKNOWN && role >= needed) {
-		load->running++;
-		load->unmanaged += cibusage_unmanaged(c, rsc);
-		load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
-		if (__builtin_add_overflow(load->weight, cibusage_weight(c, rsc), &load->weight))
-			load->weight = UINT32_MAX;
-	}
-	for (CIBXML_EACH(state, guest[0] != 0 ? c->status : NULL, "node_state"))
-		if (cibxml_has(state, "uname", guest))
-			return state;
-	return NULL;
+	if (needed == ROLE_UNKNOWN || role < needed)
+		return;
+	load->running++;
+	load->unmanaged += cibusage_unmanaged(c, rsc);
+	load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
+	cibusage_add_weight(load, cibusage_weight(c, rsc));
+	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
+		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
 }
 
-static const xmlNode *cibusage_histories(const xmlNode *state)
+/* Count the resources of a remote or guest node. A remote node can have guests of its own. */
+static void cibusage_add_attached(const struct cibusage_cluster *c, const xmlNode *host,
+				  const xmlNode *attached, struct cibusage *load)
 {
-	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
+	struct cibusage before = *load;
+
+	for (CIBXML_EACH(history, cibusage_histories(attached), "lrm_resource")) {
+		const xmlNode *guest = cibusage_attached(c, history);
+
+		cibusage_add(c, host, history, load);
+		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
+			cibusage_add(c, host, inner, load);
+	}
+	/* A failure there puts that node in standby, not its host. Likewise,
+	 * allow-unhealthy-nodes is about the health of that node. */
+	load->failed = before.failed;
+	load->tolerant = before.tolerant;
 }
 
 struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state)
@@ -258,13 +416,9 @@ struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *sta
 	struct cibusage load = { 0 };
 
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		const xmlNode *guest = cibusage_add(c, history, &load);
-		bool failed = load.failed;
-
 		load.probed = true;
-		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
-			(void)cibusage_add(c, inner, &load);
-		load.failed = failed; /* a failure there puts the guest in standby, not its host */
+		cibusage_add(c, state, history, &load);
+		cibusage_add_attached(c, state, cibusage_attached(c, history), &load);
 	}
 	return load;
 }

@@ -69,16 +69,17 @@ struct cibusage_cluster {
 struct cibusage {
 	bool probed;		      /* the node has a history */
 	bool failed;		      /* an operation with on-fail=standby has failed */
-	uint32_t running;	      /* services, including those on its guest nodes */
+	uint32_t running;	      /* services, also on its remote and guest nodes */
 	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
-	uint32_t weight; /* the sum of their priorities, or their number if no priority is set */
+	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */
 };
 
 /* in: cib, the root element. out: c, to be released with cibusage_close(). */
 void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
 void cibusage_close(struct cibusage_cluster *c);
 
-/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. */
+/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
+ * role weighs more while another node may not be promoted: only cibusage_of() knows that. */
 int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
 /* in: state, the node's <node_state>, or NULL. */
 struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);

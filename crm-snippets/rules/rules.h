@@ -115,10 +115,10 @@ struct ranking {
 	const struct cluster_config *cfg; /* has a quorum device */
 	size_t count;
 	const struct cluster_node *node[RANKING_NODES_MAX];
-	long votes[RANKING_NODES_MAX];
-	long weight[RANKING_NODES_MAX];	  /* from agents and from "workload: auto" */
-	long priority[RANKING_NODES_MAX]; /* the sum of its resources' priorities */
-	unsigned unable;		  /* a bit for each node that cannot run resources */
+	long long votes[RANKING_NODES_MAX];
+	long long weight[RANKING_NODES_MAX]; /* from agents and from "workload: auto" */
+	long priority[RANKING_NODES_MAX];    /* the sum of its resources' priorities */
+	unsigned unable;		     /* a bit for each node that cannot run resources */
 };
 
 /* Count each resource on the node where it runs or would start. A resource without a preference

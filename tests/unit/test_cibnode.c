@@ -31,11 +31,29 @@
 	OP("operation='" operation "' call-id='-1' op-status='-1' interval='0' rc-code='193'")
 #define IDLE HISTORY("address") "|" HISTORY("server") "|" HISTORY("vm"), ""
 #define STRATEGY(name) PROPERTY("node-health-strategy", name)
+#define SCORE(value) TRANSIENT("master-db", value)
+#define NO_SCORE "//*[@id='status-2']/*[@name='master-db']", ""
+/* A resource history on one node. */
+#define RAN(id, op) "<lrm_resource id='" id "'>" op "</lrm_resource>"
+#define HISTORIES(node) "//node_state[@id='" node "']//lrm_resources"
+#define STATE(name, histories)                                                                     \
+	"<node_state id='" name "' uname='" name "'><lrm><lrm_resources>" histories                \
+	"</lrm_resources></lrm></node_state>"
+/* The remote node "far" has these histories, and node2 has this operation for its connection. */
+#define REMOTE(op, histories)                                                                      \
+	"//resources",                                                                             \
+		"<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>"             \
+		"<primitive id='a'/><primitive id='b'/>",                                          \
+		HISTORIES("2"), RAN("far", op), "//status", STATE("far", histories)
+#define STARTED DONE("start", "0")
+
+/* The weights that doc/pacemaker.md gives. */
+enum { PROMOTED = 100000, IRREPLACEABLE = 100000000 };
 
 struct row {
 	const char *what;
 	unsigned expected;
-	const char *edit[10];
+	const char *edit[14];
 };
 
 static struct cluster_state facts;
@@ -229,7 +247,7 @@ static void a_failure_can_put_a_node_in_standby(void **state)
 	(void)state;
 	CHECK_ROWS("on-fail-standby", UNABLE, rows);
 	assert_int_equal(facts.node[0].serving.unable, UNABLE_NO);
-	assert_int_equal(facts.node[0].serving.weight, 5);
+	assert_int_equal(facts.node[0].serving.weight, IRREPLACEABLE + PROMOTED + 4);
 }
 
 static void without_priorities_the_services_are_counted(void **state)
@@ -242,9 +260,9 @@ static void without_priorities_the_services_are_counted(void **state)
 		  { SET("ping-clone", "globally-unique", "true"), HISTORY("ping"), "id=ping:1" } },
 		{ "an agent of qarb", 2, { ID("vm"), "provider=qarb" } },
 		{ "an orphan", 2, { ID("vm"), "" } },
-		{ "promoted", 4, { HISTORY("db"), DONE("promote", "0") } },
-		{ "found promoted", 4, { HISTORY("db"), DONE("monitor", "8") } },
-		{ "promoted, degraded", 4, { HISTORY("db"), DONE("monitor", "191") } },
+		{ "promoted", PROMOTED + 3, { HISTORY("db"), DONE("promote", "0") } },
+		{ "found promoted", PROMOTED + 3, { HISTORY("db"), DONE("monitor", "8") } },
+		{ "promoted, degraded", PROMOTED + 3, { HISTORY("db"), DONE("monitor", "191") } },
 		{ "failed to promote", 3, { HISTORY("db"), DONE("promote", "1") } },
 		{ "found running", 4, { HISTORY("service"), DONE("monitor", "0") } },
 		{ "not installed", 3, { HISTORY("service"), DONE("monitor", "5") } },
@@ -263,7 +281,7 @@ static void without_priorities_the_services_are_counted(void **state)
 
 	(void)state;
 	CHECK_ROWS("running", WEIGHT, rows);
-	assert_int_equal(facts.node[0].serving.weight, 2);
+	assert_int_equal(facts.node[0].serving.weight, PROMOTED + 1);
 }
 
 static void if_a_service_has_a_priority_only_priorities_count(void **state)
@@ -310,10 +328,103 @@ static void guests_and_bundles_count_for_their_host(void **state)
 						SET("db-bundle", "priority", "5"), NULL };
 
 	(void)state;
-	assert_int_equal(read_cib("guests", NULL).weight, 1);
+	assert_int_equal(read_cib("guests", NULL).weight, PROMOTED + IRREPLACEABLE);
 	assert_int_equal(facts.node[0].serving.weight, 3);
-	assert_int_equal(read_cib("guests", priority).weight, 5);
+	assert_int_equal(read_cib("guests", priority).weight, 5 + IRREPLACEABLE);
 	assert_int_equal(facts.node[0].serving.weight, 20);
+}
+
+static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void **state)
+{
+	/* The weight of node1, which has the promoted role and one more service. */
+	static const struct row rows[] = {
+		{ "may be promoted", PROMOTED + 1, { NO_SCORE, SCORE("5") } },
+		{ "a score of 0", PROMOTED + 1, { NO_SCORE, SCORE("0") } },
+		{ "permanent", PROMOTED + 1, { NO_SCORE, PERMANENT("master-db", "1000") } },
+		{ "negative", IRREPLACEABLE + PROMOTED + 1, { NO_SCORE, SCORE("-1000") } },
+		{ "no score", IRREPLACEABLE + PROMOTED + 1, { NO_SCORE } },
+		{ "overridden",
+		  IRREPLACEABLE + PROMOTED + 1,
+		  { NO_SCORE, SCORE("-INFINITY"), PERMANENT("master-db", "1000") } },
+		{ "of another resource",
+		  IRREPLACEABLE + PROMOTED + 1,
+		  { NO_SCORE, TRANSIENT("master-db2", "5") } },
+		{ "of a numbered instance",
+		  PROMOTED + 1,
+		  { NO_SCORE, TRANSIENT("master-db:1", "5") } },
+		{ "an agent without scores", PROMOTED + 1, { "//*[@name='master-db']", "" } },
+		{ "priorities", 0, { SET("web", "priority", "INFINITY") } },
+		{ "priorities, negative",
+		  IRREPLACEABLE,
+		  { NO_SCORE, SCORE("-1"), SET("web", "priority", "INFINITY") } },
+		{ "on a remote node",
+		  PROMOTED + 1,
+		  { NO_SCORE, REMOTE(STARTED, ""), "//node_state[@id='far']",
+		    "<transient_attributes><instance_attributes>" PAIR(
+			    "master-db", "5") "</instance_attributes></transient_attributes>" } },
+	};
+
+	(void)state;
+	for (const struct row *r = rows; r < rows + ARRAY_SIZE(rows); r++) {
+		(void)read_cib("running", r->edit);
+		if (facts.node[0].serving.weight != r->expected)
+			fail_msg("%s: %u, but expected %u", r->what, facts.node[0].serving.weight,
+				 r->expected);
+	}
+}
+
+static void a_weight_does_not_overflow(void **state)
+{
+	static char clones[8192], histories[8192], scores[8192];
+	static const char node2[] = HISTORIES("2");
+	const char *const edits[] = { "//resources",	     clones, node2, histories,
+				      "//*[@id='status-2']", scores, NULL };
+
+	(void)state;
+	for (int i = 0; i < 43; i++) {
+		(void)sprintf(clones + strlen(clones), "<master><primitive id='m%d'/></master>", i);
+		(void)sprintf(histories + strlen(histories), RAN("m%d", DONE("promote", "0")), i);
+		(void)sprintf(scores + strlen(scores), PAIR("master-m%d", "1"), i);
+	}
+	assert_int_equal(read_cib("running", edits).weight, UINT32_MAX);
+}
+
+static void a_remote_node_counts_for_the_node_with_its_connection(void **state)
+{
+	/* node2 has three services of its own, and the connection is one more. */
+	static const struct row rows[] = {
+		{ "two services", 6, { REMOTE(STARTED, RAN("a", STARTED) RAN("b", STARTED)) } },
+		{ "a failed one", 4, { REMOTE(STARTED, RAN("a", DONE("start", "1"))) } },
+		{ "a priority",
+		  7,
+		  { REMOTE(STARTED, RAN("a", STARTED)), SET("a", "priority", "7") } },
+		{ "a failed connection", 3, { REMOTE(DONE("start", "1"), RAN("a", STARTED)) } },
+		{ "a connection that has left",
+		  3,
+		  { REMOTE(DONE("migrate_to", "0"), RAN("a", STARTED)) } },
+		{ "a guest on the remote node",
+		  6,
+		  { REMOTE(STARTED, RAN("a", STARTED)), SET("a", "remote-node", "inner"),
+		    "//status", STATE("inner", RAN("b", STARTED)), HISTORIES("1"),
+		    RAN("inner", STARTED) } },
+	};
+
+	(void)state;
+	CHECK_ROWS("running", WEIGHT, rows);
+}
+
+static void the_resources_of_a_failed_guest_do_not_count(void **state)
+{
+	static const char *const failed[] = { "//*[@id='1']//*[@id='guest_monitor_30000']",
+					      "rc-code=1", NULL };
+	static const char *const stopped[] = { "//*[@id='1']//lrm_resource[@id='guest']",
+					       DONE("stop", "0"), NULL };
+
+	(void)state;
+	(void)read_cib("guests", failed);
+	assert_int_equal(facts.node[0].serving.weight, 2);
+	(void)read_cib("guests", stopped);
+	assert_int_equal(facts.node[0].serving.weight, 2);
 }
 
 static void only_a_node_that_has_joined_and_was_probed_is_clear(void **state)
@@ -342,6 +453,10 @@ int main(void)
 		cmocka_unit_test(without_priorities_the_services_are_counted),
 		cmocka_unit_test(if_a_service_has_a_priority_only_priorities_count),
 		cmocka_unit_test(guests_and_bundles_count_for_their_host),
+		cmocka_unit_test(a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one),
+		cmocka_unit_test(a_weight_does_not_overflow),
+		cmocka_unit_test(a_remote_node_counts_for_the_node_with_its_connection),
+		cmocka_unit_test(the_resources_of_a_failed_guest_do_not_count),
 		cmocka_unit_test(only_a_node_that_has_joined_and_was_probed_is_clear),
 	};
 
