@@ -324,6 +324,8 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 	} else {
 		a->type = BRIDGE_ASK_FENCE;
 		a->fence = e->order.action;
+		if (b->answer.follow_action)
+			a->fence = b->cib.fences_off ? FENCE_OFF : FENCE_REBOOT;
 		a->timeout_s = (b->cib.stonith_timeout_ms + 999) / 1000;
 		/* Only a fencing after the order counts: qarbd knew about the earlier ones. */
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;

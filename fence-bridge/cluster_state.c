@@ -167,6 +167,14 @@ const struct cibnode *cluster_state_find(const struct cluster_state *f, const ch
 	return NULL;
 }
 
+/* "poweroff" is a deprecated name of "off". */
+static bool cluster_state_says_off(const struct cibusage_cluster *c, const char *name)
+{
+	const char *action = cluster_state_property(c, name);
+
+	return cibvalue_is(action, "off") || cibvalue_is(action, "poweroff");
+}
+
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
 	struct cibusage_cluster c;
@@ -179,11 +187,14 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 		return;
 	cibusage_open(&c, cib);
 	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
-	 * during an upgrade either may decide. So each name can switch fencing off. */
+	 * during an upgrade either may decide. So each name can disable fencing, and each can
+	 * keep a fenced node off. */
 	if (cibvalue_truth(cluster_state_property(&c, "fencing-enabled")) == 0)
 		f->disabled = "fencing is disabled in Pacemaker (fencing-enabled=false)";
 	else if (cibvalue_truth(cluster_state_property(&c, "stonith-enabled")) == 0)
 		f->disabled = "fencing is disabled in Pacemaker (stonith-enabled=false)";
+	f->fences_off = cluster_state_says_off(&c, "fencing-action") ||
+			cluster_state_says_off(&c, "stonith-action");
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
 	timeout = cluster_state_property(&c, "fencing-timeout");
 	timeout_ms = cibvalue_ms(timeout != NULL ? timeout

@@ -38,6 +38,7 @@ struct cluster_state {
 	const char
 		*disabled; /* NULL, or a message that names the property which disables fencing */
 	bool maintenance;  /* the cluster property maintenance-mode */
+	bool fences_off;   /* Pacemaker switches a node off, and does not reboot it */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
 	uint32_t node_count;
 	struct cibnode node[NODES_MAX];

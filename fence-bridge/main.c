@@ -43,7 +43,7 @@ static struct {
 	struct bridge bridge;
 	struct serving serving;
 	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
-	bool old_daemon;	    /* qarbd has refused the current message version */
+	uint32_t version;	    /* the newest message version that qarbd has not refused */
 	bool reported;
 	struct main_link to_qarbd, to_fencer, to_cib;
 	enum rc refused; /* why qarbd refused a report; logged once */
@@ -230,8 +230,22 @@ static void main_connect_qarbd(void)
 	/* Log the connection only after the first answer. Otherwise a qarbd of another version
 	 * would flood the log. */
 	m.to_qarbd.connected = true;
-	m.old_daemon = false;
+	m.version = EVICTWIRE_VERSION;
 	m.qarbd_watch = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR, main_on_qarbd_event, NULL);
+}
+
+/* Send a sync in the newest version that qarbd reads. returns: as qarbd_link_sync(). */
+static enum rc main_send(struct evict_sync *s, struct evict_answer *answer)
+{
+	for (;; m.version--) {
+		enum rc rc;
+
+		s->has_serving = m.version >= EVICTWIRE_SERVING;
+		s->can_follow = m.version == EVICTWIRE_VERSION;
+		rc = qarbd_link_sync(s, answer);
+		if (rc != RC_OK || answer->rc != RC_BADVERSION || m.version == EVICTWIRE_OLDEST)
+			return rc;
+	}
 }
 
 /* Report to qarbd if something has changed. returns: whether more fencings may be waiting. */
@@ -245,7 +259,6 @@ static bool main_sync(void)
 		return false;
 	main_update_serving();
 	bridge_make_sync(&m.bridge, &s);
-	s.has_serving = !m.old_daemon;
 	s.facts.unable = m.serving.now.unable;
 	s.facts.weight = m.serving.now.weight;
 	if (m.reported && s.fencing_count == 0 && s.report_count == last.report_count &&
@@ -253,12 +266,7 @@ static bool main_sync(void)
 	    memcmp(s.report, last.report, sizeof(s.report)) == 0)
 		return false;
 	memcpy(&last, &s, sizeof(s));
-	rc = qarbd_link_sync(&s, &answer);
-	if (rc == RC_OK && answer.rc == RC_BADVERSION && !m.old_daemon) {
-		m.old_daemon = true;
-		s.has_serving = false;
-		rc = qarbd_link_sync(&s, &answer);
-	}
+	rc = main_send(&s, &answer);
 	if (rc != RC_OK) {
 		if (rc != m.silent)
 			bridge_log(rc == RC_GONE ? LOG_NOTICE : LOG_WARNING,

@@ -84,6 +84,7 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	workload = config_value(&p, KEY_workload_source);
 	c->policy.workload = workload != WORKLOAD_OFF;
 	c->policy.workload_auto = workload == WORKLOAD_AUTO;
+	c->evict_action_is_set = config_find(items, config_keys[KEY_evict_action].name) != NULL;
 	if (c->policy.end_consensus && !c->policy.poll_ahead)
 		config_complain(&p, KEY_end_consensus,
 				"must be off with poll_ahead = off: it needs the decision ahead");

@@ -49,8 +49,10 @@ static void walk_sync(struct codec *l, void *value)
 	}
 	if (l->version == EVICTWIRE_OLDEST)
 		return;
-	if (l->reading)
+	if (l->reading) {
 		s->has_serving = true;
+		s->can_follow = l->version == EVICTWIRE_VERSION;
+	}
 	codec_byte(l, &s->facts.unable, UNABLE_COUNT - 1);
 	codec_u32(l, &s->facts.weight);
 }
@@ -88,22 +90,35 @@ static void walk_answer(struct codec *l, void *value)
 	codec_byte(l, &a->orders.count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < a->orders.count && !l->failed; i++)
 		walk_order(l, &a->orders.order[i]);
+	if (l->version == EVICTWIRE_OLDEST)
+		return;
+	if (l->reading)
+		a->has_follow = true;
+	codec_bool(l, &a->follow_action);
 }
 
 static const struct codec_format sync_format = { "QEVT",
-						 1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_VERSION,
+						 1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_SERVING |
+							 1u << EVICTWIRE_VERSION,
 						 walk_sync };
-static const struct codec_format answer_format = { "QEVT", 1u << EVICTWIRE_OLDEST, walk_answer };
+static const struct codec_format answer_format = { "QEVT",
+						   1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_VERSION,
+						   walk_answer };
 
 size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t size)
 {
-	return codec_encode(&sync_format, s->has_serving ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST,
-			    TYPE_SYNC, s, out, size);
+	uint32_t version = EVICTWIRE_OLDEST;
+
+	if (s->has_serving)
+		version = s->can_follow ? EVICTWIRE_VERSION : EVICTWIRE_SERVING;
+	return codec_encode(&sync_format, version, TYPE_SYNC, s, out, size);
 }
 
 size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_t size)
 {
-	return codec_encode(&answer_format, EVICTWIRE_OLDEST, TYPE_ANSWER, a, out, size);
+	uint32_t version = a->has_follow ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST;
+
+	return codec_encode(&answer_format, version, TYPE_ANSWER, a, out, size);
 }
 
 enum rc evictwire_decode_sync(const uint8_t *data, size_t size, struct evict_sync *s)

@@ -8,7 +8,8 @@
  * message does no harm, and either side may restart at any time.
  *
  * During an upgrade the two sides may be from different releases. A daemon reads the syncs of all
- * earlier releases. If a bridge gets RC_BADVERSION, it repeats the sync in the oldest version.
+ * earlier releases. If a bridge gets RC_BADVERSION, it repeats the sync in the version before.
+ * The answer has the oldest version, unless the sync had the newest.
  */
 #ifndef QARB_WIRE_EVICTWIRE_H
 #define QARB_WIRE_EVICTWIRE_H
@@ -19,8 +20,9 @@
 #include "model/evict.h"
 
 enum {
-	EVICTWIRE_OLDEST = 2, /* release 0.1.0; the answer still has this version */
-	EVICTWIRE_VERSION = 3,
+	EVICTWIRE_OLDEST = 2,	    /* release 0.1.0 */
+	EVICTWIRE_SERVING = 3,	    /* the sync has `unable` and `weight` */
+	EVICTWIRE_VERSION = 4,	    /* the answer has `follow_action` */
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
 	/* The id in libqb's request and response headers. */
@@ -36,6 +38,7 @@ enum {
 /* From the bridge to the daemon. Its size is several KiB. */
 struct evict_sync {
 	bool has_serving; /* `unable` and `weight` are present; false in EVICTWIRE_OLDEST */
+	bool can_follow;  /* the bridge understands `follow_action`; needs has_serving */
 	struct bridge_facts facts;
 	uint32_t report_count; /* every order that the bridge knows of, ended ones included */
 	struct evict_report report[EVICT_ORDERS_MAX];
@@ -55,7 +58,9 @@ struct evict_answer {
 		       permitted; RC_BUSY: another bridge is connected */
 	char text[EVICTWIRE_TEXT_SIZE]; /* the reason for an error, or empty */
 	bool evict;			/* false with "evict: off": there are no orders */
-	bool voting; /* this node has the vote and quorum; if not, start no fencing */
+	bool voting;	    /* this node has the vote and quorum; if not, start no fencing */
+	bool has_follow;    /* `follow_action` is present: only if the sync had `can_follow` */
+	bool follow_action; /* evict_action is not set: Pacemaker's action replaces an order's */
 	uint32_t own_node_id;
 	uint32_t node_count;
 	struct evict_node node[NODES_MAX];

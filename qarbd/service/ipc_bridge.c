@@ -122,6 +122,7 @@ static void ipc_bridge_fill(struct evict_answer *a)
 		return;
 	}
 	a->evict = c.policy.evict;
+	a->follow_action = !c.evict_action_is_set;
 	a->own_node_id = c.own_node_id;
 	a->node_count = c.nodes.count;
 	for (uint32_t i = 0; i < c.nodes.count; i++) {
@@ -157,6 +158,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 		if (!bridge->timed)
 			ipc_bridge_set_timer();
 		ipc_bridge_record_sync(&sync);
+		answer.has_follow = sync.can_follow;
 		ipc_bridge_fill(&answer);
 	}
 	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, body,

@@ -97,12 +97,49 @@ static void the_daemon_hears_the_facts_by_number(void **state)
 	assert_true(s.facts.node[2].maintenance && !s.facts.node[2].shutting_down);
 }
 
+static enum fence_action action_for(const char *properties, bool follow, enum fence_action ordered)
+{
+	static struct cluster_state read;
+	char text[512];
+	xmlDoc *cib;
+
+	(void)setup(NULL);
+	(void)snprintf(text, sizeof(text),
+		       "<cib><configuration><crm_config><cluster_property_set>%s"
+		       "</cluster_property_set></crm_config></configuration></cib>",
+		       properties);
+	cib = xmlReadMemory(text, (int)strlen(text), NULL, NULL, CIBXML_PARSE);
+	cluster_state_read(xmlDocGetRootElement(cib), &read);
+	xmlFreeDoc(cib);
+	bridge.cib.fences_off = read.fences_off;
+	order(2, LIFE);
+	answer.orders.order[0].action = ordered;
+	answer.follow_action = follow;
+	send_answer();
+	return asks("beta").fence;
+}
+
+#define ACTION(name, value) "<nvpair name='" name "-action' value='" value "'/>"
+
+static void the_action_is_pacemakers_unless_the_key_is_set(void **state)
+{
+	(void)state;
+	assert_int_equal(action_for("", true, FENCE_REBOOT), FENCE_REBOOT);
+	assert_int_equal(action_for(ACTION("stonith", "reboot"), true, FENCE_REBOOT), FENCE_REBOOT);
+	assert_int_equal(action_for(ACTION("stonith", "off"), true, FENCE_REBOOT), FENCE_OFF);
+	assert_int_equal(action_for(ACTION("stonith", "poweroff"), true, FENCE_REBOOT), FENCE_OFF);
+	assert_int_equal(action_for(ACTION("fencing", "off"), true, FENCE_REBOOT), FENCE_OFF);
+	assert_int_equal(action_for(ACTION("stonith", "off"), false, FENCE_REBOOT), FENCE_REBOOT);
+	assert_int_equal(action_for("", false, FENCE_OFF), FENCE_OFF);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(facts_hold_an_order_back, setup),
 		cmocka_unit_test_setup(a_name_that_pacemaker_lacks_ends_the_order, setup),
 		cmocka_unit_test_setup(names_are_compared_with_their_ids, setup),
+		cmocka_unit_test(the_action_is_pacemakers_unless_the_key_is_set),
 		cmocka_unit_test_setup(the_daemon_hears_the_facts_by_number, setup),
 	};
 

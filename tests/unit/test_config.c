@@ -166,6 +166,7 @@ static void evictions_have_defaults_and_can_be_set(void **state)
 	assert_true(config.policy.evict_after_ms >= 10 * config.policy.dead_ms);
 	assert_true(config.policy.evict_after_ms >= timing_takeover_ms(&t));
 	assert_int_equal(config.policy.evict_action, FENCE_REBOOT);
+	assert_false(config.evict_action_is_set);
 	assert_false(config.policy.evict_in_maintenance);
 	assert_int_equal(config.policy.on_loss, SELF_NOTHING);
 	assert_int_equal(config.policy.on_poison, SELF_REBOOT);
@@ -187,6 +188,7 @@ static void evictions_have_defaults_and_can_be_set(void **state)
 	assert_false(config.policy.evict);
 	assert_int_equal(config.policy.evict_after_ms, 45000);
 	assert_int_equal(config.policy.evict_action, FENCE_OFF);
+	assert_true(config.evict_action_is_set);
 	assert_true(config.policy.evict_in_maintenance);
 	assert_int_equal(config.policy.on_loss, SELF_REBOOT);
 	assert_int_equal(config.policy.on_poison, SELF_STOP);

@@ -129,6 +129,29 @@ static void a_message_cut_short_or_lengthened_anywhere_is_refused(void **state)
 	assert_int_equal(evictwire_encode_answer(&answer_sent, message, size - 1), 0);
 }
 
+/* Release 0.3.0 sends syncs of version 3, and reads only answers of version 2. */
+static void the_newest_version_is_used_only_if_the_bridge_can_follow(void **state)
+{
+	(void)state;
+	for (int can = 0; can < 2; can++) {
+		size_t size;
+
+		fullest_sync(&sync_sent);
+		sync_sent.can_follow = can;
+		size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
+		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 3);
+		assert_int_equal(evictwire_decode_sync(message, size, &sync_got), RC_OK);
+		assert_int_equal(sync_got.can_follow, can);
+		fullest_answer(&answer_sent);
+		answer_sent.has_follow = can;
+		answer_sent.follow_action = true;
+		size = evictwire_encode_answer(&answer_sent, message, sizeof(message));
+		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 2);
+		assert_int_equal(evictwire_decode_answer(message, size, &answer_got), RC_OK);
+		assert_int_equal(answer_got.follow_action, can);
+	}
+}
+
 static void values_out_of_range_are_not_sent(void **state)
 {
 	(void)state;
@@ -207,6 +230,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(rejects_what_is_no_message),
 		cmocka_unit_test(a_message_cut_short_or_lengthened_anywhere_is_refused),
+		cmocka_unit_test(the_newest_version_is_used_only_if_the_bridge_can_follow),
 		cmocka_unit_test(values_out_of_range_are_not_sent),
 		cmocka_unit_test(an_order_to_switch_on_or_without_a_number_is_refused),
 		cmocka_unit_test(the_fullest_messages_fit_and_are_read_back),
