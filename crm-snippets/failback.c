@@ -326,25 +326,46 @@ static void find_resource(struct failback *b)
 			b->rsc);
 }
 
+/* returns: an array with the names of all cluster nodes, remote nodes and guest nodes. */
+static const char **node_names(const struct cluster_config *cfg)
+{
+	const char **names = NULL;
+
+	for (ARRAY_EACH(n, cfg->node))
+		*ARRAY_APPEND(names) = n->name;
+	for (DOM_EACH(x, cfg->resources, "primitive")) {
+		const char *guest = cluster_own_meta(cfg, x, "remote-node", NULL);
+
+		if (guest != NULL)
+			*ARRAY_APPEND(names) = guest;
+		else if (cluster_agent_has(cfg, x, "provider", "pacemaker") &&
+			 cluster_agent_has(cfg, x, "type", "remote"))
+			*ARRAY_APPEND(names) = cibxml_id(x);
+	}
+	return names;
+}
+
 /* Choose the target: the node given with --to, or else the node with the highest score. */
 static void find_target(struct failback *b)
 {
-	const struct cluster_node *node = b->to != NULL ? cluster_find_node(b->cfg, b->to) : NULL;
+	const char **names = node_names(b->cfg);
 	struct score *list;
 	int best = -1;
 
-	if (b->to != NULL && node == NULL)
-		crm_end(COMMAND_FAILED, "%s: no such node", b->to);
-	if (node != NULL) {
-		b->to = node->name;
-		return;
+	for (ARRAY_EACH(name, names)) {
+		if (cluster_same_name(b->to, *name)) {
+			b->to = *name;
+			return;
+		}
 	}
+	if (b->to != NULL)
+		crm_end(COMMAND_FAILED, "%s: no such node", b->to);
 	list = scores_of(b->cfg, b->xml, b->promotable);
-	for (ARRAY_EACH(n, b->cfg->node)) {
-		int score = scores_on(list, n->name);
+	for (ARRAY_EACH(name, names)) {
+		int score = scores_on(list, *name);
 
 		if (score >= best)
-			b->to = score > best ? n->name : NULL;
+			b->to = score > best ? *name : NULL;
 		best = score > best ? score : best;
 	}
 	if (b->to == NULL)

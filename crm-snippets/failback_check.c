@@ -68,6 +68,9 @@ static void check_vote(struct failback *b, const char *vote)
 {
 	int available;
 
+	/* A remote or guest node has neither a vote nor a slot on the arbiters. */
+	if (cluster_find_node(b->cfg, b->to) == NULL)
+		return;
 	if (vote != NULL && strcmp(vote, "0") == 0)
 		failback_refuse(b, "%s does not have the arbiters' vote", b->to);
 	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
