@@ -54,7 +54,7 @@ int check_main(int argc, char **argv)
 			crm_end(COMMAND_USAGE, "%s: no such rule, see qarb-crm check --list",
 				argv[i]);
 	for (size_t i = 0; i < CHECK_RULES && list; i++)
-		(void)printf("%-20s %-8s %s\n", check_rules[i].id,
+		(void)printf("%-22s %-8s %s\n", check_rules[i].id,
 			     severity_words[check_rules[i].severity], check_rules[i].title);
 	if (list)
 		return COMMAND_DONE;

@@ -18,6 +18,8 @@
 	  "sbd's watchdog timeout is not longer than sync_timeout") \
 	X(end_consensus_check, "end-consensus", SEVERITY_ERROR, \
 	  "end_consensus is on, and a timeout stands in for fencing") \
+	X(end_consensus_timeouts_check, "end-consensus-timeouts", SEVERITY_WARNING, \
+	  "end_consensus is on, and an operation can time out in a cut") \
 	X(node_names_check, "node-names", SEVERITY_ERROR, \
 	  "node names differ between the CIB and corosync.conf") \
 	X(tie_breaker_location_check, "tie-breaker-location", SEVERITY_WARNING, \
@@ -32,6 +34,8 @@
 	  "location constraints left behind by a move") \
 	X(workload_colocation_check, "workload-colocation", SEVERITY_ERROR, \
 	  "a workload agent is not bound to its service correctly") \
+	X(workload_heuristics_check, "workload-heuristics", SEVERITY_WARNING, \
+	  "weights decide a split, but no heuristic checks the network") \
 	X(fencing_delay_check, "fencing-delay", SEVERITY_WARNING, \
 	  "priority-fencing-delay contradicts the arbiter's ranking") \
 	X(device_delay_check, "device-delay", SEVERITY_WARNING, \

@@ -4,6 +4,7 @@ SCENARIO_TEXT="Every template is loaded into a running cluster by crm, pcs and c
 SCENARIO_SECONDS=1200
 LAB_DEVICE=qarb
 LAB_FENCING=no
+LAB_QARB=gateway:127.0.0.1 # with weights, qarb-crm check asks for a heuristic
 
 scenario()
 {
