@@ -50,8 +50,8 @@
           <nvpair name="drbd_resource" value="r0" id="data-instance_attributes-drbd_resource" />
         </instance_attributes>
         <operations>
-          <op name="monitor" interval="29s" role="Promoted" id="data-monitor-29s" />
-          <op name="monitor" interval="31s" role="Unpromoted" id="data-monitor-31s" />
+          <op name="monitor" interval="29s" timeout="30s" role="Promoted" id="data-monitor-29s" />
+          <op name="monitor" interval="31s" timeout="30s" role="Unpromoted" id="data-monitor-31s" />
           <op name="start" timeout="240s" interval="0" id="data-start-0" />
           <op name="stop" timeout="100s" interval="0" id="data-stop-0" />
           <op name="promote" timeout="90s" interval="0" id="data-promote-0" />

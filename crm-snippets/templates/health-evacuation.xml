@@ -1,6 +1,6 @@
 <!--
   Services leave a node that is about to lose its arbiters, before the node has to be fenced.
-  The health agent runs on all nodes and sets #health-qarb; red moves all other resources away.
+  The health agent runs on all cluster nodes and sets #health-qarb; red moves all other resources away.
   The agent must stay on an unhealthy node to see it recover, hence allow-unhealthy-nodes.
   If there is only one arbiter, its outage turns every node red, and services stop everywhere.
   SPDX-License-Identifier: GPL-2.0-or-later
@@ -36,6 +36,11 @@
     </clone>
   </resources>
   <constraints>
+    <rsc_location id="qarb-cluster-only-health" rsc="health-clone" resource-discovery="never">
+      <rule score="-INFINITY" id="qarb-cluster-only-health-rule">
+        <expression operation="ne" attribute="#kind" value="cluster" id="qarb-cluster-only-health-rule-expression" />
+      </rule>
+    </rsc_location>
     <rsc_location id="qarb-location-vip-node1" rsc="vip" score="1000" node="node1" />
     <rsc_location id="qarb-location-vip-node2" rsc="vip" score="500" node="node2" />
   </constraints>
