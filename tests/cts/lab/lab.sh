@@ -35,6 +35,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/faults.sh"
 # shellcheck source=crm.sh
 . "$LAB_HOME/crm.sh"
+# shellcheck source=postgres.sh
+. "$LAB_HOME/postgres.sh"
 # shellcheck source=timeline.sh
 . "$LAB_HOME/timeline.sh"
 # shellcheck source=scenes.sh
