@@ -86,7 +86,8 @@ enum evict_progress { EVICT_STATES(ROW_ID) EVICT_PROGRESS_COUNT };
 	X(EVICT_GATE_ANSWERS, "answers", \
 	  "the node still responds and has only lost its arbiters (evict_cut_off)") \
 	X(EVICT_GATE_SHARED_OUTAGE, "shared_outage", \
-	  "this node lost the arbiters too, less than 5 minutes ago")
+	  "this node lost the arbiters too, less than 5 minutes ago") \
+	X(EVICT_GATE_LAST_ABLE, "last_able", "no other node could run the resources")
 /* clang-format on */
 enum evict_gate { EVICT_GATES(ROW_ID) EVICT_GATE_COUNT };
 

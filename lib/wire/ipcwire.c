@@ -69,7 +69,14 @@ static void walk_reason(struct codec *l, enum vote_reason *reason)
 
 static void walk_gate(struct codec *l, enum evict_gate *gate)
 {
-	walk_extended_enum(l, gate, EVICT_GATE_ANSWERS, EVICT_GATE_COUNT - 1, EVICT_GATE_NOT_DUE);
+	uint32_t last = l->version >= IPCWIRE_0_4 ? EVICT_GATE_COUNT - 1 : EVICT_GATE_SHARED_OUTAGE;
+	enum evict_gate known = *gate;
+
+	if (known > last && known < EVICT_GATE_COUNT)
+		known = EVICT_GATE_NOT_DUE;
+	walk_extended_enum(l, &known, EVICT_GATE_ANSWERS, last, EVICT_GATE_NOT_DUE);
+	if (l->reading)
+		*gate = known;
 }
 
 static void walk_policy_member(struct codec *l, const struct config_key *k, struct policy *p)
@@ -263,6 +270,8 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 		walk_decision(l, &d->decision);
 		walk_ranking(l, &d->decision);
 	}
+	if (l->version >= IPCWIRE_0_4)
+		walk_evict(l, &s->arb.evict);
 }
 
 static void walk_check(struct codec *l, struct ipc_check *c)

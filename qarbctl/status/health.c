@@ -318,7 +318,7 @@ static const char *foresee_fencing(const struct health_node *n)
 
 	if ((n->cut_off && (p->evict_cut_off == CUT_OFF_OFF || (n->lost & ~tolerated) == 0)) ||
 	    !p->evict || !e->known || !e->fencing_enabled || h->voters == 0 ||
-	    (e->maintenance && !p->evict_in_maintenance))
+	    (h->voters & h->able) == 0 || (e->maintenance && !p->evict_in_maintenance))
 		after_ms = UINT64_MAX;
 	if (n->peer->watchdog_armed)
 		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
@@ -329,6 +329,17 @@ static const char *foresee_fencing(const struct health_node *n)
 				   status_time(after_ms - n->peer->silent_ms));
 	return status_text("%s is due to be fenced: see 'qarbctl status' on a node with the vote",
 			   n->name);
+}
+
+static const char *foresee_sparing(void)
+{
+	const struct evict_status *e = &h->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
+			return status_text("%s is not fenced while no other node can run resources",
+					   status_node_name(h->s, t->node_id));
+	return "";
 }
 
 static const char *foresee(void)
@@ -345,7 +356,7 @@ static const char *foresee(void)
 				   status_time(status_left(h->s, a->disk[0].waiting_until_ms)));
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(&h->node[slot_first(rest)]);
-	return next;
+	return next[0] != 0 ? next : foresee_sparing();
 }
 
 const struct health *health_judge(const struct ipc_response *r)

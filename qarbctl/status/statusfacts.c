@@ -140,6 +140,16 @@ static void check_fitness(const struct scope *w)
 		ADD(w, CHECK_FAILS, s->arb.node_id, s->failing, f->score, f->min_score);
 }
 
+static void check_evictions(const struct scope *w)
+{
+	const struct evict_status *e = &w->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
+			ADD(w, LAST_ABLE, t->node_id, t->node_id,
+			    status_node_name(w->s, t->node_id));
+}
+
 static void check_peers(const struct scope *w)
 {
 	const struct disk_status *d = w->d;
@@ -325,6 +335,7 @@ const struct facts *statusfacts_collect(const struct ipc_status *s)
 	check_corosync(&w);
 	check_settings(&w);
 	check_fitness(&w);
+	check_evictions(&w);
 	if (s->config_refused)
 		ADD(&w, CONFIG_REFUSED, 0);
 	if (s->watchdog_failure[0] != 0)

@@ -170,6 +170,17 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 		print_view(s, n, i);
 }
 
+static void print_blocked_evictions(const struct ipc_status *s)
+{
+	const struct evict_status *e = &s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (!t->ordered)
+			(void)printf("node %u (%s) is %s, but is not evicted: %s\n", t->node_id,
+				     status_node_name(s, t->node_id), evict_why_text(t->why),
+				     evict_gate_text(t->gate));
+}
+
 void why_print(const struct ipc_response *r)
 {
 	const struct ipc_status *s = &r->status;
@@ -190,6 +201,7 @@ void why_print(const struct ipc_response *r)
 		else
 			print_decision(s, &s->arb.disk[i]);
 	}
+	print_blocked_evictions(s);
 }
 
 int why_main(int argc, char **argv)

@@ -558,6 +558,22 @@ static void new_values_reach_release_0_2_as_values_that_it_knows(void **state)
 	assert_int_equal(s->policy.evict_cut_off, CUT_OFF_ON);
 }
 
+static void a_new_gate_reaches_earlier_releases_as_one_that_they_know(void **state)
+{
+	(void)state;
+	for (uint32_t version = IPCWIRE_0_2; version <= IPCWIRE_0_4; version++) {
+		size_t size;
+
+		fullest_status(&sent);
+		sent.version = version;
+		sent.status.arb.evict.item[0].gate = EVICT_GATE_LAST_ABLE;
+		size = ipcwire_encode_response(&sent, message, sizeof(message));
+		assert_int_equal(ipcwire_decode_response(message, size, &got), RC_OK);
+		assert_int_equal(got.status.arb.evict.item[0].gate,
+				 version < IPCWIRE_0_4 ? EVICT_GATE_NOT_DUE : EVICT_GATE_LAST_ABLE);
+	}
+}
+
 /* These structs are not declared by a table. If one has changed, send the new member in
  * wire/ipcwire.c, and then correct the size. */
 static void the_walk_knows_the_model_of_today(void **state)
@@ -586,6 +602,7 @@ int main(void)
 		cmocka_unit_test(a_refusal_carries_its_reason_and_no_status),
 		cmocka_unit_test(what_is_sent_to_every_older_reader_is_read_back),
 		cmocka_unit_test(a_decision_by_fitness_is_one_by_size_to_an_older_reader),
+		cmocka_unit_test(a_new_gate_reaches_earlier_releases_as_one_that_they_know),
 		cmocka_unit_test(new_values_reach_release_0_2_as_values_that_it_knows),
 		cmocka_unit_test(the_walk_knows_the_model_of_today),
 	};

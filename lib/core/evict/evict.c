@@ -153,9 +153,9 @@ static bool target_moved_on(const struct peer *p, const struct eviction *e)
 }
 
 /* An order is withdrawn if the target restarts or shuts down, or if this node loses the vote. It is
- * also withdrawn if the target enters maintenance mode, unless the fencer is working on the
- * request. Before the first request, a new ring or a Pacemaker shutdown on the target withdraws it
- * too. */
+ * also withdrawn if the target enters maintenance mode or no able node would remain, unless the
+ * fencer is working on the request. Before the first request, a new ring or a Pacemaker shutdown on
+ * the target withdraws it too. */
 static bool must_withdraw(const struct arb *a, const struct eviction *e)
 {
 	const struct node_facts *n = gate_facts(a, e->order.node_id);
@@ -170,6 +170,8 @@ static bool must_withdraw(const struct arb *a, const struct eviction *e)
 	/* Maintenance mode also stops the retry after a failed request. */
 	if (e->progress != EVICT_REQUESTED && n != NULL && n->maintenance &&
 	    !a->policy.evict_in_maintenance && RULE(maintenance_forbids_eviction))
+		return true;
+	if (e->progress != EVICT_REQUESTED && able_spares_target(a, e->order.node_id, e->order.why))
 		return true;
 	if (asked)
 		return false;
@@ -271,6 +273,20 @@ static void clear_blocked(struct evictor *v, uint32_t node_id)
 
 	if (i < v->blocked_count)
 		v->blocked[i] = v->blocked[--v->blocked_count];
+}
+
+void evict_self_spared(struct step *st, enum evict_why why)
+{
+	struct target self = { .node_id = st->a->node_id,
+			       .incarnation = st->a->incarnation,
+			       .why = why };
+
+	record_blocked(st, &self, EVICT_GATE_LAST_ABLE);
+}
+
+void evict_self_not_spared(struct arb *a)
+{
+	clear_blocked(&a->evictor, a->node_id);
 }
 
 static bool is_due(const struct arb *a, const struct target *t)

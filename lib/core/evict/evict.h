@@ -13,6 +13,13 @@ void poison_write(struct arb *a, uint32_t node_id, uint64_t incarnation);
 void poison_expire(struct arb *a);
 void poison_status(const struct arb *a, struct evict_status *s);
 
+/* --- able.c: a node that can run resources must remain */
+/* Must the eviction wait, because no other member could run the resources? */
+bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why);
+/* Must on_loss wait for the same reason, if this node is unfit, or if it has lost the vote? */
+bool able_spares_unfit_self(const struct arb *a);
+bool able_spares_voteless_self(const struct arb *a);
+
 /* --- gate.c: what forbids an eviction */
 /* What the slots show about one node. */
 struct target {
@@ -47,6 +54,9 @@ void evict_joined(struct arb *a, uint32_t node_id);
 /* After a complete round: order the evictions that are due. */
 void evict_round(struct step *st);
 void evict_run(struct step *st);
+/* For status and the log: on_loss is due, but this node is the last one that can serve. */
+void evict_self_spared(struct step *st, enum evict_why why);
+void evict_self_not_spared(struct arb *a);
 void evict_bridge(struct step *st, const struct bridge_facts *f);
 void evict_report(struct step *st, const struct evict_report *r);
 void evict_fenced(struct step *st, const struct fencing_seen *f);

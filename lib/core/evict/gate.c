@@ -302,5 +302,9 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 		gate = check_pacemaker(a, t);
 	if (gate == EVICT_GATE_OPEN)
 		gate = check_orders(a, t, why);
+	/* A node that is not elected reports this too, because no other node will evict either. */
+	if ((gate == EVICT_GATE_OPEN || gate == EVICT_GATE_NOT_ELECTED) &&
+	    able_spares_target(a, t->node_id, why))
+		gate = EVICT_GATE_LAST_ABLE;
 	return gate;
 }

@@ -61,8 +61,9 @@ static bool is_loss(enum vote_reason reason)
 
 /* on_loss also applies if this node has become unfit while other nodes are fit. But all nodes may
  * have the same failure, such as a rebooting router, and notice it at different times. So wait for
- * the other nodes first. */
-static void self_policy_fitness(struct step *st)
+ * the other nodes first.
+ * returns: whether on_loss is due, but held back. */
+static bool self_policy_fitness(struct step *st)
 {
 	struct arb *a = st->a;
 	struct evictor *v = &a->evictor;
@@ -71,40 +72,62 @@ static void self_policy_fitness(struct step *st)
 		v->unfit_acted = false;
 	if (a->less_fit_ms == 0 || !a->was_fit || v->unfit_acted ||
 	    a->now_ms < a->less_fit_ms + fitness_patience_ms(a))
-		return;
+		return false;
+	if (a->policy.on_loss != SELF_NOTHING && able_spares_unfit_self(a))
+		return true;
 	v->unfit_acted = true;
 	step_log(st, LOG_LESS_FIT, a->now_ms - a->less_fit_ms, (uint64_t)a->policy.on_loss);
 	self_fence(st, a->policy.on_loss);
+	return false;
+}
+
+/* returns: whether on_loss is due, but held back. */
+static bool self_policy_vote(struct step *st)
+{
+	struct arb *a = st->a;
+	struct evictor *v = &a->evictor;
+
+	if (a->vote.publication.answer == ANSWER_YES) {
+		v->held_vote = v->held_vote || a->vote.reason == REASON_GRANTED;
+		v->lost_ms = 0;
+		v->acted = false;
+		return false;
+	}
+	if (a->vote.publication.answer != ANSWER_NO || !v->held_vote || !is_loss(a->vote.reason))
+		return false;
+	track_since(&v->lost_ms, true, a->now_ms);
+	/* The other nodes need dead_ms to declare this node dead. */
+	if (v->acted || a->now_ms < v->lost_ms + a->policy.dead_ms ||
+	    !RULE(a_lost_vote_has_consequences))
+		return false;
+	if (a->policy.on_loss != SELF_NOTHING && able_spares_voteless_self(a))
+		return true;
+	v->acted = true;
+	step_log(st, LOG_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
+	self_fence(st, a->policy.on_loss);
+	return false;
 }
 
 void self_policy_run(struct step *st)
 {
 	struct arb *a = st->a;
-	struct evictor *v = &a->evictor;
+	bool unfit_spared = false;
+	bool voteless_spared = false;
 
 	/* Without corosync, and during a shutdown, there is no vote to lose. */
 	if (a->host_life == 0 || a->leaving) {
-		v->held_vote = false;
-		v->lost_ms = 0;
-		return;
+		a->evictor.held_vote = false;
+		a->evictor.lost_ms = 0;
+	} else {
+		unfit_spared = self_policy_fitness(st);
+		voteless_spared = self_policy_vote(st);
 	}
-	self_policy_fitness(st);
-	if (a->vote.publication.answer == ANSWER_YES) {
-		v->held_vote = v->held_vote || a->vote.reason == REASON_GRANTED;
-		v->lost_ms = 0;
-		v->acted = false;
-		return;
-	}
-	if (a->vote.publication.answer != ANSWER_NO || !v->held_vote || !is_loss(a->vote.reason))
-		return;
-	track_since(&v->lost_ms, true, a->now_ms);
-	/* The other nodes need dead_ms to declare this node dead. */
-	if (v->acted || a->now_ms < v->lost_ms + a->policy.dead_ms ||
-	    !RULE(a_lost_vote_has_consequences))
-		return;
-	v->acted = true;
-	step_log(st, LOG_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
-	self_fence(st, a->policy.on_loss);
+	if (voteless_spared)
+		evict_self_spared(st, EVICT_DEAD);
+	else if (unfit_spared)
+		evict_self_spared(st, EVICT_UNFIT);
+	else
+		evict_self_not_spared(a);
 }
 
 uint64_t arb_alive_until_ms(const struct arb *a)
