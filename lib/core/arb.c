@@ -78,6 +78,7 @@ static void complete_round(struct step *st, const struct read *r)
 	cold_round(st);
 	/* A node that has just lost its vote must not evict, so this comes after cast_round(). */
 	evict_round(st);
+	loop_round(st);	  /* does this node keep a larger ring from forming? */
 	election_run(st); /* should this node try to lead? */
 	round_end(a);
 }

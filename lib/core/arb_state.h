@@ -126,6 +126,17 @@ struct round {
 
 /* ---- paxos/liveness.c: one slot, as this node has read it ---- */
 
+/* Consecutive rings with the same members that one slot has shown (evict/loop.c). */
+struct ring_series {
+	uint64_t host_life;
+	uint64_t members; /* their slots */
+	uint64_t seq;	  /* of the last ring */
+	uint64_t first_ms, last_ms;
+	uint32_t count;
+	bool had_vote; /* only this node's slot: it has voted in a ring of these members */
+	bool acted;    /* only this node's slot: it has begun to leave */
+};
+
 struct peer {
 	bool read;	      /* the slot has verified at least once */
 	bool classified;      /* the node is known to be live or dead */
@@ -157,6 +168,7 @@ struct peer {
 	uint64_t disk_lost_ms;	  /* when it last reported losing a disk that this node reaches */
 	uint64_t disk_since_ms;	  /* when the present series of those reports began */
 	uint64_t poison_seen_ms;  /* when its slot began to hold poison orders; 0: it has none */
+	struct ring_series series;
 	struct slot slot;
 };
 

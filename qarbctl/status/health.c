@@ -33,6 +33,7 @@ static const char *const grave_facts[][2] = {
 	{ "not-registered", "see 'journalctl -u qarbd'" },
 	{ "quorum-too-low", "correct corosync.conf at once, and reload it" },
 	{ "stands-still", "repair the cluster network: 'corosync-cfgtool -s' shows the links" },
+	{ "ring-keeps-forming", "on each node, look for a lost link in 'corosync-cfgtool -s'" },
 	{ "no-arbiter", "run 'qarbctl setup'" },
 	{ "wait-for-all", "start the missing nodes" },
 	{ "no-watchdog", "free the device or load its driver: fence_qarb cannot fence this node" },

@@ -500,4 +500,5 @@ void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s)
 		item->since_ms = now_ms - h->since_ms;
 	}
 	poison_status(a, s);
+	loop_status(a, s);
 }

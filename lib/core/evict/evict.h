@@ -44,6 +44,8 @@ bool eviction_is_open(const struct eviction *e);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
+/* The same, but only for the gates that depend on what the bridge reported about Pacemaker. */
+enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
 /* What the fence bridge has reported about the node; NULL if nothing. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
@@ -62,6 +64,11 @@ void evict_report(struct step *st, const struct evict_report *r);
 void evict_fenced(struct step *st, const struct fencing_seen *f);
 void evict_ask(struct step *st, const struct evict_request *q);
 void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s);
+
+/* --- loop.c: totem forms the same rings again and again */
+/* After a complete round: leave the cluster if this node's ring keeps a larger one from forming. */
+void loop_round(struct step *st);
+void loop_status(const struct arb *a, struct evict_status *s);
 
 /* --- self_policy.c: this node is poisoned, or loses its vote */
 /* After a complete round: obey a poison order for this node. */

@@ -251,11 +251,10 @@ static enum evict_gate check_fencing(const struct arb *a, const struct target *t
 	return EVICT_GATE_OPEN;
 }
 
-/* The gates that depend on what the bridge reported about Pacemaker. */
-static enum evict_gate check_pacemaker(const struct arb *a, const struct target *t)
+enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id)
 {
 	const struct bridge_facts *f = &a->evictor.facts;
-	const struct node_facts *n = gate_facts(a, t->node_id);
+	const struct node_facts *n = gate_facts(a, node_id);
 
 	if (!f->connected)
 		return EVICT_GATE_NO_BRIDGE;
@@ -268,7 +267,7 @@ static enum evict_gate check_pacemaker(const struct arb *a, const struct target 
 		return EVICT_GATE_MAINTENANCE;
 	if (n != NULL && n->shutting_down && RULE(a_shutdown_forbids_eviction))
 		return EVICT_GATE_SHUTTING_DOWN;
-	return check_fencing(a, t);
+	return EVICT_GATE_OPEN;
 }
 
 static enum evict_gate check_orders(const struct arb *a, const struct target *t, enum evict_why why)
@@ -299,7 +298,9 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 	enum evict_gate gate = check_local(a, t, why);
 
 	if (gate == EVICT_GATE_OPEN)
-		gate = check_pacemaker(a, t);
+		gate = gate_check_pacemaker(a, t->node_id);
+	if (gate == EVICT_GATE_OPEN)
+		gate = check_fencing(a, t);
 	if (gate == EVICT_GATE_OPEN)
 		gate = check_orders(a, t, why);
 	/* A node that is not elected reports this too, because no other node will evict either. */

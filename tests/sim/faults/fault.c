@@ -470,6 +470,9 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 	case OP_ROT:
 		corruption_do(w, op, n, param, arbiters);
 		break;
+	case OP_RING_ALONE:
+		totem_form_alone(w, n);
+		break;
 	case OP_INSTALL:
 		install(w, n);
 		break;

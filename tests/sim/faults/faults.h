@@ -93,9 +93,10 @@ enum op {
 	 * for param ms. */
 	OP_CUT_AT_YES,
 	/* of stories only */
-	OP_INSTALL,   /* the daemon, where there was none */
-	OP_SLOW,      /* param: ms that every answer of its disk comes late */
-	OP_READ_ONLY, /* param: ms in which its writes fail */
+	OP_INSTALL,    /* the daemon, where there was none */
+	OP_RING_ALONE, /* the node forms a new ring alone */
+	OP_SLOW,       /* param: ms that every answer of its disk comes late */
+	OP_READ_ONLY,  /* param: ms in which its writes fail */
 	OP_MAINTENANCE,
 	OP_FENCING,	  /* param: 0: stonith-enabled is false */
 	OP_SERVICES,	  /* param: the weight that its fence bridge reports */

@@ -193,6 +193,7 @@ static const struct mutant_rule {
 	{ "a_shared_outage_gives_time", 0, 0, "evict-shared-outage" },
 	{ "an_able_node_remains", 0, 0, "evict-last-able" },
 	{ "the_last_able_node_stays", 0, 0, "on-loss-last-able" },
+	{ "the_smaller_ring_ends_a_loop", 0, 0, "ring-loop" },
 	{ "totem_gives_up_first", 0, 0, "evict-long-token" },
 	{ "the_target_was_seen_running", 0, 0, "evict-unseen" },
 	{ "the_evictor_is_quorate", 0, 0, "evict-inquorate" },

@@ -78,6 +78,7 @@ const struct story_op story_op[OP_COUNT] = {
 	[OP_RELOAD] = { .word = "reload", .number = true },
 	[OP_DEVICE] = { .word = "unregister", .number = true },
 	[OP_INSTALL] = { .word = "install" },
+	[OP_RING_ALONE] = { .word = "ring-alone" },
 	[OP_DISK_SAVE] = { .word = "disk-save", .no_node = true },
 	[OP_DISK_BACK] = { .word = "disk-put-back", .no_node = true },
 	[OP_ROT] = { .word = "rot", .number = true },

@@ -119,6 +119,8 @@ void vq_freeze(struct world *w, struct node *n, bool frozen);
 void vq_event(struct world *w, const struct ev *e);
 
 void totem_topology(struct world *w); /* connectivity changed */
+/* One turn of the loop after a partial cut: n forms a new ring alone. */
+void totem_form_alone(struct world *w, const struct node *n);
 bool totem_reachable(const struct world *w, uint32_t i);
 /* Does the token pass: every member is there, in this ring, and nothing is cut? */
 bool totem_ring_intact(const struct world *w, int ring);

@@ -159,6 +159,11 @@ void totem_topology(struct world *w)
 	w->net.quick_loss = false;
 }
 
+void totem_form_alone(struct world *w, const struct node *n)
+{
+	form_later(w, slot_bit(n->index), w->now, true);
+}
+
 /* ---- rings ---- */
 
 /* If no node is lost, the first ring may lack only nodes that totem has not heard of yet. To leave

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which node leaves when totem keeps forming the same rings. */
+#include "fixture_evict.h"
+
+struct loop {
+	const char *what;
+	uint32_t nodes, rings;
+	uint32_t gap_percent; /* of token + consensus */
+	bool others_in_standby, others_unfit, maintenance, no_fencing, no_bridge, cold, granted;
+	enum self_act act; /* of node 1, which forms a ring alone */
+	bool reported;
+};
+
+static void prepare(struct lab *l, const struct loop *c)
+{
+	struct event unfit = { .type = EVENT_FITNESS, .u.fitness.score_max = 1 };
+	struct bridge_facts own = good_facts(l);
+	struct bridge_facts others = good_facts(l);
+
+	own.maintenance = c->maintenance;
+	own.fencing_enabled = !c->no_fencing;
+	own.connected = !c->no_bridge;
+	others.unable = c->others_in_standby ? UNABLE_STANDBY : UNABLE_NO;
+	send_facts(l, 0, &own);
+	for (uint32_t i = 1; i < l->count; i++) {
+		send_facts(l, i, &others);
+		if (c->others_unfit)
+			send_event(l, i, &unfit);
+	}
+	l->node[0].arb.warm = !c->cold;
+	lab_run(l, 500);
+}
+
+/* In a loop, corosync rejects the polls of the others because their ring is outdated. So their old
+ * votes do not end, and node 1 does not get the vote. */
+static void run_loop(struct lab *l, const struct loop *c, uint64_t ms)
+{
+	for (uint64_t end_ms = l->now_ms + ms; l->now_ms < end_ms; lab_run(l, 20)) {
+		for (uint32_t i = 1; i < l->count && !c->granted; i++) {
+			struct event rejected = { .type = EVENT_POLL_DONE };
+
+			l->node[i].voter.registered = false;
+			rejected.u.poll.start_ms = rejected.u.poll.end_ms = l->now_ms;
+			send_event(l, i, &rejected);
+		}
+	}
+}
+
+static void only_the_side_that_would_lose_leaves(void **state)
+{
+	static const struct loop cases[] = {
+		{ "a loop", 3, 3, 60, .act = SELF_REBOOT, .reported = true },
+		{ "after a boot", 3, 3, 60, .cold = true, .reported = true },
+		{ "two rings", 3, 2, 120, .act = SELF_NOTHING },
+		{ "a short fault", 3, 3, 20, .act = SELF_NOTHING },
+		{ "separate faults", 3, 4, 250, .act = SELF_NOTHING },
+		{ "equal votes", 2, 5, 60, .reported = true },
+		{ "granted", 3, 5, 60, .granted = true, .reported = true },
+		{ "standby", 3, 5, 60, .others_in_standby = true, .reported = true },
+		{ "unfit", 3, 5, 60, .others_unfit = true, .reported = true },
+		{ "maintenance", 3, 5, 60, .maintenance = true, .reported = true },
+		{ "no fencing", 3, 5, 60, .no_fencing = true, .reported = true },
+		{ "no bridge", 3, 5, 60, .no_bridge = true, .reported = true },
+	};
+	static struct arb_status s;
+
+	(void)state;
+	for (const struct loop *c = cases; c < cases + ARRAY_SIZE(cases); c++) {
+		struct lab *l = lab_of(c->nodes);
+		uint64_t detection_ms = timing_detection_ms(&l->policy);
+
+		prepare(l, c);
+		for (uint32_t i = 0; i < c->rings; i++) {
+			lab_view(l, 0, 9 + 4 * i, all, 1);
+			run_loop(l, c, detection_ms * c->gap_percent / 100);
+		}
+		arb_report(&l->node[1].arb, l->now_ms, &s);
+		if (l->node[0].self != c->act || l->node[1].self != SELF_NOTHING ||
+		    s.evict.loop_node_id != (c->reported ? 1 : 0))
+			fail_msg("%s: node 1 does %s; the loop is reported on node %u", c->what,
+				 self_act_text(l->node[0].self), s.evict.loop_node_id);
+		lab_run(l, 2 * detection_ms);
+		arb_report(&l->node[1].arb, l->now_ms, &s);
+		assert_int_equal(s.evict.loop_node_id, 0);
+		free(l);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_the_side_that_would_lose_leaves),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
