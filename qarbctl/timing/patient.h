@@ -3,7 +3,7 @@
 #ifndef QARBCTL_TIMING_PATIENT_H
 #define QARBCTL_TIMING_PATIENT_H
 
-#include "qarbctl/timing/paths.h"
+#include "config/paths.h"
 
 #define PATIENT_REMEDY "run 'qarbctl timing --apply --profile=default'"
 

@@ -22,7 +22,7 @@
 #include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/timing/paths.h"
+#include "config/paths.h"
 #include "sys/child.h"
 
 #define MOCK_SECRET "00112233445566778899aabbccddeeff"

@@ -3,7 +3,7 @@
  * The cluster network is cut only when all links are down. So an interface of any link is no second
  * path. Neither is a VLAN, a bond or a bridge that has a port in common with a link.
  */
-#include "qarbctl/timing/paths.h"
+#include "config/paths.h"
 
 #include <dirent.h>
 #include <fnmatch.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Does this node reach its witnesses by other interfaces than those of corosync's links? */
-#ifndef QARBCTL_TIMING_PATHS_H
-#define QARBCTL_TIMING_PATHS_H
+#ifndef QARB_CONFIG_PATHS_H
+#define QARB_CONFIG_PATHS_H
 
 #include <net/if.h>
 
