@@ -146,10 +146,11 @@ struct times_tolerance times_tolerance(const struct policy *p, bool self_fences)
 	return t;
 }
 
-/* A node gives up when its vote has run out, counted from the loss of the token. knet needs half a
- * token to take a link up again. */
+/* qarbd then waits as long as the default times of a pair do. The part of that wait which is
+ * totem's consensus gives the tolerance, as above. */
 uint64_t times_one_path_cut_ms(const struct policy *p)
 {
-	return min_u64(p->token_ms / 2 + timing_of(p).counted_ms,
-		       times_tolerance(p, false).link_cut_ms);
+	uint64_t consensus_ms = timing_default_detection_ms(p, 2) * 6 / 11;
+
+	return min_u64(consensus_ms * 4 / 5, times_tolerance(p, false).link_cut_ms);
 }

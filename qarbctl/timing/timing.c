@@ -54,11 +54,24 @@ struct policy timing_in_effect(const struct timing_view *v, const struct policy 
 	return effective;
 }
 
+/* Without a second path, qarbd ends the wait only when the default times would. */
+static struct times_advance timing_advance_here(const struct timing_view *v, const struct policy *p,
+						uint64_t takeover_ms)
+{
+	struct policy effective = timing_in_effect(v, p);
+	struct times_advance a = times_advance(&effective, takeover_ms, v->beat_ms_max);
+
+	if (a.ended && v->patient.paths == PATHS_SHARED)
+		a.failover_ms = max_u64(a.failover_ms,
+					timing_default_detection_ms(p, v->node_count));
+	return a;
+}
+
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
 	uint64_t takeover_ms = timing_own_takeover_ms(&v->policy);
-	struct policy *s = &v->suggestion.policy, wanted = v->policy, effective;
+	struct policy *s = &v->suggestion.policy, wanted = v->policy;
 
 	for (uint32_t i = 0; v->live != NULL && i < v->live->arb.arbiter_count; i++) {
 		for (uint32_t k = 0; k < NODES_MAX; k++) {
@@ -85,10 +98,8 @@ static void timing_view_complete(struct timing_view *v)
 			     "--profile=default with --token",
 			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
-	effective = timing_in_effect(v, &v->policy);
-	v->advance = times_advance(&effective, takeover_ms, v->beat_ms_max);
-	effective = timing_in_effect(v, s);
-	v->suggested = times_advance(&effective, timing_own_takeover_ms(s), v->beat_ms_max);
+	v->advance = timing_advance_here(v, &v->policy, takeover_ms);
+	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
 }
 
 enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
@@ -194,6 +205,7 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	confile_show(stderr, "", &problems);
 	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
+	v->node_count = config.nodes.count;
 	timing_check_node(f, &config, v);
 	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
 }
@@ -230,6 +242,7 @@ static bool timing_from_daemon(struct timing_view *v)
 	v->self_fences = r.status.arb.evict.watchdog_ms != 0 || v->policy.on_loss != SELF_NOTHING;
 	if (v->policy.end_consensus)
 		v->patient = patient_check_running(&lacks);
+	v->node_count = r.status.node_count;
 	v->live = &r.status;
 	v->source = "the running daemon";
 	return true;

@@ -100,6 +100,7 @@ struct timing_view {
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
 	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
+	uint32_t node_count;	       /* of the node list */
 	bool self_fences;	       /* a watchdog or on_loss is set */
 	struct patient patient;	       /* what this node lacks for end_consensus */
 	const struct profile *profile; /* of --profile, or NULL */

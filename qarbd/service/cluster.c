@@ -7,6 +7,7 @@
 
 #include "base/mutant.h"
 #include "base/util.h"
+#include "config/paths.h"
 #include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
@@ -17,6 +18,7 @@ enum {
 	CLUSTER_RETRY_MS = 500,
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
 	CLUSTER_RECORD_MS = 60000,
+	CLUSTER_PATHS_MS = 30000,
 	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
 
@@ -29,6 +31,7 @@ struct cluster {
 	uint64_t hello_count[ARBITERS_MAX];
 	uint64_t disk_count[ARBITERS_MAX];
 	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
+	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
 	bool refused; /* corosync refused the file at its last reload */
@@ -212,6 +215,22 @@ static void cluster_check_force_gather(struct cluster *c)
 	atomic_store(&c->m->lacks_force_gather, lacks_key);
 }
 
+/* Without a second path, a node that is cut off cannot be told from a dead one. While a machine
+ * boots, the route to a witness may be missing, or its name unknown. */
+static void cluster_check_paths(struct cluster *c)
+{
+	enum paths_kind kind = PATHS_SEPARATE;
+
+	if (c->now.policy.end_consensus)
+		kind = paths_compare(&c->items, &c->now).kind;
+	if (kind == PATHS_SHARED && !c->consensus.one_path)
+		log_warning(
+			"end_consensus has no second path to the arbiters, so a failover takes as "
+			"long as with the default times");
+	c->consensus.one_path = kind == PATHS_SHARED || kind == PATHS_UNKNOWN;
+	c->paths_ms = kind == PATHS_UNKNOWN ? clock_now_ms() + CLUSTER_PATHS_MS : 0;
+}
+
 static void cluster_take_config(struct cluster *c)
 {
 	bool changed = false;
@@ -258,6 +277,8 @@ static void cluster_take_config(struct cluster *c)
 		c->next.policy.end_consensus = false;
 	}
 	cluster_check_force_gather(c);
+	/* A restarted service finds the configuration in force, but must compare the paths too. */
+	c->paths_ms = clock_now_ms();
 	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running)
@@ -365,6 +386,10 @@ static void cluster_round(struct cluster *c)
 	cluster_connect(c);
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
+	/* This looks up names, which may take long. */
+	if (c->paths_ms != 0 && clock_now_ms() >= c->paths_ms &&
+	    !gather_waits(&c->consensus.gather))
+		cluster_check_paths(c);
 	cluster_send_hellos(c);
 	cluster_record_disks(c);
 	until_ms = cluster_end_consensus(c);

@@ -104,14 +104,15 @@ static void most_arbiters_need_an_interface_that_no_link_uses(void **state)
 	}
 }
 
-/* On a real pair with one network, cuts of 3.1 s passed, and those of 3.5 s did not. */
+/* On a real pair with one network, a cut of 4.2 s passes (the scenario EndConsensusOnePath). */
 static void with_one_path_timing_gives_the_real_patience(void **state)
 {
 	(void)state;
 	write_patient("witness: 10.1.0.9", PAIR_ON("10.1.0."));
-	timing_prints("text", "link cut          2750 ms");
+	timing_prints("text", "link cut          2880 ms");
 	timing_prints("text", "\nwarning: fast-patient (end_consensus) needs a second path");
-	timing_prints("xml", "link_cut_ms=\"2750\"");
+	timing_prints("xml", "link_cut_ms=\"2880\"");
+	timing_prints("xml", "failover_ms=\"6600\"");
 	write_patient("witness: 10.2.0.9", PAIR_ON("10.1.0."));
 	timing_prints("text", "link cut         16000 ms");
 	assert_null(strstr(out, "warning"));

@@ -53,7 +53,7 @@ switch_to fast-patient 1000 20000 1500
 step "timing names the link cut that passes" both timing_has '^  link cut  *16000 ms'
 step "health is content" within 30 both health_has HEALTHY
 step "node2 has only one path" detour add
-step "its timing names the shorter cut" timing_has node2 '^  link cut  *2750 ms'
+step "its timing names the shorter cut" timing_has node2 '^  link cut  *2880 ms'
 step "its health names the cause" within 30 health_has node2 '^problem: .* needs a second path'
 step "node2 has two paths" detour del
 step "transition-delay was only offered" not has_delay
