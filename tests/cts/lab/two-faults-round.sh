@@ -8,6 +8,7 @@ LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_WITNESS_HOSTS=10.78.0.98
 LAB_SERVICE_NODE=node2
+LAB_DC=node2            # a DC without the witness would have no quorum, whatever the profile
 LAB_FIRST=none          # none | witness | qarbd | death | cut
 LAB_SECOND=death        # blip | cut | death
 LAB_PROFILE=default     # or fast-patient
