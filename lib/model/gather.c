@@ -109,16 +109,21 @@ struct span {
 	uint64_t until_ms;
 };
 
+static uint64_t ring_broke_ms(const struct look *l)
+{
+	uint64_t unnoticed_ms = l->config->policy.token_ms + GATHER_LOOK_MS;
+
+	return l->wait->began_ms - min_u64(l->wait->began_ms, unnoticed_ms);
+}
+
 static struct span link_failed(const struct look *l, uint32_t i)
 {
 	uint64_t heard_ms = l->wait->member[i].heard_ms;
-	uint64_t began_ms = l->wait->began_ms;
-	uint64_t unnoticed_ms = l->config->policy.token_ms + GATHER_LOOK_MS;
 
 	if (heard_ms != 0)
 		return (struct span){ heard_ms - min_u64(heard_ms, GATHER_LOOK_MS), heard_ms };
-	return (struct span){ began_ms - min_u64(began_ms, unnoticed_ms),
-			      began_ms + 2 * GATHER_LOOK_WAITING_MS };
+	return (struct span){ ring_broke_ms(l),
+			      l->wait->began_ms + 2 * (uint64_t)GATHER_LOOK_WAITING_MS };
 }
 
 /* A node that dies falls silent on its link and on the arbiters at once. One that lost them at
@@ -186,6 +191,18 @@ static uint64_t default_detection_ms(const struct look *l)
 	return timing_default_detection_ms(&l->config->policy, l->config->nodes.count);
 }
 
+/* When would the default times drop member i? They miss the token after a third of their detection
+ * time, and drop all members together that have failed by then. */
+static uint64_t default_drops_ms(const struct look *l, uint32_t i)
+{
+	uint64_t detection_ms = default_detection_ms(l);
+	uint64_t failed_ms = link_failed(l, i).from_ms;
+
+	if (failed_ms < ring_broke_ms(l) + detection_ms / 3)
+		failed_ms = ring_broke_ms(l);
+	return failed_ms + detection_ms;
+}
+
 /* returns: why member i, which is not heard, may be dropped now; GATHER_WAIT if it may not. */
 static enum gather_end reason_to_drop(const struct look *l, uint32_t i)
 {
@@ -196,7 +213,7 @@ static enum gather_end reason_to_drop(const struct look *l, uint32_t i)
 		return GATHER_LEFT_BEHIND;
 	if (decision_is_ripe(l) && decided_without && looks_dead(l, i))
 		return GATHER_OTHERS_STOPPED;
-	if (!is_plain_cut(l) && f->now_ms >= link_failed(l, i).from_ms + default_detection_ms(l))
+	if (!is_plain_cut(l) && f->now_ms >= default_drops_ms(l, i))
 		return GATHER_OVERDUE;
 	return GATHER_WAIT;
 }

@@ -168,8 +168,23 @@ static void a_survivor_that_is_not_heard_is_not_dropped_early(void **state)
 {
 	(void)state;
 	lose_nodes(2);
+	assert_int_equal(gather_step(&gather, &config, &facts), GATHER_WAIT);
+	facts.publication.next.count = 0;
+	assert_int_equal(ends_after(1000), -1);
+	facts.publication.next.count = 2;
 	heard = 0;
 	assert_in_range(ends_after(LONG_MS), DEFAULT_MS - 500, DEFAULT_MS);
+}
+
+static void a_cut_soon_after_a_death_shares_its_wait(void **state)
+{
+	(void)state;
+	heard = 3;
+	miss_token();
+	fall_silent(3, facts.now_ms - TOKEN_MS);
+	assert_int_equal(ends_after(700), -1);
+	heard = 0;
+	assert_safe_wait(700);
 }
 
 static void without_knet_several_survivors_take_the_safe_wait(void **state)
@@ -312,6 +327,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_working_ring_is_left_alone, start),
+		cmocka_unit_test_setup(a_cut_soon_after_a_death_shares_its_wait, start),
 		cmocka_unit_test_setup(a_cut_link_is_waited_for, start),
 		cmocka_unit_test_setup(a_lone_survivor_ends_the_wait_with_the_decision, start),
 		cmocka_unit_test_setup(
