@@ -4,19 +4,22 @@
 #include "core/core.h"
 
 /* A corosync that has just started forms a ring of its own without having dropped any node. Its
- * node has no vote then. */
-static bool has_moved_on(const struct arb *a, const struct slot *s)
+ * node has no vote then. An old block may name a ring from before the ring ids were lost. */
+static bool has_moved_on(const struct arb *a, uint8_t i)
 {
-	return s->view.ring.seq > a->view.ring.seq && s->cast != CAST_NONE;
+	const struct slot *s = &a->peer[i].slot;
+
+	return peer_live(a, i) && s->view.ring.seq > a->view.ring.seq && s->cast != CAST_NONE;
 }
 
-static enum sighting sighting_of(const struct arb *a, const struct peer *p)
+static enum sighting sighting_of(const struct arb *a, uint8_t i)
 {
+	const struct peer *p = &a->peer[i];
 	const struct slot *s = &p->slot;
 	bool has_ring = !ring_none(&s->view.ring);
 
 	if (has_ring && !members_contain(&s->view.members, a->node_id))
-		return has_moved_on(a, s) ? SIGHTED_MOVED_ON : SIGHTED_ABSENT;
+		return has_moved_on(a, i) ? SIGHTED_MOVED_ON : SIGHTED_ABSENT;
 	if (s->state != SLOT_RUNNING)
 		return SIGHTED_ABSENT;
 	if (a->scan.start_ms >= p->first_end_ms + timing_own_takeover_ms(&a->policy))
@@ -36,7 +39,7 @@ void arb_sight(const struct arb *a, struct sight *s)
 		if (slot == SLOT_NONE || !a->peer[slot].read ||
 		    a->peer[slot].slot.node_id != node_id)
 			continue;
-		s->member[i].seen = sighting_of(a, &a->peer[slot]);
+		s->member[i].seen = sighting_of(a, slot);
 		s->member[i].written_ms = a->peer[slot].first_end_ms;
 	}
 }

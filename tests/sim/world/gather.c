@@ -126,6 +126,11 @@ void gather_committed(struct world *w, struct node *n)
 	t->gathers = false;
 	t->failed = t->broken_at = t->token_at = 0;
 	t->counts.commits++;
+	/* The links over which a ring has formed are up, however briefly. */
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		if ((t->hears & slot_bit(i)) != 0)
+			t->link[i].down_at = 0;
+	}
 }
 
 void gather_force(struct world *w, struct node *n)
