@@ -12,6 +12,13 @@ static bool has_moved_on(const struct arb *a, uint8_t i)
 	return peer_live(a, i) && s->view.ring.seq > a->view.ring.seq && s->cast != CAST_NONE;
 }
 
+/* Did this node see the last block arrive? After its own start or outage, a block that it reads for
+ * the first time may be of any age. */
+static bool saw_last_block(const struct peer *p)
+{
+	return p->unseen_ms == 0 && p->first_end_ms > p->back_ms;
+}
+
 static enum sighting sighting_of(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -23,7 +30,7 @@ static enum sighting sighting_of(const struct arb *a, uint8_t i)
 	if (s->state != SLOT_RUNNING)
 		return SIGHTED_ABSENT;
 	if (a->scan.start_ms >= p->first_end_ms + timing_own_takeover_ms(&a->policy))
-		return SIGHTED_SILENT;
+		return saw_last_block(p) ? SIGHTED_SILENT : SIGHTED_ABSENT;
 	return has_ring ? SIGHTED_WRITING : SIGHTED_NO_COROSYNC;
 }
 

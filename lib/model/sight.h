@@ -6,9 +6,9 @@
 #include "model/node.h"
 
 enum sighting {
-	SIGHTED_ABSENT = 0,  /* qarbd is stopped or starting, or corosync was restarted */
+	SIGHTED_ABSENT = 0,  /* anything else, such as a qarbd that is stopped */
 	SIGHTED_WRITING,     /* it has written within the takeover time */
-	SIGHTED_SILENT,	     /* it has not */
+	SIGHTED_SILENT,	     /* it has not, and this node saw it stop */
 	SIGHTED_NO_COROSYNC, /* it writes that its corosync has ended */
 	SIGHTED_MOVED_ON,    /* it has formed a newer ring without this node */
 };

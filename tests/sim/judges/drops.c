@@ -22,13 +22,16 @@ static bool ring_has_split(const struct world *w, const struct node *n)
 }
 
 /* With the default times, totem misses the token after 0.8 token at the earliest, and then waits
- * for 1.2 token. */
+ * for 1.2 token. A wait that began before any token could be missed begins as early there. */
 static bool default_drops(const struct world *w, const struct node *n, const struct node *k)
 {
 	uint64_t token_us = (3000 + 650 * (uint64_t)(w->nodes - 2)) * MS;
 	const struct totem *t = &n->vq.totem;
+	uint64_t begins_at = t->broken_at + token_us * 4 / 5;
 
-	return w->now >= t->broken_at + 2 * token_us &&
+	if (t->began_at < t->broken_at + w->policy.token_ms * MS * 4 / 5)
+		begins_at = t->began_at;
+	return w->now >= begins_at + token_us * 6 / 5 &&
 	       w->now >= t->link[k->index].down_at + token_us * 6 / 5;
 }
 

@@ -41,8 +41,10 @@ static void begin(struct world *w, struct node *n)
 	struct totem *t = &n->vq.totem;
 
 	gather_count(w, n);
-	if (!t->gathers)
+	if (!t->gathers) {
 		TRACE(w, "node %u: gathers", n->id);
+		t->began_at = w->now;
+	}
 	if (t->broken_at == 0)
 		t->broken_at = w->now;
 	t->gathers = true;

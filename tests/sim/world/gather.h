@@ -14,6 +14,7 @@ struct totem {
 	uint64_t broken_at; /* when its ring broke; 0: the ring works */
 	uint64_t token_at;  /* when it will miss the token; 0: it will not */
 	bool gathers;
+	uint64_t began_at; /* this wait */
 	uint64_t answered; /* since it last began to gather */
 	uint64_t failed;   /* dropped in this wait */
 	struct gather_counts counts;
