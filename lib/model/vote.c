@@ -106,8 +106,11 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 {
 	struct voter_order o;
 
-	/* During a synchronisation messages keep their order, and corosync waits for this poll. */
+	/* During a synchronisation messages keep their order, and corosync waits for this poll.
+	 * After an earlier poll it no longer waits, and may be done before this one arrives. */
 	if (test == RING_TEST_SYNC) {
+		if (s->polled)
+			s->unconfirmed = VOTE_CONFIRMATIONS;
 		s->asks_cover = s->polled = false;
 		return order_poll(ANSWER_YES, false, p, s, now_ms);
 	}
