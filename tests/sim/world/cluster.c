@@ -132,6 +132,10 @@ static void timings(struct world *w, uint64_t r)
 	w->plan.bound_us = (5 * x / 2 + 2 * timing_detection_ms(p) + 2 * p->sync_timeout_ms +
 			    2 * p->settle_ms + p->late_ms + 2 * p->dead_ms + 1000) *
 			   1000;
+	/* After an outage, a leader may wait 10 s for a heavier node, however short the times are.
+	 */
+	if (!w->plain && w->plan.bound_us < 13 * SEC)
+		w->plan.bound_us = 13 * SEC;
 	/* A request that stalled before the repair may take two of these long leases to end. */
 	if (has_profile(w))
 		w->plan.bound_us += x * MS;
