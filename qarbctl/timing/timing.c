@@ -152,6 +152,16 @@ static void timing_put(struct conf *f, const char *key, const char *value)
 	}
 }
 
+/* In a larger cluster, a partial cut can end worse than with the default times. */
+static void timing_require_pair(const struct profile *profile, uint32_t node_count)
+{
+	if (profile != NULL && profile->end_consensus != NULL && node_count > 2)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the profile %s is for two nodes, and the node list has %u: choose "
+			     "fast or default",
+			     profile->name, node_count);
+}
+
 /* A consensus that was chosen for another token would be wrong for this one. But with end_consensus
  * it was chosen for the link cuts that are to pass. */
 static void timing_set_totem(struct conf *f, struct timing_view *v)
@@ -162,6 +172,7 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 	bool changes = v->token_ms != 0 && (old == NULL || strtoul(old, NULL, 10) != v->token_ms);
 
 	(void)!config_parse(&f->items, &c, &ignored);
+	timing_require_pair(v->profile, c.nodes.count);
 	if (v->profile != NULL && v->profile->end_consensus != NULL && !c.policy.poll_ahead)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the profile %s needs the decision ahead: remove poll_ahead from "

@@ -255,6 +255,17 @@ static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
 	demand(apply("--dry-run", PATIENT) == 0 && !said("warning"));
 }
 
+static void fast_patient_is_only_for_pairs(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR NODE(3), ""));
+	demand(setup("--yes", PATIENT, "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
+	begin(FILE_OF("", PAIR NODE(3), DEVICE_WITH("")));
+	demand(apply("--yes", PATIENT) == COMMAND_UNSAFE && mock->changes == 0);
+	assert_string_equal(mock_output, "qarbctl: the profile fast-patient is for two nodes, and "
+					 "the node list has 3: choose fast or default\n");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -267,6 +278,7 @@ int main(void)
 		cmocka_unit_test(knet_gets_the_timers_of_the_token_even_if_one_node_is_left),
 		cmocka_unit_test(fast_patient_is_refused_unless_every_node_meets_its_conditions),
 		cmocka_unit_test(the_plan_of_fast_patient_warns_of_short_operations),
+		cmocka_unit_test(fast_patient_is_only_for_pairs),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
