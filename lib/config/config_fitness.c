@@ -52,13 +52,21 @@ static void config_take_check(struct config_parser *p)
 		memcpy(&h->check[h->count++], &c, sizeof(c));
 }
 
+/* With a second fault, end_consensus decides a split when the default times would. */
+static uint64_t soonest_split_ms(const struct policy *policy)
+{
+	if (!policy->end_consensus)
+		return timing_detection_ms(policy);
+	return min_u64(timing_detection_ms(policy), timing_default_detection_ms(policy, 2));
+}
+
 /* A pulled cable also splits the cluster. The node must be unfit before that split is decided, or
  * it wins by its weight. So the check must fail within three quarters of the time that corosync
  * needs. The rest is for the heartbeat that publishes it. The interval is shortened first, then
  * tko. */
 static void config_fit_gateway_times(struct check_config *c, const struct policy *policy)
 {
-	uint64_t allowed_ms = timing_detection_ms(policy) * 3 / 4;
+	uint64_t allowed_ms = soonest_split_ms(policy) * 3 / 4;
 	uint64_t intervals_ms = allowed_ms - min_u64(allowed_ms, GATEWAY_WAIT_MS);
 
 	while (c->tko > 1 && intervals_ms / c->tko < CONFIG_GATEWAY_RUN_MS)

@@ -36,6 +36,7 @@ void config_sort(void *array, uint32_t count, size_t size);
 
 /* The steps of config_parse() and config_warn() that have a file of their own. */
 void config_check_keys(struct config_parser *p);
+void config_warn_gateway(struct config_parser *p);
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings);
 void config_take_nodes(struct config_parser *p);
 void config_take_totem(struct config_parser *p);

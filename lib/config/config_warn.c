@@ -324,6 +324,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_arbiters(items, c, warnings);
 	warn_of_times(items, c, warnings);
 	warn_of_links(items, c, warnings);
+	config_warn_gateway(&p);
 	/* With fewer than three arbiters, the failure of one affects all nodes at once. */
 	if (c->watchdog[0] != 0 && y->arbiter_count < 3)
 		config_complain(&p, KEY_watchdog,

@@ -93,6 +93,14 @@ static void the_routers_are_missed_before_a_split_is_decided(void **state)
 		assert_in_range(c->timeout_ms, GATEWAY_WAIT_MS + 1, c->interval_ms);
 		assert_true(c->tko * c->interval_ms + c->timeout_ms < cases[i].decided_ms);
 	}
+	/* If the cable carries the arbiter too, end_consensus decides after 6.6 s. */
+	(void)snprintf(
+		text, sizeof(text),
+		"totem {\n version: 2\n cluster_name: demo\n token: 1000\n"
+		" consensus: 20000\n}\n%s   gateway: auto\n   end_consensus: on\n  }\n }\n}\n",
+		strstr(before, "nodelist"));
+	write_conf(text);
+	assert_int_equal(parsed_file()->check[0].interval_ms, 1400);
 	/* Nodes of earlier releases compare these times. */
 	assert_int_equal(parsed("   gateway: 192.0.2.1\n")->check[0].interval_ms, 2000);
 }
@@ -106,6 +114,35 @@ static void one_line_makes_the_check_of_gateways(void **state)
 	assert_string_equal(h->check[0].name, "gateway");
 	assert_string_equal(h->check[0].program, "qarb-check gateway 192.0.2.1  192.0.2.2");
 	assert_int_equal(h->min_score, 1);
+}
+
+static void a_gateway_that_is_no_host_is_warned_of(void **state)
+{
+	static const struct {
+		const char *value, *warning;
+	} t[] = {
+		{ "Auto", "'Auto' is taken for the name of a host" },
+		{ "off", "'off' is taken for the name of a host" },
+		{ "192.0.2.1,None", "'None' is taken for the name of a host" },
+		{ "10.77.0.999", "'10.77.0.999' is no valid address" },
+		{ "10.77.0", "'10.77.0' is no valid address" },
+		{ "fd00:::1", "'fd00:::1' is no valid address" },
+		{ "auto", NULL },
+		{ "router,192.0.2.1,fe80::1%eth0,4a.example.org", NULL },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
+		char line[128];
+
+		(void)snprintf(line, sizeof(line), "   gateway: %s\n", t[i].value);
+		configure(line);
+		assert_int_equal(call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL), 0);
+		if (t[i].warning != NULL)
+			assert_non_null(strstr(out, t[i].warning));
+		else
+			assert_null(strstr(out, "qarb.gateway"));
+	}
 }
 
 #define CHECK(lines) "   heuristics {\n    gw {\n" lines "    }\n   }\n"
@@ -293,6 +330,7 @@ int main(void)
 		cmocka_unit_test(a_check_has_the_documented_defaults),
 		cmocka_unit_test(the_routers_are_missed_before_a_split_is_decided),
 		cmocka_unit_test(one_line_makes_the_check_of_gateways),
+		cmocka_unit_test(a_gateway_that_is_no_host_is_warned_of),
 		cmocka_unit_test(bad_keys_are_refused_in_one_line),
 		cmocka_unit_test(a_program_that_is_not_here_is_warned_of),
 		cmocka_unit_test(more_checks_than_there_is_room_for_are_refused),
