@@ -2,11 +2,19 @@
 #include "qarbctl/timing/patient.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "config/confile.h"
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/timing/timing.h"
+
+static bool uses_knet(const struct config_items *items)
+{
+	const char *transport = config_find(items, "totem.transport");
+
+	return transport == NULL || strcmp(transport, "knet") == 0;
+}
 
 struct patient patient_check(const struct config_items *items, const struct config *c,
 			     struct config_problems *problems)
@@ -27,6 +35,13 @@ struct patient patient_check(const struct config_items *items, const struct conf
 			       "runtime.force_gather: with this one, each failover takes %" PRIu64
 			       " ms",
 			       timing_detection_ms(&c->policy));
+	found.no_pair = c->nodes.count > 2;
+	found.deaf = found.no_pair && !uses_knet(items);
+	if (found.no_pair)
+		config_problem(problems,
+			       "fast-patient (end_consensus) is for two nodes: with %u, a cut of "
+			       "more than %" PRIu64 " ms can split the cluster",
+			       c->nodes.count, times_one_path_cut_ms(&c->policy));
 	if (paths.kind == PATHS_SHARED)
 		config_problem(problems,
 			       "fast-patient (end_consensus) needs a second path to the arbiter: "

@@ -11,6 +11,8 @@
 struct patient {
 	enum paths_kind paths;
 	bool cannot_end; /* qarbd cannot end corosync's wait for consensus */
+	bool no_pair;	 /* there are more than two nodes, so a cut takes the safe wait */
+	bool deaf;	 /* and the transport is not knet, so a death takes it too */
 };
 
 /* in: c, parsed from items.  out: problems, with one more line for each condition that fails. */

@@ -54,14 +54,15 @@ struct policy timing_in_effect(const struct timing_view *v, const struct policy 
 	return effective;
 }
 
-/* Without a second path, qarbd ends the wait only when the default times would. */
+/* Without a second path, or if it cannot hear the other survivors, qarbd ends the wait only when
+ * the default times would. */
 static struct times_advance timing_advance_here(const struct timing_view *v, const struct policy *p,
 						uint64_t takeover_ms)
 {
 	struct policy effective = timing_in_effect(v, p);
 	struct times_advance a = times_advance(&effective, takeover_ms, v->beat_ms_max);
 
-	if (a.ended && v->patient.paths == PATHS_SHARED)
+	if (a.ended && (v->patient.paths == PATHS_SHARED || v->patient.deaf))
 		a.failover_ms = max_u64(a.failover_ms,
 					timing_default_detection_ms(p, v->node_count));
 	return a;
@@ -219,6 +220,7 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	v->node_count = config.nodes.count;
 	timing_check_node(f, &config, v);
 	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
+	v->has_checks = config.heuristics.count != 0;
 }
 
 /* The speed of the storage is left out, so that each node and each run computes the same file. */
@@ -251,6 +253,7 @@ static bool timing_from_daemon(struct timing_view *v)
 	ctl_require(exit_code);
 	v->policy = r.status.arb.policy;
 	v->self_fences = r.status.arb.evict.watchdog_ms != 0 || v->policy.on_loss != SELF_NOTHING;
+	v->has_checks = r.status.fitness.count != 0;
 	if (v->policy.end_consensus)
 		v->patient = patient_check_running(&lacks);
 	v->node_count = r.status.node_count;

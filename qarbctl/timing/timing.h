@@ -102,6 +102,7 @@ struct timing_view {
 	struct times_advance advance;  /* with the longest takeover time of a live node */
 	uint32_t node_count;	       /* of the node list */
 	bool self_fences;	       /* a watchdog or on_loss is set */
+	bool has_checks;	       /* heuristics are configured */
 	struct patient patient;	       /* what this node lacks for end_consensus */
 	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */

@@ -130,19 +130,30 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
 
+/* A cut may fail a heuristic, such as gateway. The unfit node is then removed after more than
+ * dead_ms. */
+static bool removes_unfit_nodes(const struct timing_view *v)
+{
+	return v->has_checks && (v->policy.on_loss != SELF_NOTHING || v->policy.evict_on_score);
+}
+
 static struct times_tolerance tolerance_here(const struct timing_view *v, const struct policy *p)
 {
 	struct policy effective = timing_in_effect(v, p);
 	struct times_tolerance t = times_tolerance(&effective, v->self_fences);
 
-	if (effective.end_consensus && v->patient.paths == PATHS_SHARED)
+	if (effective.end_consensus && (v->patient.paths == PATHS_SHARED || v->patient.no_pair))
 		t.link_cut_ms = times_one_path_cut_ms(p);
+	if (removes_unfit_nodes(v))
+		t.link_cut_ms = min_u64(t.link_cut_ms, p->dead_ms);
 	return t;
 }
 
 static const char *link_cut_condition(const struct timing_view *v, const struct policy *p)
 {
-	if (!timing_in_effect(v, p).end_consensus)
+	if (removes_unfit_nodes(v))
+		return ", even if that fails a heuristic";
+	if (!timing_in_effect(v, p).end_consensus || v->patient.no_pair)
 		return "";
 	if (v->patient.paths == PATHS_SHARED)
 		return ", because the arbiter has no other path";
@@ -161,7 +172,8 @@ static void print_tolerance(const struct timing_view *v, const struct policy *p)
 		   "the arbiter may be away for this long, even if the nodes need its vote");
 	if (timing_in_effect(v, p).end_consensus)
 		print_time("slower", timing_detection_ms(p),
-			   "token + consensus: a lasting split, or a death while qarbd is down");
+			   "token + consensus: %sa death while qarbd is down",
+			   v->patient.no_pair ? "" : "a lasting split, or ");
 }
 
 void timing_print_outlook(const struct timing_view *v)

@@ -118,6 +118,41 @@ static void with_one_path_timing_gives_the_real_patience(void **state)
 	assert_null(strstr(out, "warning"));
 }
 
+#define THREE_NODES PAIR_ON("10.1.0.") LINKED(3, "ring0_addr: 10.1.0.3")
+
+static void three_nodes_are_promised_only_the_safe_wait(void **state)
+{
+	(void)state;
+	write_patient("witness: 10.2.0.9", THREE_NODES);
+	timing_prints("text", "link cut          2880 ms");
+	timing_prints("xml", "failover_ms=\"4031\"");
+	assert_int_equal(check(), 0);
+	assert_non_null(strstr(out, "is for two nodes"));
+	write_sections("token: 1000\n consensus: 20000\n transport: udpu",
+		       "timeout: 750\n sync_timeout: 1500",
+		       "dead_ms: 1500\n end_consensus: on\n witness: 10.2.0.9", THREE_NODES);
+	timing_prints("xml", "failover_ms=\"8030\"");
+}
+
+static void a_heuristic_that_removes_a_node_limits_the_cut(void **state)
+{
+	static const struct {
+		const char *keys, *cut;
+	} table[] = {
+		{ "gateway: auto", "link_cut_ms=\"16000\"" },
+		{ "on_loss: reboot", "link_cut_ms=\"16000\"" },
+		{ "gateway: auto\n on_loss: reboot", "link_cut_ms=\"1500\"" },
+		{ "gateway: auto\n evict_on_score: on", "link_cut_ms=\"1500\"" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		write_patient(status_text("witness: 10.2.0.9\n %s", table[i].keys),
+			      PAIR_ON("10.1.0."));
+		timing_prints("xml", table[i].cut);
+	}
+}
+
 static void without_force_gather_no_fast_failover_is_promised(void **state)
 {
 	(void)state;
@@ -136,6 +171,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(most_arbiters_need_an_interface_that_no_link_uses),
 		cmocka_unit_test(with_one_path_timing_gives_the_real_patience),
+		cmocka_unit_test(three_nodes_are_promised_only_the_safe_wait),
+		cmocka_unit_test(a_heuristic_that_removes_a_node_limits_the_cut),
 		cmocka_unit_test(without_force_gather_no_fast_failover_is_promised),
 	};
 
