@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The wait is long only for a plain cut of a link, and short only for a plain death. In every other
- * case it lasts as long as with corosync's default times, so a second fault costs nothing more than
- * it does there.
+ * The wait is long only for a plain cut of a pair's link, and short only for a plain death. In
+ * every other case it lasts as long as with corosync's default times, so a second fault costs
+ * nothing more than it does there.
  */
 #include "model/gather.h"
 
@@ -145,12 +145,15 @@ static bool looks_dead(const struct look *l, uint32_t i)
 
 /* ---- what is known of the ring ---- */
 
-/* Do all members still write to the arbiters, this node too? Then only links have failed. */
+/* Do both members of a pair still write to the arbiters? Then only their link has failed. A larger
+ * cluster may have a partial cut, which nothing here can tell from a plain one. */
 static bool is_plain_cut(const struct look *l)
 {
 	const struct gather_facts *f = l->facts;
 	uint64_t known_until_ms = f->sight.read_ms + timing_own_takeover_ms(&l->config->policy);
 
+	if (l->config->nodes.count > 2 && RULE(only_a_pair_is_patient))
+		return false;
 	if (f->now_ms >= known_until_ms && RULE(a_cut_off_node_ends_its_wait))
 		return false;
 	for (uint32_t i = 0; i < f->voter.members.count; i++) {

@@ -144,6 +144,13 @@ uint64_t timing_default_detection_ms(const struct policy *p, uint32_t node_count
 	return token_ms + token_ms * 6 / 5;
 }
 
+uint64_t timing_split_ms(const struct policy *p, uint32_t node_count)
+{
+	if (!p->end_consensus || node_count <= 2)
+		return timing_detection_ms(p);
+	return min_u64(timing_detection_ms(p), timing_default_detection_ms(p, node_count));
+}
+
 uint64_t timing_evict_earliest_ms(const struct policy *p)
 {
 	return timing_detection_ms(p) + p->dead_ms;

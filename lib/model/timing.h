@@ -58,6 +58,9 @@ uint64_t timing_detection_ms(const struct policy *p);
  * token of p is longer. */
 uint64_t timing_default_detection_ms(const struct policy *p, uint32_t node_count);
 
+/* How long a split takes. With end_consensus, only a pair waits longer than the default times. */
+uint64_t timing_split_ms(const struct policy *p, uint32_t node_count);
+
 /* A member is never evicted before it has been silent for token + consensus + dead_ms, even if
  * evict_after_ms is shorter. A paused node may return until totem declares it dead. dead_ms covers
  * the time between its last heartbeat and the start of the pause. */

@@ -112,11 +112,24 @@ static void a_working_ring_is_left_alone(void **state)
 	assert_int_equal(ends_after(LONG_MS), -1);
 }
 
-static void a_cut_link_is_waited_for(void **state)
+static void become_a_pair(void)
+{
+	config.nodes.count = facts.voter.members.count = 2;
+}
+
+static void the_cut_link_of_a_pair_is_waited_for(void **state)
+{
+	(void)state;
+	become_a_pair();
+	miss_token();
+	assert_int_equal(ends_after(LONG_MS), -1);
+}
+
+static void a_cut_among_three_nodes_takes_the_safe_wait(void **state)
 {
 	(void)state;
 	miss_token();
-	assert_int_equal(ends_after(LONG_MS), -1);
+	assert_safe_wait(0);
 }
 
 static void a_lone_survivor_ends_the_wait_with_the_decision(void **state)
@@ -295,6 +308,7 @@ static void a_node_without_link_and_arbiter_takes_the_safe_wait(void **state)
 static void an_arbiter_that_fails_late_in_a_cut_has_the_takeover_time(void **state)
 {
 	(void)state;
+	become_a_pair();
 	miss_token();
 	assert_int_equal(ends_after(10000), -1);
 	has_arbiter = false;
@@ -328,7 +342,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_working_ring_is_left_alone, start),
 		cmocka_unit_test_setup(a_cut_soon_after_a_death_shares_its_wait, start),
-		cmocka_unit_test_setup(a_cut_link_is_waited_for, start),
+		cmocka_unit_test_setup(the_cut_link_of_a_pair_is_waited_for, start),
+		cmocka_unit_test_setup(a_cut_among_three_nodes_takes_the_safe_wait, start),
 		cmocka_unit_test_setup(a_lone_survivor_ends_the_wait_with_the_decision, start),
 		cmocka_unit_test_setup(
 			a_write_is_repeated_only_if_totem_has_reacted_and_still_waits, start),

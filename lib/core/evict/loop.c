@@ -15,7 +15,7 @@ enum { LOOP_RINGS = 3 };
 /* In a loop, a ring follows within token + consensus, or twice that if an attempt was aborted. */
 static bool has_ended(const struct arb *a, const struct ring_series *s)
 {
-	return a->now_ms >= s->last_ms + 2 * timing_detection_ms(&a->policy);
+	return a->now_ms >= s->last_ms + 2 * timing_split_ms(&a->policy, a->nodes.count);
 }
 
 static void watch_rings(struct arb *a, uint8_t i)
@@ -45,7 +45,7 @@ static bool is_looping(const struct arb *a, uint8_t i)
 	const struct ring_series *s = &a->peer[i].series;
 
 	return peer_live(a, i) && s->count >= LOOP_RINGS && !has_ended(a, s) &&
-	       s->last_ms >= s->first_ms + timing_detection_ms(&a->policy);
+	       s->last_ms >= s->first_ms + timing_split_ms(&a->policy, a->nodes.count);
 }
 
 /* Could the other nodes serve, and would they win a clean split against this node's ring? They may
@@ -54,14 +54,8 @@ static bool is_looping(const struct arb *a, uint8_t i)
 static bool must_yield_to(const struct arb *a, const struct contender *own,
 			  const struct contender *other)
 {
-	struct contender rival = *other;
-	enum rank_step step;
-
-	rival.superseded = false;
-	if ((rival.set & node_slots(a, &own->view.members)) != 0 || !choice_contends(a, &rival))
-		return false;
-	return rival.votes > own->votes && rival.serves &&
-	       choice_ranks_above(a, &rival, own, &step);
+	return other->votes > own->votes && other->serves &&
+	       choice_outranks_unformed(a, other, own);
 }
 
 static bool must_yield(const struct arb *a)

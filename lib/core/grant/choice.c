@@ -185,6 +185,39 @@ bool choice_ranks_above(const struct arb *a, const struct contender *x, const st
 	return tie_prefers(a, x, y);
 }
 
+bool choice_outranks_unformed(const struct arb *a, const struct contender *late,
+			      const struct contender *w)
+{
+	struct contender formed = *late;
+	enum rank_step step;
+
+	formed.superseded = false;
+	if ((late->set & node_slots(a, &w->view.members)) != 0 || !choice_contends(a, &formed))
+		return false;
+	if (!choice_ranks_above(a, &formed, w, &step))
+		return false;
+	return step != RANK_ACTIVE && step != RANK_TIE_BREAKER;
+}
+
+/* The late nodes count together, because some of them may report their new ring before the rest. */
+bool choice_late_side_wins(const struct arb *a, const struct choice *c, const struct contender *w)
+{
+	uint64_t outside = ~node_slots(a, &w->view.members);
+	struct contender late = { .cold = true };
+
+	for (uint32_t k = 0; k < c->count; k++) {
+		const struct contender *part = &c->contender[k];
+
+		if (part->consistent || (part->set & outside) == 0)
+			continue;
+		FOR_EACH_SLOT (i, part->set & outside)
+			add_node(a, &late, i);
+		late.cold = late.cold && part->cold;
+	}
+	late.serves = can_serve(a, &late, late.fit_votes != 0 || w->fit_votes != 0);
+	return choice_outranks_unformed(a, &late, w);
+}
+
 static bool is_better(const struct arb *a, const struct contender *x, const struct contender *y)
 {
 	enum rank_step step;

@@ -168,6 +168,23 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	return true;
 }
 
+/* Totem begins its wait for consensus again whenever a lost node is heard. So after a flapping link
+ * or a partial cut, one side may have its ring long before the other. If the late side would win,
+ * give totem time to form its ring. */
+static bool await_stronger(struct arb *a, const struct choice *c, const struct contender *w)
+{
+	const struct policy *p = &a->policy;
+	uint64_t end_ms = a->leader.unsettled_ms + timing_split_ms(p, a->nodes.count) +
+			  p->settle_ms;
+
+	if (revoked_for(a, w) || !choice_late_side_wins(a, c, w) ||
+	    !RULE(a_stronger_side_is_awaited) || !await_time(a, end_ms))
+		return false;
+	/* This wait has a fixed end, so the leader is not stuck. */
+	a->leader.stuck_since_ms = 0;
+	return true;
+}
+
 /* Wait for members that do not report the winning ring yet, up to settle_ms after its first report.
  * The general wait is not enough, because the earlier ring of a booting node may have used it
  * up. */
@@ -359,7 +376,8 @@ void grant_run(struct step *st)
 		return;
 	}
 	w = choose_successor(a, &c, &c.contender[best]);
-	if (await_survivors(a, &c, w) || await_members(a, w) || await_return(st, &c, w))
+	if (await_survivors(a, &c, w) || await_stronger(a, &c, w) || await_members(a, w) ||
+	    await_return(st, &c, w))
 		return;
 	move_grant(st, &c, w, &c.contender[best]);
 }

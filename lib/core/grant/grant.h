@@ -43,6 +43,12 @@ void cold_round(struct step *st);
 /* --- choice.c: the contenders and their ranking */
 /* Fill c. `last` has the last grant. */
 void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c);
+/* Would the nodes of late, all outside w, win against w if their ring were formed? A mere tie does
+ * not count. */
+bool choice_outranks_unformed(const struct arb *a, const struct contender *late,
+			      const struct contender *w);
+/* Is that so for the nodes whose views are not consistent yet? */
+bool choice_late_side_wins(const struct arb *a, const struct choice *c, const struct contender *w);
 /* returns: the index of the best contender, or -1 if none may have the vote. */
 int choice_best(const struct arb *a, const struct choice *c);
 /* May c have the vote at all? */

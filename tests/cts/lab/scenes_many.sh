@@ -122,3 +122,22 @@ scene_last_man()
 # Search a node's log from a line number on: scene_logged_since NODE LINE PATTERN
 scene_log_length() { wc -l <"$LAB_DIR/$1/log/syslog"; }
 scene_logged_since() { tail -n "+$(($2 + 1))" "$LAB_DIR/$1/log/syslog" | grep -q -i -E "$3"; }
+
+scene_is_out() { lab_ended_by_itself "$1" || lab_was_fenced "$1"; }
+scene_one_is_out() { scene_is_out node1 || scene_is_out node2; }
+
+# Nodes 1 and 2 lose each other, and both hear node3, which serves. One of them leaves, and no other node.
+scene_partial_cut()
+{
+	local out=node1 pair=2,3
+	scene_bridges
+	lab_cut node1 node2
+	# Totem chooses which end of the cut is left out.
+	lab_demand 30 fenced "node1 or node2 leaves" scene_one_is_out
+	scene_is_out node1 || out=node2 pair=1,3
+	lab_expect fenced "$out"
+	lab_demand 30 fenced "$out is fenced" lab_was_fenced "$out"
+	lab_require 10 "nodes $pair have the vote" scene_group_serves "$pair"
+	lab_service_runs node3 || lab_blame service "node3 does not serve any more"
+	lab_expect voting node3
+}

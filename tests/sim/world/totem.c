@@ -161,7 +161,7 @@ void totem_topology(struct world *w)
 
 void totem_form_alone(struct world *w, const struct node *n)
 {
-	form_later(w, slot_bit(n->index), w->now, true);
+	totem_form_in(w, slot_bit(n->index), 0);
 }
 
 /* ---- rings ---- */
