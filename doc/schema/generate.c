@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
 #include "witness/options.h"
@@ -197,6 +197,18 @@ void field_end(struct emit *e)
 		emit_end(e);
 }
 
+/* Its first problem has a command, and it survives the loss of a node and of an arbiter. */
+static const struct health *sample_health(const struct ipc_response *r)
+{
+	static struct health h;
+
+	h = *health_judge(r);
+	h.verdict = HEALTH_UNPROTECTED;
+	h.members = h.reached = 1;
+	h.fatal_nodes = h.fatal_arbiters = h.lost = 0;
+	return &h;
+}
+
 int main(int argc, char **argv)
 {
 	static struct timeline_entry entry;
@@ -219,7 +231,7 @@ int main(int argc, char **argv)
 	a->disk[0].decision = (struct decision_status){ .at_ms = 1, .count = 1, .set = 1 };
 	a->disk[0].decision.before = a->disk[0].decision.view[0].set = 1;
 	if (strstr(file, "qarbctl-status.") != NULL)
-		status_emit(r, form);
+		status_emit(sample_health(r), form);
 	else if (strstr(file, "qarbctl-why.") != NULL)
 		why_emit(r, form);
 	else if (strstr(file, "qarbctl-heuristics.") != NULL)

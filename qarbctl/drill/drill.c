@@ -67,8 +67,16 @@ static const struct health *require_health(void)
 {
 	const struct health *h = health_judge(ctl_answer(&status_request));
 
-	if (h->verdict != HEALTH_HEALTHY)
-		COMMAND_FAIL(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s", h->problem);
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+
+		/* A drill in which nobody is fenced is the harmless one. */
+		if (p->id == PROBLEM_NO_FENCING || p->id == PROBLEM_MAINTENANCE)
+			continue;
+		if (health_verdict_of(h, p) != HEALTH_HEALTHY)
+			COMMAND_FAIL(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s",
+				     p->text);
+	}
 	return h;
 }
 

@@ -3,7 +3,9 @@
 #ifndef QARBCTL_STATUS_HEALTH_H
 #define QARBCTL_STATUS_HEALTH_H
 
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/problem.h"
+
+enum { PROBLEMS_MAX = 2 * NODES_MAX };
 
 enum health_verdict { HEALTH_HEALTHY = 0, HEALTH_AT_RISK, HEALTH_UNPROTECTED, HEALTH_NO_QUORUM };
 
@@ -26,23 +28,38 @@ struct health {
 	const struct ipc_response *r;
 	const struct ipc_status *s;
 	enum health_verdict verdict;
-	char problem[STATUS_TEXT_SIZE], advice[STATUS_TEXT_SIZE];
-	char next[STATUS_TEXT_SIZE]; /* what is about to happen, or empty */
+	uint32_t problem_count;
+	struct problem *problems[PROBLEMS_MAX]; /* in the order in which to cure them */
+	const char *problem, *advice; /* of the first one; empty if the cluster is healthy */
+	char next[STATUS_TEXT_SIZE];  /* what is about to happen, or empty */
 	struct health_node node[NODES_MAX];
-	uint64_t self, members;
+	const struct health_node *this_node; /* NULL if it is not in the node list */
+	uint64_t self, members, missing;
 	uint64_t voters;      /* members that have the vote, or have only yielded it */
 	uint64_t able;	      /* members that can run resources */
 	uint64_t fatal_nodes; /* the cluster would not survive the loss of one of these */
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
 	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */
+	bool exposed; /* by the votes alone, the loss of one node or arbiter is fatal */
+	enum problem_voids voids;
 };
 
 /* returns: the health, which points into r and is valid until the next call. */
 const struct health *health_judge(const struct ipc_response *r);
-/* Let health_judge() report a problem that qarbd's status does not show, if there is no other one.
- * in: texts that last until the next call; NULL for no problem. */
-void health_note(const char *problem, const char *advice);
+/* Like health_judge(), with the detectors that may take long. */
+const struct health *health_examine(const struct ipc_response *r);
+/* returns: the verdict that this problem alone would give to a node with quorum. */
+enum health_verdict health_verdict_of(const struct health *h, const struct problem *p);
+bool health_has(const struct health *h, enum problem_id id);
+/* Whether a member writes to no arbiter, and gives no reason for that. */
+bool health_writes_nowhere(const struct health *h, const struct health_node *n);
+/* returns: the systemd unit that starts the whole cluster stack of a node. */
+const char *health_cluster_unit(const struct health *h);
+/* returns: what is about to happen, or "". */
+const char *health_foresee(const struct health *h);
+/* returns: the node that would win a split of two members, or NULL if that is not certain. */
+const struct health_node *health_winner(const struct health *h);
 /* returns: a text as status_text(). in: last, the word between the last two names. */
 const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last);
 /* in: rows, how many nodes to show at most. */

@@ -7,9 +7,8 @@
 
 #include "qarbctl/explain/explain.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/timing/patient.h"
 
-enum { NAMES_WIDTH = 100, OTHER_ROWS = 14, LEAST_ROWS = 20 };
+enum { NAMES_WIDTH = 100, PROBLEMS_SHOWN = 4, OTHER_ROWS = 18, LEAST_ROWS = 24 };
 /* The numbers of ECMA-48. */
 enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
 
@@ -109,17 +108,29 @@ void health_print_table(const struct health *h, uint32_t rows)
 }
 
 /* Two nodes can split in only one way, so its winner can be named. */
-static const char *split_text(const struct health *h)
+const struct health_node *health_winner(const struct health *h)
 {
-	const struct health_node *n[] = { &h->node[slot_first(h->members)],
-					  &h->node[63 - __builtin_clzll(h->members)] };
-	struct explain_split s = { 2,
-				   .part = { { 1, { n[0]->node_id } }, { 1, { n[1]->node_id } } } };
+	const struct health_node *n[2];
+	struct explain_split s = { .count = 2 };
 	struct explain_result r;
 
-	if (__builtin_popcountll(h->members) != 2 || !explain_live(h, &s, &r) || r.winner > 1)
-		return "a network split";
-	return status_text("a network split (%s wins)", n[r.winner]->name);
+	if (h->verdict == HEALTH_NO_QUORUM || !h->survives_split || h->voids >= VOIDS_WINNER)
+		return NULL;
+	if (__builtin_popcountll(h->members) != 2)
+		return NULL;
+	n[0] = &h->node[slot_first(h->members)];
+	n[1] = &h->node[slot_next(h->members, slot_first(h->members))];
+	for (size_t i = 0; i < ARRAY_SIZE(n); i++)
+		(void)members_add(&s.part[i], n[i]->node_id);
+	return explain_live(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
+}
+
+static const char *split_text(const struct health *h)
+{
+	const struct health_node *winner = health_winner(h);
+
+	return winner != NULL ? status_text("a network split (%s wins)", winner->name)
+			      : "a network split";
 }
 
 static void print_failures(const struct health *h, const char *head, uint64_t nodes,
@@ -134,18 +145,40 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
 }
 
-/* A node keeps its weight when its cable is pulled, and only a check can tell that it is useless.
- */
-static bool weighs_without_heuristics(const struct health *h)
+/* Whether this node cannot go on by itself, and `qarbctl alone` would be accepted. */
+static bool needs_last_resort(const struct health *h)
 {
-	const struct policy *p = &h->s->arb.policy;
-
-	if (!p->workload || h->s->fitness.count != 0 || h->s->node_count < 2)
+	if (h->members != h->self || h->missing == 0)
 		return false;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
-		if (h->node[i].peer->weight != 0)
-			return true;
-	return p->workload_auto;
+		if (&h->node[i] != h->this_node && h->node[i].reached != 0)
+			return false;
+	return health_has(h, PROBLEM_COLD_START) || (h->lost != 0 && !status_current(h->s));
+}
+
+static void print_problems(const struct health *h)
+{
+	uint32_t count = 0;
+
+	while (count < h->problem_count &&
+	       health_verdict_of(h, h->problems[count]) != HEALTH_HEALTHY)
+		count++;
+	if (count == 0 && h->problem_count != 0)
+		(void)printf("advice:  %s\ndo:      %s\n", h->problems[0]->text,
+			     h->problems[0]->remedy.text);
+	if (count == 0)
+		return;
+	(void)printf("problem: %s\n", h->problem);
+	if (h->next[0] != 0)
+		(void)printf("next:    %s\n", h->next);
+	(void)printf("do:      %s\n", h->advice);
+	for (uint32_t i = 1; i < min_u32(count, PROBLEMS_SHOWN); i++)
+		(void)printf("also:    %s\n", h->problems[i]->text);
+	if (count > PROBLEMS_SHOWN)
+		(void)printf("         and %u more\n", count - PROBLEMS_SHOWN);
+	if (needs_last_resort(h))
+		(void)printf("last resort, only if the missing nodes are certainly off (they may "
+			     "have newer data):\n         run 'qarbctl alone --others-are-off'\n");
 }
 
 void health_print(const struct health *h, uint32_t rows)
@@ -153,25 +186,14 @@ void health_print(const struct health *h, uint32_t rows)
 	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
 	int count = __builtin_popcountll(h->members);
 	const char *split = count == 2 ? "a network split" : "maybe a split: see 'qarbctl explain'";
-	bool stuck = h->s->arb.reason == REASON_COLD_START ||
-		     (count == 1 && h->s->node_count > 1 && h->lost != 0 && !status_current(h->s));
 
 	(void)printf("cluster %s, seen from %s: ", h->s->cluster_name,
 		     health_names(h, h->self, false, ""));
 	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
-	if (h->problem[0] != 0)
-		(void)printf("%s\nproblem: %s%s%s\ndo:      %s",
-			     h->s->arb.quorate ? ", but has quorum" : "", h->problem,
-			     h->next[0] != 0 ? "\nnext:    " : "", h->next, h->advice);
-	else if (weighs_without_heuristics(h))
-		(void)printf(
-			"\nadvice:  without heuristics, the serving node wins a split even if its "
-			"cable was pulled\ndo:      if 'qarb-check gateway auto' passes on all "
-			"nodes, set 'gateway: auto' (qarb.conf(5))");
-	if (stuck)
-		(void)printf("\nlast resort, only if the missing nodes are certainly off (they may "
-			     "have newer data):\n         run 'qarbctl alone --others-are-off'");
-	(void)printf("\n\n");
+	(void)printf("%s\n",
+		     h->verdict != HEALTH_HEALTHY && h->s->arb.quorate ? ", but has quorum" : "");
+	print_problems(h);
+	(void)printf("\n");
 	if (h->verdict != HEALTH_NO_QUORUM && count != 0) {
 		print_failures(h, "survives one of:", h->members & ~h->fatal_nodes,
 			       h->reached & ~h->lost & ~h->fatal_arbiters,
@@ -185,32 +207,15 @@ void health_print(const struct health *h, uint32_t rows)
 	status_print_release(h->r);
 }
 
-/* This looks up names, which can take long while the network is broken. So it is done only if
- * nothing else is wrong. */
-static void note_patience(const struct ipc_response *r)
-{
-	static struct config_problems problems;
-
-	health_note(NULL, NULL);
-	if (!r->status.arb.policy.end_consensus || health_judge(r)->verdict != HEALTH_HEALTHY)
-		return;
-	problems.count = 0;
-	(void)patient_check_running(&problems);
-	if (problems.count != 0)
-		health_note(problems.line[0], "provide that, or " PATIENT_REMEDY);
-}
-
 static int show(enum command_form form, uint32_t rows)
 {
 	static struct ipc_response r;
 	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 
-	if (exit_code == COMMAND_DONE)
-		note_patience(&r);
 	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
-		health_print(health_judge(&r), rows);
+		health_print(health_examine(&r), rows);
 	else if (exit_code == COMMAND_DONE)
-		status_emit(&r, form);
+		status_emit(health_examine(&r), form);
 	else if (exit_code != COMMAND_NOT_PERMITTED && form == FORM_TEXT)
 		(void)printf("problem: without a working qarbd this node has no vote, and may lose "
 			     "quorum if another node fails\ndo:      %s\n",

@@ -272,6 +272,6 @@ int status_main(int argc, char **argv)
 	else if (form == FORM_PROMETHEUS)
 		status_prometheus(&r);
 	else
-		status_emit(&r, form);
+		status_emit(health_judge(&r), form);
 	return COMMAND_DONE;
 }

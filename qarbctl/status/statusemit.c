@@ -193,9 +193,79 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	field_close(e);
 }
 
+static void emit_remedy(struct emit *e, const struct problem *p)
+{
+	field_open(e, FIELD_OBJECT, "remedy", "What cures the problem.");
+	FIELD(e, "code", field_name(p->remedy.type->code), "Stable name of the remedy.");
+	FIELD(e, "text", p->remedy.text, "What to do, as free text.");
+	FIELD(e, "ready", p->remedy.ready, "False if another problem must be cured first.");
+	FIELD(e, "node", p->remedy.node != NULL ? p->remedy.node->name : "",
+	      "The node on which to act, or empty.");
+	field_open(e, FIELD_LIST, "argv", "The command that cures it. Empty if there is none.");
+	for (uint32_t i = 0; i < p->remedy.argc; i++) {
+		if (e->xml)
+			field_open(e, FIELD_OBJECT, "arg", "");
+		FIELD(e, "value", p->remedy.argv[i], "One word of the command.");
+		if (e->xml)
+			field_close(e);
+	}
+	field_close(e);
+	field_close(e);
+}
+
+static void emit_problems(struct emit *e, const struct health *h)
+{
+	field_open(e, FIELD_LIST, "problems", "All problems, in the order in which to cure them.");
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+		const struct health_node *n = p->node;
+
+		field_open(e, FIELD_OBJECT, "problem", "One problem.");
+		FIELD(e, "code", field_name(problem_types[p->id].code),
+		      "Stable name, listed in troubleshooting.md.");
+		FIELD(e, "verdict", FIELD_WORD(health_words, health_verdict_of(h, p)),
+		      "The verdict that this problem causes. It is healthy for a mere advice.");
+		FIELD(e, "node", n != NULL ? n->name : "", "The node concerned, or empty.");
+		FIELD(e, "node_id", FIELD_IF(n != NULL, n != NULL ? n->node_id : 0U),
+		      "ID of that node, if any.");
+		FIELD(e, "arbiter",
+		      p->arbiters != 0 ? h->s->disk[slot_first(p->arbiters)].name : "",
+		      "The first arbiter concerned, or empty.");
+		FIELD(e, "text", p->text, "The problem, as free text.");
+		FIELD(e, "left_ms", FIELD_UNLESS(0, p->left_ms),
+		      "The longest remaining wait, if any.");
+		emit_remedy(e, p);
+		field_close(e);
+	}
+	field_close(e);
+}
+
+/* An item is a plain text in JSON, and an element in XML. */
+static void emit_name(struct emit *e, const char *element, const char *name)
+{
+	if (e->xml)
+		field_open(e, FIELD_OBJECT, element, "");
+	FIELD(e, "name", name, "A name.");
+	if (e->xml)
+		field_close(e);
+}
+
+static void emit_survived(struct emit *e, const struct health *h, uint64_t nodes, uint32_t arbiters)
+{
+	field_open(e, FIELD_LIST, "nodes", "The loss of any one of these nodes.");
+	for (; nodes != 0; nodes &= nodes - 1)
+		emit_name(e, "node", h->node[slot_first(nodes)].name);
+	field_close(e);
+	field_open(e, FIELD_LIST, "arbiters", "The loss of any one of these arbiters.");
+	for (; arbiters != 0; arbiters &= arbiters - 1)
+		emit_name(e, "arbiter", h->s->disk[slot_first(arbiters)].name);
+	field_close(e);
+}
+
 static void emit_health(struct emit *e, const struct health *h)
 {
 	bool quorate = h->verdict != HEALTH_NO_QUORUM;
+	const struct health_node *winner = health_winner(h);
 
 	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
 	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
@@ -207,19 +277,24 @@ static void emit_health(struct emit *e, const struct health *h)
 	      "The loss of any one arbiter.");
 	FIELD(e, "split", (bool)(quorate && h->survives_split),
 	      "Any split in two. If false, see qarbctl explain for each split.");
+	FIELD(e, "winner", winner != NULL ? winner->name : "",
+	      "The node that would win a split of two members. Empty if it is not known.");
+	emit_survived(e, h, quorate ? h->members & ~h->fatal_nodes : 0,
+		      quorate ? h->reached & ~h->lost & ~h->fatal_arbiters : 0);
 	field_close(e);
+	emit_problems(e, h);
 }
 
-void status_emit(const struct ipc_response *response, enum command_form form)
+void status_emit(const struct health *h, enum command_form form)
 {
-	const struct ipc_status *s = &response->status;
+	const struct ipc_status *s = h->s;
 	struct emit e[1];
 
 	field_begin(e, form, "status");
-	FIELD(e, "warning", response->text, "Why this status is out of date, or empty.");
+	FIELD(e, "warning", h->r->text, "Why this status is out of date, or empty.");
 	EMIT_FIELDS(ARB_FIELDS, s->arb);
 	EMIT_FIELDS(SERVICE_FIELDS, *s);
-	emit_health(e, health_judge(response));
+	emit_health(e, h);
 	emit_ring(e, &s->arb.view.ring);
 	status_emit_nodes(e, "members", &s->arb.view.members, "Members of the ring.");
 	field_open(e, FIELD_LIST, "arbiters", "All arbiters, sorted by name.");

@@ -14,11 +14,17 @@ enum { LIST_WIDTH = 187 };
 const char *const fact_level_words[] = { "info", "warning", "error" };
 
 /* The texts stay literals, so that the compiler checks their arguments. */
-#define FACT(name, id, level, text)                                                                \
-	static const char id_##name[] = id;                                                        \
-	static const char text_##name[] = text;                                                    \
-	static const enum fact_level level_##name = level;
+#define FACT(name, id, level, problem, text) static const char text_##name[] = text;
 #include "qarbctl/status/facts.def"
+#undef FACT
+
+static const struct {
+	const char *id;
+	enum fact_level level;
+} kinds[] = {
+#define FACT(name, id, level, problem, text) { id, level },
+#include "qarbctl/status/facts.def"
+};
 
 /* What is being checked. */
 struct scope {
@@ -31,12 +37,10 @@ struct scope {
 static struct facts facts;
 
 /* ADD(scope, row of facts.def, ID of the node concerned or 0, arguments of the text) */
-#define ADD(w, name, ...) add_fact(w, level_##name, id_##name, text_##name, __VA_ARGS__)
+#define ADD(w, name, ...) add_fact(w, KIND_##name, text_##name, __VA_ARGS__)
 
-__attribute__((format(printf, 4, 6))) static void add_fact(const struct scope *w,
-							   enum fact_level level, const char *id,
-							   const char *format, uint32_t node_id,
-							   ...)
+__attribute__((format(printf, 3, 5))) static void
+add_fact(const struct scope *w, enum fact_kind kind, const char *format, uint32_t node_id, ...)
 {
 	struct fact *f = &facts.fact[facts.count];
 	va_list ap;
@@ -44,7 +48,7 @@ __attribute__((format(printf, 4, 6))) static void add_fact(const struct scope *w
 	if (facts.count == FACTS_MAX)
 		return;
 	facts.count++;
-	*f = (struct fact){ level, id, w->arbiter, node_id, "" };
+	*f = (struct fact){ kind, kinds[kind].level, kinds[kind].id, w->arbiter, node_id, "" };
 	va_start(ap, node_id);
 	(void)vsnprintf(f->text, sizeof(f->text), format, ap);
 	va_end(ap);

@@ -29,8 +29,10 @@ uint64_t status_left(const struct ipc_status *s, uint64_t until_ms);
 bool status_has_vote(const struct ipc_status *s);
 const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 
+struct health;
+
 /* form is FORM_JSON or FORM_XML. */
-void status_emit(const struct ipc_response *r, enum command_form form);
+void status_emit(const struct health *h, enum command_form form);
 void heuristics_emit(const struct ipc_checks *all, enum command_form form);
 void status_emit_fitness(struct emit *e, const struct fitness *fitness);
 void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
@@ -62,7 +64,14 @@ enum fact_level { FACT_INFO = 0, FACT_WARNING, FACT_ERROR };
 
 enum { FACTS_MAX = 512, FACT_TEXT_SIZE = 480 };
 
+enum fact_kind {
+#define FACT(name, ...) KIND_##name,
+#include "qarbctl/status/facts.def"
+#undef FACT
+};
+
 struct fact {
+	enum fact_kind kind;
 	enum fact_level level;
 	const char *id;	     /* does not change between releases */
 	const char *arbiter; /* empty if the fact is about the whole node */

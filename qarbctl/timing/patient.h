@@ -5,8 +5,6 @@
 
 #include "config/paths.h"
 
-#define PATIENT_REMEDY "run 'qarbctl timing --apply --profile=default'"
-
 /* All is zero if end_consensus is off, or if this machine is none of the nodes. */
 struct patient {
 	enum paths_kind paths;

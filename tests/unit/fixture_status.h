@@ -8,7 +8,7 @@
 
 #include "fixture_arb.h"
 #include "fixture_tool.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/health.h"
 
 static struct ipc_response shown;
 
@@ -55,7 +55,7 @@ static inline int show(int argc, char **argv)
 	else if (shown.type == IPC_WHY)
 		why_emit(&shown, form);
 	else
-		status_emit(&shown, form);
+		status_emit(health_judge(&shown), form);
 	return 0;
 }
 

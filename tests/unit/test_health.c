@@ -314,6 +314,126 @@ static void a_cold_start_waits(void **state)
 	free(l);
 }
 
+static void assert_first(const char *code, const char *command)
+{
+	const struct health *h = health_judge(&shown);
+	const char *words = "";
+
+	assert_int_not_equal(h->problem_count, 0);
+	assert_string_equal(problem_types[h->problems[0]->id].code, code);
+	assert_true(h->problems[0]->remedy.ready);
+	for (uint32_t i = 0; i < h->problems[0]->remedy.argc; i++)
+		words = status_text("%s%s%s", words, i != 0 ? " " : "",
+				    h->problems[0]->remedy.argv[i]);
+	assert_string_equal(words, command);
+}
+
+/* The cable is still broken, and the winner serves. */
+static void the_fenced_loser_boots(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 20000);
+	health_of(l, 1, 0);
+	assert_first("split", "");
+	assert_not_printed("whole cluster was down");
+	assert_not_printed("alone");
+	free(l);
+}
+
+static void an_emptied_witness_is_replaced_only_with_all_nodes(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_cut(0, 0, ANOTHER);
+	cluster_cut(1, 0, ANOTHER);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("arbiter-emptied", "qarbctl arbiter replace w1 witness:w1/web");
+	power_off(l, 1);
+	health_of(l, 0, 0);
+	assert_first("node-absent", "");
+	assert_printed("\nalso:    arbiter w1 is new or was emptied");
+	assert_not_printed("arbiter replace");
+	show_all_forms();
+	free(l);
+}
+
+static void assert_no_failover_is_promised(void)
+{
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed(": UNPROTECTED");
+	assert_printed("does not survive: the loss of node1 or node2\n");
+	assert_not_printed(" wins)");
+}
+
+static void pacemaker_must_be_able_to_fail_over(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.fencing_enabled = false;
+	assert_first("no-fencing", "");
+	assert_no_failover_is_promised();
+	shown.status.arb.evict.known = false;
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_HEALTHY);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("maintenance-mode", "crm_attribute --name maintenance-mode --delete");
+	assert_no_failover_is_promised();
+	/* The end of maintenance mode would get this node fenced. */
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 4000);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("arbiter-cut-off", "");
+	free(l);
+}
+
+static void a_ring_that_stands_still_promises_nothing(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.gathers_since_ms = shown.status.arb.now_ms - 3000;
+	assert_first("stands-still", "");
+	assert_no_failover_is_promised();
+	free(l);
+}
+
+static void all_nodes_in_standby_are_not_healthy(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_bridge(l, 0, UNABLE_STANDBY);
+	cluster_bridge(l, 1, UNABLE_STANDBY);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_first("node-standby", "crm_standby --node node1 --delete");
+	free(l);
+}
+
+static void fast_patient_is_for_a_pair(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.policy.end_consensus = true;
+	assert_first("no-pair", "qarbctl timing --apply --profile=default");
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_AT_RISK);
+	free(l);
+}
+
 /* It knows less, and must not claim more than it knows. */
 static void a_daemon_of_release_0_2_0(void **state)
 {
@@ -452,7 +572,10 @@ static void programs_get_the_same_verdict(void **state)
 	assert_printed("\nqarb_health 2\n");
 	assert_int_equal(call(show, "status", "json", NULL), 0);
 	assert_printed("\n  \"health\": \"unprotected\",\n");
-	assert_printed("\"node_loss\": false,\n    \"arbiter_loss\": true,\n    \"split\": true\n");
+	assert_printed("\"node_loss\": false,\n    \"arbiter_loss\": true,\n    \"split\": true,\n"
+		       "    \"winner\": \"node1\",\n    \"nodes\": [\n      \"node2\"\n    ],");
+	assert_printed("\"code\": \"arbiter-cut-off\",\n      \"verdict\": \"unprotected\",\n"
+		       "      \"node\": \"node2\",");
 	show_all_forms();
 	free(l);
 }
@@ -473,6 +596,12 @@ int main(void)
 		cmocka_unit_test(the_loser_of_a_split),
 		cmocka_unit_test(a_member_has_no_qarbd),
 		cmocka_unit_test(a_cold_start_waits),
+		cmocka_unit_test(the_fenced_loser_boots),
+		cmocka_unit_test(an_emptied_witness_is_replaced_only_with_all_nodes),
+		cmocka_unit_test(pacemaker_must_be_able_to_fail_over),
+		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
+		cmocka_unit_test(all_nodes_in_standby_are_not_healthy),
+		cmocka_unit_test(fast_patient_is_for_a_pair),
 		cmocka_unit_test(a_daemon_of_release_0_2_0),
 		cmocka_unit_test(what_it_says_it_survives_it_survives),
 		cmocka_unit_test(votes_and_self_fencing_count),

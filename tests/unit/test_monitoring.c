@@ -92,7 +92,7 @@ static void what_asks_for_attention_decides_the_state(void **state)
 	shown.status.config_refused = true;
 	assert_int_equal(call(show, "show", "json", NULL), 0);
 	expect(check_answer(0, ""), 1, "QARB WARNING - AT RISK: the last reload of corosync.conf");
-	assert_null(strstr(plugin_output, "\nthe last reload"));
+	expect(1, 1, "\ndo: correct what 'qarbctl check'");
 	free(l);
 }
 

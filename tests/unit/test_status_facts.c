@@ -415,7 +415,7 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 }
 
 static const char *const ids[] = {
-#define FACT(name, id, level, text) id,
+#define FACT(name, id, level, problem, text) id,
 #include "qarbctl/status/facts.def"
 	NULL
 };

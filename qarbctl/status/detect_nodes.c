@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the nodes that are missing, do not run qarbd, have no vote, or cannot run resources. */
+#include "qarbctl/status/health.h"
+
+/* The last column of the table of nodes. */
+static const char *const notes[PROBLEM_COUNT + 1] = {
+	[PROBLEM_QARBD_STOPPED] = "does not run qarbd",
+	[PROBLEM_NODE_SILENT] = "hangs, or reaches no arbiter",
+	[PROBLEM_SPLIT] = "runs, but is split from this node",
+	[PROBLEM_PEER_WITHOUT_COROSYNC] = "does not run corosync",
+	[PROBLEM_NODE_LEFT] = "was shut down",
+	[PROBLEM_NODE_DOWN] = "is down",
+	[PROBLEM_NODE_ABSENT] = "is not a member, but may be running",
+	[PROBLEM_NO_VOTE] = "has no vote",
+	[PROBLEM_PACEMAKER_STOPPED] = "cannot run resources",
+	[PROBLEM_NODE_STANDBY] = "cannot run resources",
+	[PROBLEM_NODE_MAINTENANCE] = "cannot run resources",
+	[PROBLEM_NODE_UNHEALTHY] = "cannot run resources",
+	[PROBLEM_NONE] = "",
+};
+
+static enum problem_id problem_of_missing(const struct health *h, const struct peer_status *p)
+{
+	if (!status_current(h->s) || !p->classified)
+		return PROBLEM_NODE_ABSENT;
+	if (p->live)
+		return PROBLEM_SPLIT;
+	if (p->state == SLOT_LEAVING)
+		return PROBLEM_NODE_LEFT;
+	if (p->at_work && ring_none(&p->ring))
+		return PROBLEM_PEER_WITHOUT_COROSYNC;
+	return PROBLEM_NODE_DOWN;
+}
+
+static enum problem_id problem_of_unable(const struct health *h, enum unable unable)
+{
+	switch (unable) {
+	case UNABLE_STANDBY:
+		return PROBLEM_NODE_STANDBY;
+	case UNABLE_MAINTENANCE:
+		return PROBLEM_NODE_MAINTENANCE;
+	case UNABLE_UNHEALTHY:
+		return PROBLEM_NODE_UNHEALTHY;
+	case UNABLE_SHUTDOWN:
+	case UNABLE_STOPPED:
+	case UNABLE_HALTED:
+		/* A cluster need not run Pacemaker at all. */
+		return h->able != 0 ? PROBLEM_PACEMAKER_STOPPED : PROBLEM_NONE;
+	case UNABLE_NO:
+	case UNABLE_COUNT:
+		break;
+	}
+	return PROBLEM_NONE;
+}
+
+static enum problem_id problem_of_member(const struct health *h, const struct health_node *n)
+{
+	const struct peer_status *p = n->peer;
+
+	if (health_writes_nowhere(h, n))
+		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
+	if (n->vote == ANSWER_NO && p->fit && n->lost == 0)
+		return PROBLEM_NO_VOTE;
+	return problem_of_unable(h, p->unable);
+}
+
+/* Only this node's watchdog suggests that fence_qarb is in use, and it would refuse. */
+static bool cannot_be_fenced(const struct health *h, const struct peer_status *p)
+{
+	return h->s->arb.evict.watchdog_ms != 0 && !p->watchdog_armed && p->unable != UNABLE_HALTED;
+}
+
+static void raise_for_node(struct health *h, const struct health_node *n, enum problem_id id)
+{
+	struct problem_facts f = { .node = n, .what = n->note, .value = health_cluster_unit(h) };
+	bool off = id == PROBLEM_NODE_LEFT || id == PROBLEM_NODE_DOWN;
+
+	if (n->reached == 0 && n->lost_ms[0] != UINT64_MAX)
+		f.age_ms = n->peer->silent_ms;
+	if (id == PROBLEM_SPLIT && n->vote == ANSWER_YES)
+		f.detail = "that side has the vote, and may fence this node";
+	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
+		f.detail = status_reason(h->s->arb.reason);
+	else if (id == problem_of_unable(h, n->peer->unable))
+		f.detail = why_unable(n->peer->unable);
+	if (off && cannot_be_fenced(h, n->peer))
+		id = PROBLEM_NODE_UNFENCEABLE;
+	else if (off && n->peer->unable == UNABLE_HALTED)
+		id = PROBLEM_NODE_DOWN;
+	problem_raise(h, id, &f);
+}
+
+/* Then the missing nodes are the problem, and not the missing vote. */
+static bool has_lost_to_missing(const struct health *h)
+{
+	enum vote_reason reason = h->s->arb.reason;
+
+	return h->missing != 0 && (reason == REASON_COLD_START || reason == REASON_NOT_GRANTED);
+}
+
+void detect_nodes(struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+
+	if (h->r->text[0] != 0)
+		PROBLEM_RAISE(h, DECIDER_HANGS, .what = h->r->text);
+	if (a->evict.poisoned)
+		PROBLEM_RAISE(h, POISONED, .node = h->this_node);
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		struct health_node *n = &h->node[i];
+		bool member = (h->members & slot_bit(i)) != 0;
+		enum problem_id id = member ? problem_of_member(h, n)
+					    : problem_of_missing(h, n->peer);
+
+		n->note = notes[id];
+		if (id == PROBLEM_NO_VOTE && has_lost_to_missing(h))
+			continue;
+		/* Without corosync this node knows nothing about the membership. */
+		if (id != PROBLEM_NONE && a->host_life != 0)
+			raise_for_node(h, n, id);
+	}
+	/* The fenced loser of a split boots into a cold start, but the cluster is not down. */
+	if (a->reason == REASON_COLD_START && !health_has(h, PROBLEM_SPLIT))
+		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing);
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds settings of qarb that do not suit this cluster. */
+#include "qarbctl/status/health.h"
+#include "qarbctl/timing/patient.h"
+
+/* A node keeps its weight when its cable is pulled. Only a check can show that it is useless. */
+static bool weighs_without_heuristics(const struct health *h)
+{
+	const struct policy *p = &h->s->arb.policy;
+
+	if (!p->workload || h->s->fitness.count != 0 || h->s->node_count < 2)
+		return false;
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (h->node[i].peer->weight != 0)
+			return true;
+	return p->workload_auto;
+}
+
+void detect_settings(struct health *h)
+{
+	if (h->s->arb.policy.end_consensus && h->s->node_count > 2)
+		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
+	if (weighs_without_heuristics(h))
+		PROBLEM_RAISE(h, NO_HEURISTICS, 0);
+}
+
+/* This looks up names, which can take long while the network is broken. So it is done only if
+ * nothing else is wrong. */
+void detect_paths(struct health *h)
+{
+	static struct config_problems problems;
+	struct patient found;
+
+	if (!h->s->arb.policy.end_consensus || h->verdict != HEALTH_HEALTHY)
+		return;
+	problems.count = 0;
+	found = patient_check_running(&problems);
+	if (found.cannot_end)
+		PROBLEM_RAISE(h, NO_FORCE_GATHER, 0);
+	/* The line about the path is the last one. */
+	if (found.paths == PATHS_SHARED || found.paths == PATHS_UNKNOWN)
+		PROBLEM_RAISE(h, ONE_PATH, .what = problems.line[problems.count - 1]);
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The line `next:` of `qarbctl health`: what is about to happen, and when. */
+#include "qarbctl/status/health.h"
+
+/* When is a member fenced that has lost the arbiters? core/evict/gate.c has the exact rules. */
+static const char *foresee_fencing(const struct health *h, const struct health_node *n)
+{
+	const struct policy *p = &h->s->arb.policy;
+	const struct evict_status *e = &h->s->arb.evict;
+	uint64_t after_ms = max_u64(status_evict_after_ms(h->r), n->peer->takeover_ms);
+	uint32_t tolerated = p->evict_cut_off == CUT_OFF_AUTO ? p->witnesses : 0;
+
+	if ((n->cut_off && (p->evict_cut_off == CUT_OFF_OFF || (n->lost & ~tolerated) == 0)) ||
+	    !p->evict || !e->known || !e->fencing_enabled || h->voters == 0 ||
+	    (h->voters & h->able) == 0 || (e->maintenance && !p->evict_in_maintenance))
+		after_ms = UINT64_MAX;
+	if (n->peer->watchdog_armed)
+		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
+	if (n->lost == 0 || n->peer->state != SLOT_RUNNING || after_ms == UINT64_MAX)
+		return "";
+	if (n->peer->silent_ms < after_ms)
+		return status_text("%s will be fenced in %s", n->name,
+				   status_time(after_ms - n->peer->silent_ms));
+	return status_text("%s is due to be fenced: see 'qarbctl status' on a node with the vote",
+			   n->name);
+}
+
+static const char *foresee_sparing(const struct health *h)
+{
+	const struct evict_status *e = &h->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
+			return status_text("%s is not fenced while no other node can run resources",
+					   status_node_name(h->s, t->node_id));
+	return "";
+}
+
+const char *health_foresee(const struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+	const char *next = "";
+
+	if (status_has_vote(h->s) && !status_current(h->s))
+		return status_text("this node will lose the vote%s in %s",
+				   h->members == h->self ? " and quorum" : "",
+				   status_time(status_left(h->s, a->publication.until_ms)));
+	if (a->disk[0].waiting == WAIT_HOLDERS && status_current(h->s))
+		return status_text("the vote will be granted in %s",
+				   status_time(status_left(h->s, a->disk[0].waiting_until_ms)));
+	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
+		next = foresee_fencing(h, &h->node[slot_first(rest)]);
+	return next[0] != 0 ? next : foresee_sparing(h);
+}

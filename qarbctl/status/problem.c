@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Makes the sentences and the command of a problem from its row, and keeps the list of problems. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/check.h"
+#include "qarbctl/status/health.h"
+
+const struct remedy_type remedy_types[] = {
+#define REMEDY(name, code, place, needs, command, sentence)                                        \
+	{ code, place, needs, command, sentence },
+#include "qarbctl/status/remedies.def"
+};
+
+const struct problem_type problem_types[] = {
+#define PROBLEM(name, code, severity, voids, remedy, sentence)                                     \
+	{ code, severity, voids, REMEDY_##remedy, sentence },
+#include "qarbctl/status/problems.def"
+};
+
+struct placeholder {
+	const char *name;
+	const char *text;
+};
+
+static void append(char *to, size_t size, const char *text, size_t length)
+{
+	size_t at = strlen(to);
+
+	(void)snprintf(to + at, size - at, "%.*s", (int)length, text);
+}
+
+/* Copy `length` bytes of a pattern. What replaces a placeholder is not searched again. */
+static void expand(char *to, size_t size, const char *pattern, size_t length,
+		   const struct placeholder *all)
+{
+	const char *end = pattern + length;
+
+	to[0] = 0;
+	while (pattern < end) {
+		const struct placeholder *p = all;
+
+		if (*pattern != '{') {
+			append(to, size, pattern++, 1);
+			continue;
+		}
+		while (p->name != NULL && strncmp(pattern, p->name, strlen(p->name)) != 0)
+			p++;
+		CHECK(p->name != NULL);
+		if (p->text != NULL)
+			append(to, size, p->text, strlen(p->text));
+		pattern += strlen(p->name);
+	}
+}
+
+static void make_argv(struct problem *p, const struct placeholder *all)
+{
+	const char *word = p->remedy.type->command;
+
+	for (p->remedy.argc = 0; *word != 0; word += strspn(word, " ")) {
+		size_t length = strcspn(word, " ");
+
+		CHECK(p->remedy.argc < REMEDY_WORDS_MAX);
+		expand(p->remedy.argv[p->remedy.argc++], sizeof(p->remedy.argv[0]), word, length,
+		       all);
+		word += length;
+	}
+}
+
+/* The command as it is typed into a shell. */
+static void make_run(char *to, size_t size, const struct problem *p)
+{
+	(void)snprintf(to, size, "run '");
+	for (uint32_t i = 0; i < p->remedy.argc; i++) {
+		for (const char *c = p->remedy.argv[i]; *c != 0; c++) {
+			if (isascii(*c) && !isalnum(*c) && strchr("%+,-./:=@_", *c) == NULL)
+				append(to, size, "\\", 1);
+			append(to, size, c, 1);
+		}
+		append(to, size, i + 1 < p->remedy.argc ? " " : "'", 1);
+	}
+}
+
+static void make_texts(const struct health *h, struct problem *p, const struct problem_facts *f)
+{
+	const struct health_node *node = f->node != NULL ? f->node : h->this_node;
+	const char *sentence = problem_types[p->id].sentence;
+	const char *advice = p->remedy.type->sentence;
+	char run[STATUS_TEXT_SIZE] = "";
+	const struct placeholder all[] = {
+		{ "{node}", node != NULL ? node->name : "this node" },
+		{ "{nodes}", health_names(h, f->nodes, false, "and") },
+		{ "{arbiter}", health_names(h, f->arbiters, true, "and") },
+		{ "{device}", f->arbiters != 0 ? h->s->disk[slot_first(f->arbiters)].device : "" },
+		{ "{what}", f->what },
+		{ "{value}", f->value },
+		{ "{left}", status_time(f->left_ms) },
+		{ "{run}", run },
+		{ NULL, NULL },
+	};
+	const char *more = "";
+
+	make_argv(p, all);
+	make_run(run, sizeof(run), p);
+	expand(p->remedy.text, sizeof(p->remedy.text), advice, strlen(advice), all);
+	expand(p->text, sizeof(p->text), sentence, strlen(sentence), all);
+	if (f->age_ms != 0 && f->age_ms != UINT64_MAX)
+		more = status_text(" (for %s)", status_time(f->age_ms));
+	if (f->detail != NULL && f->detail[0] != 0)
+		more = status_text("%s: %s", more, f->detail);
+	append(p->text, sizeof(p->text), more, strlen(more));
+}
+
+/* returns: where a new problem goes, or NULL if the list is full of more urgent ones. */
+static struct problem *find_room(struct health *h, enum problem_id id)
+{
+	static struct problem room[PROBLEMS_MAX];
+	struct problem *least = NULL;
+
+	if (h->problem_count < PROBLEMS_MAX) {
+		h->problems[h->problem_count] = &room[h->problem_count];
+		return h->problems[h->problem_count++];
+	}
+	for (struct problem *p = room; p < room + PROBLEMS_MAX; p++)
+		if (p->id > (least != NULL ? least->id : id))
+			least = p;
+	return least;
+}
+
+void problem_raise(struct health *h, enum problem_id id, const struct problem_facts *facts)
+{
+	const struct remedy_type *remedy = &remedy_types[problem_types[id].remedy];
+	struct problem *p = find_room(h, id);
+
+	if (p == NULL)
+		return;
+	p->id = id;
+	p->node = facts->node;
+	p->arbiters = facts->arbiters;
+	p->left_ms = facts->left_ms;
+	p->remedy.type = remedy;
+	p->remedy.node = remedy->place != BY_HAND ? h->this_node : NULL;
+	if (remedy->place == ON_THAT_NODE && facts->node != NULL)
+		p->remedy.node = facts->node;
+	make_texts(h, p, facts);
+}
+
+static bool is_ready(const struct health *h, const struct problem *p)
+{
+	switch (p->remedy.type->needs) {
+	case NEEDS_NOTHING:
+		break;
+	case NEEDS_WHOLE_CLUSTER:
+		return h->missing == 0;
+	}
+	return true;
+}
+
+static uint32_t rank(const struct problem *p)
+{
+	if (problem_types[p->id].severity == ADVICE)
+		return 2 * PROBLEM_COUNT + p->id;
+	return p->remedy.ready ? p->id : PROBLEM_COUNT + p->id;
+}
+
+/* Problems of the same kind stay in the order in which they were raised. */
+static int compare(const void *left, const void *right)
+{
+	const struct problem *a = *(struct problem *const *)left;
+	const struct problem *b = *(struct problem *const *)right;
+
+	if (rank(a) != rank(b))
+		return rank(a) < rank(b) ? -1 : 1;
+	return (a > b) - (a < b);
+}
+
+void problem_sort(struct health *h)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		h->problems[i]->remedy.ready = is_ready(h, h->problems[i]);
+	qsort((void *)h->problems, h->problem_count, sizeof(struct problem *), compare);
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The problems of problems.def with their remedies, and how a detector raises one. */
+#ifndef QARBCTL_STATUS_PROBLEM_H
+#define QARBCTL_STATUS_PROBLEM_H
+
+#include "qarbctl/status/statustext.h"
+
+enum problem_severity {
+	ADVICE,	     /* the cluster is still HEALTHY */
+	AT_RISK,     /* it does not change what the cluster survives */
+	BY_SURVIVAL, /* UNPROTECTED if the loss of one node or arbiter is fatal, else AT RISK */
+	UNPROTECTED,
+};
+
+/* Each value includes those before it. */
+enum problem_voids {
+	VOIDS_NOTHING,
+	VOIDS_WINNER,	/* the winner of a split is not known */
+	VOIDS_SPLIT,	/* a split may not be survived */
+	VOIDS_FAILOVER, /* nor the loss of a node */
+};
+
+enum remedy_place {
+	BY_HAND, /* on several nodes, or on a machine that is no node */
+	ON_THIS_NODE,
+	ON_THAT_NODE, /* the node of the problem */
+};
+
+enum remedy_needs {
+	NEEDS_NOTHING,
+	NEEDS_WHOLE_CLUSTER, /* all nodes are members, as a change of the cluster demands */
+};
+
+enum remedy_id {
+#define REMEDY(name, ...) REMEDY_##name,
+#include "qarbctl/status/remedies.def"
+#undef REMEDY
+	REMEDY_COUNT
+};
+
+enum problem_id {
+#define PROBLEM(name, ...) PROBLEM_##name,
+#include "qarbctl/status/problems.def"
+#undef PROBLEM
+	PROBLEM_COUNT,
+	PROBLEM_NONE = PROBLEM_COUNT
+};
+
+struct remedy_type {
+	const char *code;
+	enum remedy_place place;
+	enum remedy_needs needs;
+	const char *command;
+	const char *sentence;
+};
+
+struct problem_type {
+	const char *code;
+	enum problem_severity severity;
+	enum problem_voids voids;
+	enum remedy_id remedy;
+	const char *sentence;
+};
+
+extern const struct remedy_type remedy_types[REMEDY_COUNT];
+extern const struct problem_type problem_types[PROBLEM_COUNT];
+
+struct health;
+struct health_node;
+
+/* What a detector knows about one problem. Every member may be left out. */
+struct problem_facts {
+	const struct health_node *node; /* {node}; NULL stands for this node */
+	uint64_t nodes;			/* {nodes}: a set, as in struct health */
+	uint32_t arbiters;		/* {arbiter}: one bit each; {device} is that of the first */
+	const char *what, *value;	/* {what} and {value} */
+	uint64_t left_ms;		/* {left}: when a wait ends at the latest */
+	uint64_t age_ms;    /* "(for 7 s)" follows the sentence, unless 0 or UINT64_MAX */
+	const char *detail; /* follows the sentence after a colon, unless empty */
+};
+
+enum { REMEDY_WORDS_MAX = 12 };
+
+struct problem {
+	enum problem_id id;
+	const struct health_node *node; /* NULL if it concerns no single node */
+	uint32_t arbiters;
+	uint64_t left_ms; /* 0: it is no wait, or the end is not known */
+	char text[STATUS_TEXT_SIZE];
+	struct {
+		const struct remedy_type *type;
+		const struct health_node *node; /* where to act, or NULL */
+		bool ready;			/* false: the command would refuse now */
+		char text[STATUS_TEXT_SIZE];
+		uint32_t argc;
+		char argv[REMEDY_WORDS_MAX][IPCWIRE_DEVICE_SIZE];
+	} remedy;
+};
+
+/* PROBLEM_RAISE(h, name in problems.def, initialisers of struct problem_facts) */
+#define PROBLEM_RAISE(h, name, ...)                                                                \
+	problem_raise(h, PROBLEM_##name, &(struct problem_facts){ __VA_ARGS__ })
+/* Add a problem to h. The texts of the facts are copied. */
+void problem_raise(struct health *h, enum problem_id id, const struct problem_facts *facts);
+/* Put the problems in the order in which to cure them. Those whose remedy is not ready follow the
+ * others, and advice comes last. */
+void problem_sort(struct health *h);
+
+/* The detectors, in the order in which health.c calls them. */
+void detect_nodes(struct health *h);
+void detect_arbiters(struct health *h);
+void detect_fencing(struct health *h);
+void detect_settings(struct health *h);
+void detect_facts(struct health *h);
+/* These may take long, and find h->verdict as the others have left it. */
+void detect_paths(struct health *h);
+
+#endif

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tables of problems and remedies: their rows, their texts, and the manual. */
+#include "fixture_cluster.h"
+#include "qarbctl/status/health.h"
+
+static struct health *healthy_pair(void)
+{
+	static struct health h;
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	cluster_ask(l, 0, 0);
+	free(l);
+	h = *health_judge(&shown);
+	assert_int_equal(h.problem_count, 0);
+	return &h;
+}
+
+static void assert_code(const char *code)
+{
+	assert_int_not_equal(code[0], 0);
+	assert_int_equal(strspn(code, "abcdefghijklmnopqrstuvwxyz-"), strlen(code));
+}
+
+static void codes_are_unique_and_every_remedy_is_used(void **state)
+{
+	bool used[REMEDY_COUNT] = { false };
+
+	(void)state;
+	for (size_t i = 0; i < PROBLEM_COUNT; i++) {
+		assert_code(problem_types[i].code);
+		used[problem_types[i].remedy] = true;
+		for (size_t k = 0; k < i; k++)
+			assert_string_not_equal(problem_types[i].code, problem_types[k].code);
+	}
+	for (size_t i = 0; i < REMEDY_COUNT; i++) {
+		assert_code(remedy_types[i].code);
+		if (!used[i])
+			fail_msg("no problem has the remedy %s", remedy_types[i].code);
+		for (size_t k = 0; k < i; k++)
+			assert_string_not_equal(remedy_types[i].code, remedy_types[k].code);
+	}
+}
+
+static void every_row_gives_whole_sentences_and_shows_its_command(void **state)
+{
+	struct health *h = healthy_pair();
+	const struct problem_facts facts = { &h->node[1], 2, 1, "x", "y", .left_ms = 5000 };
+
+	(void)state;
+	for (enum problem_id id = 0; id < PROBLEM_COUNT; id++) {
+		const struct problem *p;
+
+		h->problem_count = 0;
+		problem_raise(h, id, &facts);
+		p = h->problems[0];
+		assert_null(strpbrk(p->text, "{}"));
+		assert_null(strpbrk(p->remedy.text, "{}"));
+		assert_null(strstr(p->remedy.text, "troubleshooting"));
+		assert_int_equal(p->remedy.argc != 0,
+				 strstr(p->remedy.type->sentence, "{run}") != NULL);
+		if (p->remedy.argc != 0)
+			assert_non_null(p->remedy.node);
+	}
+}
+
+static void names_stay_text(void **state)
+{
+	struct health *h = healthy_pair();
+	const struct problem *p;
+
+	(void)state;
+	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "/dev/{node} $(a);'%%s");
+	PROBLEM_RAISE(h, ARBITER_EMPTIED, .arbiters = 1);
+	p = h->problems[0];
+	assert_int_equal(p->remedy.argc, 5);
+	assert_string_equal(p->remedy.argv[4], "/dev/{node} $(a);'%s");
+	assert_string_equal(
+		p->remedy.text,
+		"run 'qarbctl arbiter replace w1 /dev/\\{node\\}\\ \\$\\(a\\)\\;\\'%s'");
+}
+
+static void a_full_list_keeps_the_most_urgent(void **state)
+{
+	struct health *h = healthy_pair();
+
+	(void)state;
+	for (uint32_t i = 0; i < PROBLEMS_MAX + 5; i++)
+		PROBLEM_RAISE(h, NOT_FIT, .node = &h->node[1]);
+	PROBLEM_RAISE(h, POISONED, 0);
+	problem_sort(h);
+	assert_int_equal(h->problem_count, PROBLEMS_MAX);
+	assert_int_equal(h->problems[0]->id, PROBLEM_POISONED);
+}
+
+/* The first cell of a row has one code or several. */
+static void the_page_has_every_code_in_the_order_of_the_table(void **state)
+{
+	static char line[4096];
+	FILE *page = fopen("doc/troubleshooting.md", "re");
+	bool in_section = false;
+	size_t next = 0;
+
+	(void)state;
+	assert_non_null(page);
+	while (fgets(line, sizeof(line), page) != NULL) {
+		char *rest = NULL;
+
+		if (strncmp(line, "## ", 3) == 0)
+			in_section = strcmp(line, "## The problems of `health`\n") == 0;
+		if (!in_section || strncmp(line, "| `", 3) != 0)
+			continue;
+		line[1 + strcspn(line + 1, "|")] = 0;
+		for (const char *code = strtok_r(line, "|`, ", &rest); code != NULL;
+		     code = strtok_r(NULL, "|`, ", &rest)) {
+			assert_true(next < PROBLEM_COUNT);
+			assert_string_equal(code, problem_types[next++].code);
+		}
+	}
+	assert_int_equal(fclose(page), 0);
+	if (next != PROBLEM_COUNT)
+		fail_msg("doc/troubleshooting.md has no row for %s", problem_types[next].code);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(codes_are_unique_and_every_remedy_is_used),
+		cmocka_unit_test(every_row_gives_whole_sentences_and_shows_its_command),
+		cmocka_unit_test(names_stay_text),
+		cmocka_unit_test(a_full_list_keeps_the_most_urgent),
+		cmocka_unit_test(the_page_has_every_code_in_the_order_of_the_table),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
