@@ -9,6 +9,7 @@
 
 #include "model/config_key.h"
 #include "model/timing.h"
+#include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/node.h"
 #include "sys/clock.h"
 
@@ -49,7 +50,7 @@ static bool alone_save(const struct conf *f)
 /* Quorum can be lost for a moment when the votes fall. in: f, NULL to switch the mode off. */
 static bool alone_maintain(const struct conf *f)
 {
-	return !node_may_maintain() || (f != NULL ? node_maintenance_on() : node_maintenance_off());
+	return !maintenance_is_ours() || (f != NULL ? maintenance_on() : maintenance_off());
 }
 
 enum alone_task { TAKE_VOTES = 1, LIFT_COLD_START = 2, UNDO = 4 };

@@ -14,6 +14,7 @@
 /* The struct is too large for the stack. It must be zero at first. */
 struct conf {
 	char *text;
+	const char *origin;	      /* the text as change_begin() loaded it, or NULL */
 	struct config_items items;    /* the keys of the text */
 	struct config_problems notes; /* what the edits chose or left out, for the plan */
 };

@@ -35,7 +35,7 @@ const struct conf *gateway_propose(struct conf *f)
 				    "node that clients cannot reach can win a split: see gateway "
 				    "in qarb.conf(5).");
 	/* An unfinished change goes on with its choice, whatever the routers do now. */
-	if (node_same(f->text, node_load(NODE_SAVED "/new.conf"))) {
+	if (node_same(f->text, node_load(NODE_SAVED_NEW))) {
 		f->notes = without.notes;
 		return NULL;
 	}

@@ -3,14 +3,14 @@
 #ifndef QARBCTL_CHANGE_GATEWAY_H
 #define QARBCTL_CHANGE_GATEWAY_H
 
-#include "qarbctl/change/change.h"
+#include "qarbctl/change/local.h"
 
 /* Add the key to a finished file, unless the file has heuristics. Call this last.
  * returns: the file without the key, for change_options.without_routers; NULL if f did not get it.
  */
 const struct conf *gateway_propose(struct conf *f);
 
-/* The action "routers" of a change.  returns: whether the check passes; if not, it prints why. */
+/* returns: whether the check passes on this node; if not, it prints why. */
 bool gateway_try(void);
 
 #endif

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The question, the signals, and running a program or writing a file on this node. */
+#include "qarbctl/change/local.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -8,11 +10,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "qarbctl/change/change.h"
 #include "sys/child.h"
 #include "sys/smallfile.h"
 
-enum { ACTION_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
+enum { LOCAL_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
 
 volatile sig_atomic_t change_signal;
 char *change_output;
@@ -52,7 +53,7 @@ void change_catch_signals(void)
 bool change_run(const char *const argv[], bool report)
 {
 	static const volatile sig_atomic_t never;
-	const struct child_options o = { .timeout_ms = ACTION_WAIT_MS, .interrupt = &never };
+	const struct child_options o = { .timeout_ms = LOCAL_WAIT_MS, .interrupt = &never };
 	int code;
 
 	free(change_output);
@@ -68,24 +69,6 @@ bool change_run(const char *const argv[], bool report)
 				     argv[1] != NULL ? argv[1] : "",
 				     code == CHILD_TIMED_OUT ? "out of time" : change_output);
 	return code == 0;
-}
-
-const char *const *change_ssh(const char *name, const char *host, const char *const words[])
-{
-	static const char *argv[20] = { CHANGE_SSH, "-oBatchMode=yes", "-oServerAliveInterval=3" };
-	/* Proxmox VE keeps the host keys in its cluster filesystem. */
-	const char *keys = status_text("/etc/pve/nodes/%s/ssh_known_hosts", name);
-	size_t n = 6;
-
-	if (access(keys, F_OK) == 0) {
-		argv[n++] = status_text("-oHostKeyAlias=%s", name);
-		argv[n++] = status_text("-oUserKnownHostsFile=%s", keys);
-	}
-	argv[n++] = "--";
-	argv[n++] = host;
-	while ((argv[n++] = *words++) != NULL)
-		continue;
-	return argv;
 }
 
 bool change_write(const char *path, const char *text, unsigned int mode)

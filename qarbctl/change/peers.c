@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Without ssh the same command runs on every node, and they wait for each other after each action.
+ * Without ssh the same command runs on every node, and they wait for each other after each task.
  * corosync delivers the messages and the departures of a group in the same order everywhere, so all
  * commands come to the same conclusions, except about the last meeting before a split.
  */
+#include "qarbctl/change/peers.h"
+
 #include <arpa/inet.h>
 #include <corosync/cpg.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
 #define PEERS_GROUP "qarbctl-change"

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "qarbctl/change/change.h"
 #include "qarbctl/change/gateway.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =

@@ -9,6 +9,7 @@
 #include "model/timing.h"
 #include "sys/clock.h"
 #include "qarbctl/change/node.h"
+#include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
 #include "qarbctl/explain/explain.h"
 

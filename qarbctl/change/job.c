@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/job.h"
+
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+/* The index is the number of the flag's bit. */
+static const size_t flag_offsets[] = {
+	offsetof(struct job_flags, pause),	 offsetof(struct job_flags, initialise),
+	offsetof(struct job_flags, maintenance), offsetof(struct job_flags, one_way),
+	offsetof(struct job_flags, resumed),	 offsetof(struct job_flags, back),
+	offsetof(struct job_flags, node_lost),
+};
+
+_Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
+	       "every flag needs a row");
+_Static_assert(ARRAY_SIZE(flag_offsets) <= JOB_FLAG_BITS, "too many flags");
+
+const struct node_file *job_source(const struct job *job)
+{
+	return job->flags.back ? &job->after : &job->before;
+}
+
+const struct node_file *job_goal(const struct job *job)
+{
+	return job->flags.back ? &job->before : &job->after;
+}
+
+uint32_t job_pack_flags(const struct job_flags *flags)
+{
+	uint32_t packed = 0;
+
+	for (size_t bit = 0; bit < ARRAY_SIZE(flag_offsets); bit++)
+		if (*(const bool *)((const char *)flags + flag_offsets[bit]))
+			packed |= 1U << bit;
+	return packed;
+}
+
+void job_merge_flags(struct job_flags *flags, uint32_t packed)
+{
+	for (size_t bit = 0; bit < ARRAY_SIZE(flag_offsets); bit++)
+		if ((packed & 1U << bit) != 0)
+			*(bool *)((char *)flags + flag_offsets[bit]) = true;
+}
+
+static void job_write_text(int fd, const char *text)
+{
+	if (dprintf(fd, "%s%c", text != NULL ? text : "", 0) < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+}
+
+int job_write_texts(const struct job *job)
+{
+	int fd = memfd_create("change", MFD_CLOEXEC);
+
+	job_write_text(fd, job->before.text);
+	job_write_text(fd, job->after.text);
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		job_write_text(fd, job->key[i]);
+	(void)lseek(fd, 0, SEEK_SET);
+	return fd;
+}
+
+static const char *job_read_text(void)
+{
+	char *text = NULL;
+	size_t size = 0;
+	ssize_t length = getdelim(&text, &size, 0, stdin);
+
+	if (length <= 0 || text[length - 1] != 0)
+		COMMAND_FAIL(COMMAND_USAGE, "step: the input is incomplete");
+	return text;
+}
+
+void job_read_texts(struct job *job)
+{
+	node_parse(&job->before, job_read_text());
+	node_parse(&job->after, job_read_text());
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
+		const char *key = job_read_text();
+
+		job->key[i] = key[0] != 0 ? key : NULL;
+	}
+}

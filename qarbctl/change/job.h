@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The job: all that a node is told about a change, with each task. */
+#ifndef QARBCTL_CHANGE_JOB_H
+#define QARBCTL_CHANGE_JOB_H
+
+#include "qarbctl/change/node.h"
+
+/* Without ssh, a flag that one command sets is set in all commands at their next meeting. */
+struct job_flags {
+	/* What the change needs. plan.c decides that. */
+	bool pause;	  /* the quorum device stops during the change */
+	bool initialise;  /* the arbiters are initialised */
+	bool maintenance; /* maintenance mode is switched on and off */
+	bool one_way;	  /* once the switch has begun, the old file cannot give a vote again */
+	/* How it goes. */
+	bool resumed;	/* an earlier run may have done any of the steps */
+	bool back;	/* the goal is the old file */
+	bool node_lost; /* a node has dropped out */
+};
+
+struct job {
+	struct node_file before, after;
+	const char *key[ARBITERS_MAX]; /* a line of a key file for each new arbiter, or NULL */
+	struct job_flags flags;
+	uint32_t node_id; /* in a task: the node for which the task is meant */
+};
+
+/* The file that the nodes are leaving, and the one that they are going to. */
+const struct node_file *job_source(const struct job *job);
+const struct node_file *job_goal(const struct job *job);
+
+/* The flags as one number, which uses at most the lowest JOB_FLAG_BITS bits. */
+enum { JOB_FLAG_BITS = 24 };
+uint32_t job_pack_flags(const struct job_flags *flags);
+/* Set the flags that are set in the number. The others stay. */
+void job_merge_flags(struct job_flags *flags, uint32_t packed);
+
+/* Write the old file, the new file and the keys, each ended by NUL.
+ * returns: a file in memory that is open at its beginning, for the caller to close. */
+int job_write_texts(const struct job *job);
+/* Read that from standard input, or end the program. */
+void job_read_texts(struct job *job);
+
+#endif

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the keys that the nodes need for the witnesses of a new file. */
+#ifndef QARBCTL_CHANGE_KEYS_H
+#define QARBCTL_CHANGE_KEYS_H
+
+#include "config/config.h"
+
+/* Take this node's key for an arbiter, or fetch it from the witness, or end the program.
+ * returns: a line of a key file; NULL if the arbiter needs no key, or none is known. */
+const char *keys_find(const struct config *c, uint32_t arbiter);
+
+#endif

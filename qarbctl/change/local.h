@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Helpers for every command that changes something. They concern only this node. */
+#ifndef QARBCTL_CHANGE_LOCAL_H
+#define QARBCTL_CHANGE_LOCAL_H
+
+#include <signal.h>
+
+#include "qarbctl/change/options.h"
+#include "qarbctl/shared/ctl.h"
+
+/* Ask whether to go on, unless `yes` is set. Any other answer ends the program, and so does a dry
+ * run. Print the plan first. */
+void change_confirm(const struct change_options *o);
+
+/* After this call SIGINT, SIGTERM and SIGHUP only set change_signal, and SIGPIPE is ignored. */
+void change_catch_signals(void);
+extern volatile sig_atomic_t change_signal;
+
+/* Run a program on this node, such as CHANGE_RUN("systemctl", "start", "qarbd"). A signal does not
+ * interrupt it. CHANGE_RUN() prints why it failed, and CHANGE_ASK() prints nothing.
+ * returns: whether it succeeded. */
+#define CHANGE_RUN(...) change_run((const char *const[]){ __VA_ARGS__, NULL }, true)
+#define CHANGE_ASK(...) change_run((const char *const[]){ __VA_ARGS__, NULL }, false)
+bool change_run(const char *const argv[], bool report);
+/* What the last program printed. It is never NULL after change_run(). */
+extern char *change_output;
+
+/* Replace a file atomically and durably. An existing file keeps its mode, unless mode is 0600.
+ * returns: whether it was written; the reason was printed. */
+bool change_write(const char *path, const char *text, unsigned int mode);
+
+#endif

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Pacemaker's maintenance mode. A mode that the administrator has switched on is left alone. */
+#ifndef QARBCTL_CHANGE_MAINTENANCE_H
+#define QARBCTL_CHANGE_MAINTENANCE_H
+
+#include <stdbool.h>
+
+/* Whether Pacemaker runs, and maintenance mode is off or was switched on by a change. */
+bool maintenance_is_ours(void);
+/* returns: whether it was switched; the reason was printed. */
+bool maintenance_on(void);
+bool maintenance_off(void);
+
+#endif

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a command asks of the engine, apart from the new file. */
+#ifndef QARBCTL_CHANGE_OPTIONS_H
+#define QARBCTL_CHANGE_OPTIONS_H
+
+#include "qarbctl/change/conf.h"
+
+struct change_options {
+	bool yes;
+	bool dry_run;
+	bool no_ssh;
+	bool initialise; /* initialise the arbiters even if they stay the same */
+	bool repair;	 /* do that if the file stays the same, and a node has no vote */
+	bool undo;	 /* take back an unfinished change */
+	/* If set, it replaces the new file unless the routers answer on all nodes. */
+	const struct conf *without_routers;
+};
+
+/* The rows of a command's option table, and their help. */
+/* clang-format off */
+#define CHANGE_OPTIONS(o)                                                                          \
+	{ "yes", 'y', .flag = &(o).yes },                                                          \
+	{ "dry-run", 'n', .flag = &(o).dry_run },                                                  \
+	{ "no-ssh", 0, .flag = &(o).no_ssh }
+/* clang-format on */
+#define CHANGE_HELP                                                                                \
+	"  -y, --yes             do not ask before the change\n"                                   \
+	"  -n, --dry-run         check and show the plan, but change nothing\n"                    \
+	"      --no-ssh          wait until the same command runs on every other node\n"
+
+#endif

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/plan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "config/confile.h"
+#include "model/timing.h"
+#include "qarbctl/change/maintenance.h"
+#include "qarbctl/change/operations.h"
+#include "qarbctl/change/steps.h"
+
+/* returns: how many of the old arbiters the new file has. */
+static uint32_t plan_count_staying(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (node_has_arbiter(&job->after.config, &old->arbiter[i]))
+			count++;
+	return count;
+}
+
+static bool plan_keeps_arbiters(const struct job *job)
+{
+	uint32_t count = job->before.config.policy.arbiter_count;
+
+	return job->after.config.policy.arbiter_count == count && plan_count_staying(job) == count;
+}
+
+static bool plan_needs_initialise(const struct change *change)
+{
+	const struct job *job = &change->job;
+	/* A change that leaves the file as it is can only be a repair. */
+	bool repair = node_same(job->before.text, job->after.text);
+
+	return change->options->initialise || repair || !plan_keeps_arbiters(job);
+}
+
+/* Whether qarbd cannot take the new file by a reload. */
+static bool plan_needs_restart(const struct job *job)
+{
+	static struct config_problems ignored;
+	const struct config *old = &job->before.config, *new = &job->after.config;
+
+	if (config_reload_check(old, new, &ignored) != RC_OK)
+		return true;
+	return new->watchdog[0] != 0 && config_watchdog_ms(new) > config_watchdog_ms(old);
+}
+
+/* Without qarbd these agents fail, and Pacemaker would move services. */
+bool plan_needs_maintenance(const struct job *job)
+{
+	if (!job->flags.pause || !maintenance_is_ours())
+		return false;
+	return CHANGE_ASK("cibadmin", "--query", "--xpath",
+			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
+}
+
+static bool plan_is_one_way(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+
+	/* An old file that qarbd refuses may have two_node. */
+	if (job->before.device == NODE_QARB && !job->before.valid)
+		return true;
+	/* If an arbiter stays, the way back must initialise the old set. That set would make its
+	 * first decision only when all of its arbiters are there. */
+	if (plan_count_staying(job) == 0)
+		return false;
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]) &&
+		    !node_reaches(old, i))
+			return true;
+	return false;
+}
+
+void plan_choose(struct change *change)
+{
+	struct job *job = &change->job;
+
+	job->flags.initialise = plan_needs_initialise(change);
+	job->flags.pause = job->flags.initialise || plan_needs_restart(job);
+	job->flags.maintenance = plan_needs_maintenance(job);
+	job->flags.one_way = plan_is_one_way(job);
+}
+
+static void plan_print_steps(const struct change *change)
+{
+	const struct job *job = &change->job;
+
+	(void)printf("Plan for cluster %s (", change->cluster.cluster_name);
+	for (uint32_t n = 0; n < change->node_count; n++)
+		(void)printf("%s%s", n > 0 ? ", " : "", change->node[n].name);
+	(void)puts("):");
+	for (const struct change_step *step = steps; step < steps + steps_count; step++) {
+		if (!step->is_needed(job))
+			continue;
+		(void)printf("  %u. %s\n", steps_number(job, step), step->sentence);
+		if (step->print_details != NULL)
+			step->print_details(job);
+	}
+}
+
+static void plan_print_file_warnings(const struct config *c, const struct conf *f)
+{
+	static struct config_problems warnings;
+
+	config_warn(&f->items, c, &warnings);
+	if (c->policy.end_consensus &&
+	    CHANGE_ASK("cibadmin", "--query", "--scope", "configuration"))
+		operations_warn(change_output, timing_detection_ms(&c->policy), &warnings);
+	confile_show(stdout, "warning: ", &warnings);
+}
+
+/* Without ssh, each command shows the warnings of its own node. */
+static void plan_print_node_warnings(const struct change *change, const struct change_node *node)
+{
+	struct task_reply reply;
+	char *rest;
+
+	if (!team_ask(change, node, TASK_WARN, &reply))
+		return;
+	if (reply.result != TASK_SUCCEEDED)
+		(void)printf("warning: %s: its warnings are not known\n", node->name);
+	rest = reply.text;
+	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+		if (line[0] != 0)
+			(void)printf("warning: %s: %s\n", node->name, line);
+	free(reply.text);
+}
+
+static void plan_print_risks(const struct job *job)
+{
+	if (job->flags.one_way)
+		(void)printf(
+			"note: the old setup is broken: there is no way back from step %u on.\n",
+			steps_number(job, steps_first(PHASE_SWITCH)));
+	if (job->flags.pause)
+		(void)puts(
+			"Quorum and services stay, if no node fails while the device is stopped.");
+}
+
+void plan_print(const struct change *change, const struct conf *f)
+{
+	if (change->job.flags.back) {
+		(void)puts("Plan: take all nodes back to " NODE_SAVED_OLD ".");
+		return;
+	}
+	plan_print_steps(change);
+	confile_show(stdout, "note: ", &f->notes);
+	plan_print_file_warnings(&change->job.after.config, f);
+	for (uint32_t n = 0; n < change->node_count; n++)
+		plan_print_node_warnings(change, &change->node[n]);
+	plan_print_risks(&change->job);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/steps.h"
+
+static bool always(const struct job *job)
+{
+	(void)job;
+	return true;
+}
+
+static bool if_maintenance(const struct job *job)
+{
+	return job->flags.maintenance;
+}
+
+static bool if_pause(const struct job *job)
+{
+	return job->flags.pause;
+}
+
+static bool if_initialise(const struct job *job)
+{
+	return job->flags.initialise;
+}
+
+static void print_new_arbiters(const struct job *job)
+{
+	const struct config *c = &job->after.config;
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		(void)printf("       %s%s\n", c->arbiter[i].device, c->arbiter[i].label);
+}
+
+const struct change_step steps[] = {
+	{
+		.phase = PHASE_PREPARE,
+		.sentence = "Save the old corosync.conf and any new keys on all nodes",
+		.is_needed = always,
+		.tasks = { { TASK_SAVE, ON_ALL_NODES } },
+		.undo = { { TASK_RESTORE_KEYS, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_PREPARE,
+		.sentence = "Switch maintenance mode on",
+		.is_needed = if_maintenance,
+		.tasks = { { TASK_MAINTENANCE_ON, ON_ONE_NODE } },
+		.undo = { { TASK_MAINTENANCE_OFF, ON_ONE_NODE } },
+	},
+	{
+		.phase = PHASE_STOP,
+		.sentence = "Stop the quorum device on all nodes",
+		.is_needed = if_pause,
+		.tasks = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
+		.undo = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_VOTE, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_SWITCH,
+		.sentence = "Initialise the arbiters",
+		.is_needed = if_initialise,
+		.print_details = print_new_arbiters,
+		.tasks = { { TASK_INITIALISE, ON_ONE_NODE } },
+		.undo = { { TASK_INITIALISE, ON_ONE_NODE }, { TASK_RELEASE, ON_ONE_NODE } },
+	},
+	{
+		.phase = PHASE_SWITCH,
+		.sentence = "Write corosync.conf on all nodes",
+		.is_needed = always,
+		.tasks = { { TASK_PUBLISH, ON_ONE_NODE }, { TASK_WRITE, ON_ALL_NODES } },
+		.undo = { { TASK_PUBLISH, ON_ONE_NODE },
+			  { TASK_WRITE, ON_ALL_NODES },
+			  { TASK_RELOAD, ON_ALL_NODES } },
+	},
+	/* The undo of the step before also undoes this one. */
+	{
+		.phase = PHASE_SWITCH,
+		.sentence = "Reload corosync.conf",
+		.is_needed = always,
+		.tasks = { { TASK_RELOAD, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_TRY,
+		.sentence = "Start qarbd on all nodes",
+		.is_needed = if_pause,
+		.tasks = { { TASK_START, ON_ALL_NODES } },
+		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
+	},
+	{
+		.phase = PHASE_TRY,
+		.sentence = "Wait for the vote on all nodes",
+		.is_needed = always,
+		.tasks = { { TASK_AWAIT_VOTE, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Let qarbd start with corosync from now on",
+		.is_needed = if_pause,
+		.tasks = { { TASK_ENABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
+	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Switch maintenance mode off",
+		.is_needed = if_maintenance,
+		.tasks = { { TASK_MAINTENANCE_OFF, ON_ONE_NODE } },
+	},
+};
+
+const size_t steps_count = ARRAY_SIZE(steps);
+
+uint32_t steps_number(const struct job *job, const struct change_step *step)
+{
+	uint32_t number = 1;
+
+	for (const struct change_step *earlier = steps; earlier < step; earlier++)
+		if (earlier->is_needed(job))
+			number++;
+	return number;
+}
+
+uint32_t steps_total(const struct job *job)
+{
+	return steps_number(job, steps + steps_count) - 1;
+}
+
+const struct change_step *steps_first(enum phase phase)
+{
+	const struct change_step *step = steps;
+
+	while (step->phase != phase)
+		step++;
+	return step;
+}

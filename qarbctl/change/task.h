@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tasks of a change, and how one is handed to the process that does it. */
+#ifndef QARBCTL_CHANGE_TASK_H
+#define QARBCTL_CHANGE_TASK_H
+
+#include "qarbctl/change/job.h"
+
+/* clang-format off */
+enum task {
+	TASK_NONE,
+#define TASK(id, word, function) id,
+#include "qarbctl/change/tasks.def"
+	TASK_COUNT
+};
+/* clang-format on */
+
+/* Do a task on this node. It runs in a process of its own, so it may also end the program.
+ * What it prints on standard error reaches the administrator. Standard output is discarded.
+ * returns: whether it succeeded; the reason was printed. */
+#define TASK(id, word, function) bool function(const struct job *job);
+#include "qarbctl/change/tasks.def"
+
+struct task_call {
+	const struct job *job;
+	enum task task;
+	uint32_t node_id;
+	bool interruptible; /* whether a signal to the command ends the task at once */
+};
+
+enum task_result {
+	TASK_SUCCEEDED,
+	TASK_FAILED,
+	TASK_REFUSED,	    /* it failed because the change is unsafe */
+	TASK_OTHER_RELEASE, /* the node did not understand the call */
+	TASK_UNANSWERED,    /* the node may have done any part of the task */
+};
+
+struct task_reply {
+	enum task_result result;
+	char *text; /* what the task printed, for the caller to free; may be NULL */
+};
+
+/* Do a task in a child of this process. */
+struct task_reply task_run_here(const struct task_call *call);
+/* Do a task on another node.  in: name and host, as for change_ssh(). */
+struct task_reply task_run_by_ssh(const struct task_call *call, const char *name, const char *host);
+
+/* Whether the job brings a key for a new arbiter which this node cannot open without it. */
+bool task_needs_key(const struct job *job, uint32_t arbiter);
+
+/* How often a task looks at what it waits for, and how long it waits beyond the expected time. */
+enum { TASK_POLL_MS = 100, TASK_SPARE_MS = 20000 };
+/* This file exists if pcs manages the cluster. */
+#define TASK_PCS_HOSTS "/var/lib/pcsd/known-hosts"
+
+#endif

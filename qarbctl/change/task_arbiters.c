@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tasks that write to the arbiters. No qarbd may use these arbiters meanwhile. */
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "qarbctl/change/task.h"
+#include "qarbctl/disk/disk.h"
+
+static bool share_an_arbiter(const struct config *a, const struct config *b)
+{
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
+		if (node_has_arbiter(b, &a->arbiter[i]))
+			return true;
+	return false;
+}
+
+bool task_initialise(const struct job *job)
+{
+	const struct config *goal = &job_goal(job)->config;
+
+	/* The old arbiters are untouched, unless one of them is also a new one. */
+	if (job->flags.back && !share_an_arbiter(&job->before.config, &job->after.config))
+		return true;
+	for (uint32_t i = 0; i < goal->policy.arbiter_count; i++)
+		disk_prepare(goal, i, DISK_RESET_OWN);
+	return true;
+}
+
+/* disk_prepare() ends its process if it fails. Here a failure is neither shown nor a problem. */
+static void try_to_reset(const struct config *c, uint32_t arbiter)
+{
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		(void)dup2(STDOUT_FILENO, STDERR_FILENO);
+		disk_prepare(c, arbiter, DISK_RESET_OWN);
+		_exit(0);
+	}
+	if (pid > 0)
+		(void)waitpid(pid, NULL, 0);
+}
+
+/* Reset the arbiters that are left behind, so that they can be added again. They may be gone. */
+bool task_release(const struct job *job)
+{
+	const struct config *source = &job_source(job)->config, *goal = &job_goal(job)->config;
+
+	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
+		if (!node_has_arbiter(goal, &source->arbiter[i]) && node_reaches(source, i))
+			try_to_reset(source, i);
+	return true;
+}

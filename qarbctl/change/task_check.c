@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tasks that check a node. They change nothing. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "config/confile.h"
+#include "qarbctl/change/gateway.h"
+#include "qarbctl/change/task.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/manage/check.h"
+#include "qarbctl/timing/patient.h"
+
+bool task_identify(const struct job *job)
+{
+	const char *cluster = job->after.cluster.cluster_name;
+	struct disk_ring ring;
+
+	if (disk_ring_ask(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
+	    strcmp(ring.cluster_name, cluster) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "no corosync runs here as node %u of cluster %s",
+			     job->node_id, cluster);
+	return true;
+}
+
+/* If Pacemaker is stopped, its saved CIB answers. A node without Pacemaker has neither. */
+static bool has_timeout(const char *property)
+{
+	return (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=0", "--name",
+			   property) ||
+		CHANGE_ASK("env", "CIB_file=/var/lib/pacemaker/cib/cib.xml", "crm_attribute",
+			   "--query", "--quiet", "--name", property)) &&
+	       strtol(change_output, NULL, 10) != 0;
+}
+
+/* Pacemaker 3.0.2 renamed the property. */
+static void refuse_fencing_by_timeout(void)
+{
+	static const char *const names[] = { "stonith-watchdog-timeout",
+					     "fencing-watchdog-timeout" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+		if (has_timeout(names[i]))
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "end_consensus is unsafe with the cluster property %s: fence "
+				     "with a device and remove it, or choose another profile",
+				     names[i]);
+}
+
+static void check_patience(const struct job *job, struct config_problems *problems)
+{
+	static struct conf f;
+
+	conf_begin(&f, job->after.text);
+	(void)patient_check(&f.items, &job->after.config, problems);
+}
+
+/* A cluster that already has end_consensus must still be able to replace an arbiter. */
+static void refuse_new_end_consensus(const struct job *job)
+{
+	static struct config_problems problems;
+
+	problems.count = 0;
+	if (!job->before.config.policy.end_consensus)
+		check_patience(job, &problems);
+	if (problems.count != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s; choose another profile", problems.line[0]);
+}
+
+static void refuse_conflict_with_sbd(const struct job *job)
+{
+	static struct config_problems problems;
+	const struct policy *p = &job->after.config.policy;
+	bool rises = p->sync_timeout_ms > job->before.config.policy.sync_timeout_ms;
+
+	if (!sbdfile_spares(NULL, p, &problems) || !sbdfile_allows(NULL, p, &problems))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
+	if (rises && !sbdfile_is_in_force(p, &problems))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
+}
+
+static bool is_old_or_new(const struct job *job, const char *text)
+{
+	return node_same(text, job->before.text) || node_same(text, job->after.text);
+}
+
+/* returns: the path of a file that has something which the change would overwrite, or NULL. */
+static const char *foreign_file(const struct job *job)
+{
+	const char *present = node_load(CTL_CONFIG), *pve = node_load(NODE_PVE_CONFIG);
+
+	if (!is_old_or_new(job, present))
+		return CTL_CONFIG;
+	/* Proxmox copies an edit to the nodes only later, and only if its version is higher. */
+	if (pve != NULL)
+		return is_old_or_new(job, pve) ? NULL : NODE_PVE_CONFIG;
+	if (!job->flags.resumed && node_version(present) > node_version(job->after.text))
+		return CTL_CONFIG;
+	return NULL;
+}
+
+bool task_unedited(const struct job *job)
+{
+	const char *path = foreign_file(job);
+
+	if (path != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s was edited meanwhile, and the plan would overwrite that", path);
+	return true;
+}
+
+static void refuse_foreign_file(const struct job *job)
+{
+	const char *path = foreign_file(job);
+
+	if (path != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s differs from the other copies: copy the right one to all nodes, "
+			     "and reload it",
+			     path);
+}
+
+/* A change that only reloads needs a running qarbd. Any other must be able to stop it. */
+static void refuse_unfit_daemon(const struct job *job)
+{
+	const char *watchdog = job->after.config.watchdog;
+
+	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
+		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
+	if (job->flags.pause && watchdog[0] != 0 && nowayout_is(NULL, watchdog))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
+			     watchdog);
+}
+
+static void refuse_unfit_arbiters(const struct job *job)
+{
+	static struct config c;
+
+	c = job->after.config;
+	for (uint32_t i = 0; i < c.policy.arbiter_count; i++) {
+		struct arbiter_config *a = &c.arbiter[i];
+		bool own = job->flags.resumed || node_has_arbiter(&job->before.config, a);
+
+		/* The key is not installed yet. */
+		if (task_needs_key(job, i))
+			(void)snprintf(a->key, sizeof(a->key), "%s", ctl_memory_file(job->key[i]));
+		disk_prepare(&c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
+	}
+}
+
+static bool passes_qarbctl_check(const char *text)
+{
+	char command[] = "check", option[] = "-c";
+	char *argv[] = { command, option, ctl_memory_file(text), NULL };
+
+	return check_main(3, argv) == COMMAND_DONE;
+}
+
+bool task_check(const struct job *job)
+{
+	refuse_foreign_file(job);
+	refuse_unfit_daemon(job);
+	refuse_conflict_with_sbd(job);
+	if (job->after.config.policy.end_consensus)
+		refuse_fencing_by_timeout();
+	refuse_new_end_consensus(job);
+	if (job->flags.initialise)
+		refuse_unfit_arbiters(job);
+	return passes_qarbctl_check(job->after.text);
+}
+
+bool task_warn(const struct job *job)
+{
+	static struct config_problems warnings;
+
+	warnings.count = 0;
+	(void)!check_warn_of_node(&job->after.config, NULL, true, &warnings);
+	check_patience(job, &warnings);
+	confile_show(stderr, "", &warnings);
+	return true;
+}
+
+bool task_routers(const struct job *job)
+{
+	(void)job;
+	return gateway_try();
+}

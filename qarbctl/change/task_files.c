@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The tasks that write files: the saved copies, the keys, and corosync.conf. */
+#include <unistd.h>
+
+#include "disk/witness.h"
+#include "qarbctl/change/task.h"
+#include "sys/clock.h"
+
+/* A key that works is never replaced. */
+bool task_needs_key(const struct job *job, uint32_t arbiter)
+{
+	return job->key[arbiter] != NULL && !node_reaches(&job->after.config, arbiter);
+}
+
+static const char *key_path(const struct job *job, uint32_t arbiter)
+{
+	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
+	struct witness_address address;
+
+	if (a->key[0] == 0 && witnessaddr_parse(a->device, &address) == NULL)
+		return status_text(CREDENTIALS_DIR "/%s.psk", address.host[0]);
+	return a->key;
+}
+
+/* returns: the path of the copy of an arbiter's earlier key. The copy is empty if it had none. */
+static const char *saved_key_path(uint32_t arbiter)
+{
+	return status_text(NODE_SAVED "/key%u", arbiter);
+}
+
+static bool save_key(const char *path, const char *copy)
+{
+	if (access(copy, F_OK) == 0)
+		return true; /* An earlier run has saved it. */
+	if (CHANGE_ASK("cp", path, copy))
+		return true;
+	return change_write(copy, "", 0600);
+}
+
+static bool install_key(const struct job *job, uint32_t arbiter)
+{
+	const char *path = key_path(job, arbiter);
+
+	return CHANGE_RUN("mkdir", "-p", "-m", "700", CREDENTIALS_DIR) &&
+	       save_key(path, saved_key_path(arbiter)) &&
+	       change_write(path, job->key[arbiter], 0600);
+}
+
+static bool restore_key(const struct job *job, uint32_t arbiter)
+{
+	const char *path = key_path(job, arbiter), *copy = saved_key_path(arbiter);
+	const char *old = node_load(copy);
+
+	if (old == NULL)
+		return true; /* The key was not replaced. */
+	if (old[0] == 0)
+		return CHANGE_RUN("rm", "-f", path);
+	return CHANGE_RUN("cp", copy, path);
+}
+
+bool task_forget(const struct job *job)
+{
+	(void)job;
+	return CHANGE_RUN("rm", "-rf", NODE_SAVED);
+}
+
+bool task_save(const struct job *job)
+{
+	if (!job->flags.resumed && !task_forget(job))
+		return false;
+	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED) ||
+	    !change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
+	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))
+		return false;
+	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++)
+		if (task_needs_key(job, i) && !install_key(job, i))
+			return false;
+	return true;
+}
+
+bool task_restore_keys(const struct job *job)
+{
+	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++)
+		if (!restore_key(job, i))
+			return false;
+	return true;
+}
+
+bool task_publish(const struct job *job)
+{
+	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
+
+	if (pve != NULL && node_same(pve, goal))
+		return true;
+	if (pve != NULL)
+		return change_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
+	if (!change_write(CTL_CONFIG, goal, 0644))
+		return false;
+	/* Both tools wait a minute for a dead node. If they fail, task_write() does their work. */
+	if (job->flags.node_lost)
+		return true;
+	if (access(TASK_PCS_HOSTS, F_OK) == 0)
+		(void)CHANGE_ASK("timeout", "10", "pcs", "cluster", "sync", "corosync");
+	else
+		(void)CHANGE_ASK("timeout", "10", "crm", "corosync", "push");
+	return true;
+}
+
+bool task_write(const struct job *job)
+{
+	if (access(NODE_PVE_CONFIG, F_OK) != 0)
+		return change_write(CTL_CONFIG, job_goal(job)->text, 0644);
+	for (uint32_t ms = 0; !node_same(node_load(CTL_CONFIG), job_goal(job)->text);
+	     ms += TASK_POLL_MS) {
+		if (ms > TASK_SPARE_MS)
+			COMMAND_FAIL(COMMAND_FAILED, "pve-cluster has not updated " CTL_CONFIG);
+		clock_sleep_ms(TASK_POLL_MS);
+	}
+	return true;
+}
+
+/* Every node reloads, but the result is only that of the node that asks. Up to corosync 3.1.10, a
+ * reload derives knet's timers from the previous token. So a new token needs a second reload. */
+bool task_reload(const struct job *job)
+{
+	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
+	    !CHANGE_RUN("corosync-cfgtool", "-R"))
+		return false;
+	return CHANGE_RUN("corosync-cfgtool", "-R");
+}

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/team.h"
+
+#include "qarbctl/change/peers.h"
+#include "qarbctl/change/transport.h"
+
+bool team_gather(struct change *change)
+{
+	const struct node_file *file = &change->job.after;
+
+	change->cluster = file->cluster;
+	change->node_count = change->cluster.nodes.count;
+	for (uint32_t n = 0; n < change->node_count; n++) {
+		struct change_node *node = &change->node[n];
+
+		*node = (struct change_node){ .id = change->cluster.nodes.node_id[n],
+					      .name = change->cluster.node_name[n],
+					      .address = file->address[n] };
+		if (!transport_is_member(node))
+			COMMAND_FAIL(COMMAND_UNSAFE, "all nodes must be up, and %s is not a member",
+				     node->name);
+	}
+	return peers_join(&change->cluster.nodes, &change->self);
+}
+
+void team_connect(struct change *change, bool try_ssh)
+{
+	if (try_ssh) {
+		change->transport = &transport_ssh;
+		if (change->transport->open(change))
+			return;
+	} else {
+		(void)puts("The same command must run on every node at the same time.");
+	}
+	change->transport = &transport_corosync;
+	(void)change->transport->open(change);
+}
+
+/* returns: a bit for the index of each node that has dropped out. */
+static uint64_t team_lost(const struct change *change)
+{
+	uint64_t lost = 0;
+
+	for (uint32_t n = 0; n < change->node_count; n++)
+		if (change->node[n].lost)
+			lost |= 1ULL << n;
+	return lost;
+}
+
+bool team_is_complete(const struct change *change)
+{
+	return team_lost(change) == 0;
+}
+
+/* in: lost_before, team_lost() from before the task. */
+static enum team_result team_conclude(struct change *change, bool failed, uint64_t lost_before)
+{
+	uint64_t newly_lost;
+
+	/* The way back is never interrupted. */
+	if (change_signal != 0 && !change->job.flags.back)
+		change->interrupted = true;
+	failed = change->transport->meet(change, failed);
+	newly_lost = team_lost(change) & ~lost_before;
+	for (uint32_t n = 0; n < change->node_count; n++)
+		if ((newly_lost & 1ULL << n) != 0)
+			command_warn("%s has dropped out", change->node[n].name);
+	if (newly_lost != 0) {
+		change->job.flags.node_lost = true;
+		return TEAM_NODE_LOST;
+	}
+	return failed ? TEAM_FAILED : TEAM_DONE;
+}
+
+enum team_result team_meet(struct change *change, bool failed)
+{
+	return team_conclude(change, failed, team_lost(change));
+}
+
+bool team_is_in_step(struct change *change)
+{
+	if (!change->transport->sides_can_differ)
+		return true;
+	return team_meet(change, false) == TEAM_DONE;
+}
+
+/* A signal cuts short only the wait for the vote, and only if the change can then be undone. */
+static bool team_may_interrupt(const struct change *change, enum task task)
+{
+	return task == TASK_AWAIT_VOTE && !change->job.flags.back && !change->committed;
+}
+
+bool team_ask(const struct change *change, const struct change_node *node, enum task task,
+	      struct task_reply *reply)
+{
+	const struct task_call call = { .job = &change->job,
+					.task = task,
+					.node_id = node->id,
+					.interruptible = team_may_interrupt(change, task) };
+
+	if (!change->transport->serves(change, node))
+		return false;
+	*reply = change->transport->call(change, node, &call);
+	return true;
+}
+
+static bool team_includes(const struct change *change, enum team_scope scope,
+			  const struct change_node *node)
+{
+	if (node->lost)
+		return false;
+	if (scope == ON_ONE_NODE)
+		return node == change->transport->leader(change);
+	return true;
+}
+
+enum team_result team_do(struct change *change, enum task task, enum team_scope scope)
+{
+	uint32_t first = scope == ON_ALL_NODES_THIS_ONE_LAST ? change->self + 1 : change->self;
+	uint64_t lost_before = team_lost(change);
+	bool failed = false;
+
+	for (uint32_t i = 0; i < change->node_count; i++) {
+		struct change_node *node = &change->node[(first + i) % change->node_count];
+		struct task_reply reply;
+
+		if (!team_includes(change, scope, node) || !team_ask(change, node, task, &reply))
+			continue;
+		transport_show_reply(node, &reply);
+		if (reply.result == TASK_SUCCEEDED)
+			continue;
+		if (reply.result == TASK_UNANSWERED) {
+			node->lost = true;
+		} else {
+			failed = true;
+			change->unsafe = reply.result == TASK_REFUSED;
+		}
+		break;
+	}
+	return team_conclude(change, failed, lost_before);
+}
