@@ -2,6 +2,7 @@
 /* Everything before the first step of a change, and its last line. */
 #include "qarbctl/change/change.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -10,22 +11,35 @@
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
 
-/* The files of an unfinished change. Both are NULL if there is none. */
+/* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
 struct unfinished {
-	const char *old, *new;
+	char *old, *new;
 };
 
-/* in: present, this node's corosync.conf. The saved files mean nothing if it was edited since. */
-static struct unfinished change_find_unfinished(const char *present)
+/* The saved files mean nothing if corosync.conf was edited since. */
+static struct unfinished change_find_unfinished(void)
 {
-	struct unfinished saved = { node_load(NODE_SAVED_OLD), node_load(NODE_SAVED_NEW) };
-	const struct unfinished none = { NULL, NULL };
+	struct unfinished saved = { node_load_conf(NODE_SAVED_OLD),
+				    node_load_conf(NODE_SAVED_NEW) };
+	char *present = node_load_conf(CTL_CONFIG);
+	bool fits = node_same(present, saved.old) || node_same(present, saved.new);
 
-	if (saved.old == NULL || saved.new == NULL)
-		return none;
-	if (!node_same(present, saved.old) && !node_same(present, saved.new))
-		return none;
-	return saved;
+	free(present);
+	if (fits && saved.old != NULL && saved.new != NULL)
+		return saved;
+	free(saved.old);
+	free(saved.new);
+	return (struct unfinished){ NULL, NULL };
+}
+
+bool change_is_unfinished(void)
+{
+	struct unfinished unfinished = change_find_unfinished();
+	bool found = unfinished.old != NULL;
+
+	free(unfinished.old);
+	free(unfinished.new);
+	return found;
 }
 
 void change_begin(struct conf *f)
@@ -37,7 +51,7 @@ void change_begin(struct conf *f)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "this node runs alone: first run 'qarbctl alone --undo'");
 	conf_load(f, NULL);
-	unfinished = change_find_unfinished(f->text);
+	unfinished = change_find_unfinished();
 	if (unfinished.old != NULL)
 		conf_begin(f, unfinished.old);
 	f->origin = strdup(f->text);
@@ -66,7 +80,7 @@ static bool change_is_empty(const struct change *change)
 static int change_define(struct change *change, const struct conf *f)
 {
 	const struct change_options *o = change->options;
-	const char *unfinished = change_find_unfinished(node_load(CTL_CONFIG)).new;
+	const char *unfinished = change_find_unfinished().new;
 	struct job *job = &change->job;
 
 	node_parse(&job->before, f->origin);

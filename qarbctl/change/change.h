@@ -22,6 +22,10 @@
 
 #include "qarbctl/change/local.h"
 
+/* Whether this node has a change that can be finished or undone. It prints nothing, and is false
+ * if the files cannot be read. */
+bool change_is_unfinished(void);
+
 /* Load the file to edit: corosync.conf, or after an unfinished change the file that was in force
  * before it. So the same command computes the same result again. */
 void change_begin(struct conf *f);

@@ -78,6 +78,19 @@ char *node_load(const char *path)
 	return text;
 }
 
+char *node_load_conf(const char *path)
+{
+	static struct config_items items;
+	char error[CONFIG_LINE_SIZE];
+	char *text = node_load(path);
+
+	if (text == NULL ||
+	    confile_parse(text, strlen(text), &items, error, sizeof(error)) == RC_OK)
+		return text;
+	free(text);
+	return NULL;
+}
+
 /* returns: whether the file has a version that can be raised. */
 static bool node_read_version(const char *text, uint64_t *version)
 {

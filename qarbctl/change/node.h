@@ -30,8 +30,11 @@ struct node_file {
 
 /* in: f, zero or parsed before. */
 void node_parse(struct node_file *f, const char *text);
-/* returns: the text of a file, which lasts until the program ends; NULL if it cannot be read. */
+/* returns: the text of a file, which the caller may free; NULL if it cannot be read. */
 char *node_load(const char *path);
+/* Like node_load(), but NULL also unless the file has the syntax of corosync.conf. The other
+ * functions end the program if they are given such a text. */
+char *node_load_conf(const char *path);
 /* returns: totem.config_version of a file, or 0 if it has none. */
 uint64_t node_version(const char *text);
 /* Whether two files are the same, except for totem.config_version. NULL equals nothing. */

@@ -287,6 +287,24 @@ static void an_unfinished_change_can_be_taken_back_on_another_node(void **state)
 	mock_here = 0;
 }
 
+static void a_change_is_unfinished_only_while_its_saved_files_fit(void **state)
+{
+	(void)state;
+	begin(two_node);
+	assert_false(change_is_unfinished());
+	mock->fault = FAULT_KILL;
+	mock->fault_at = 25;
+	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && change_is_unfinished());
+	mock_put(0, CTL_CONFIG, qdevice);
+	assert_false(change_is_unfinished());
+	mock_put(0, CTL_CONFIG, "totem {\n");
+	assert_false(change_is_unfinished());
+	mock_put(0, CTL_CONFIG, two_node);
+	assert_true(change_is_unfinished());
+	mock_put(0, NODE_SAVED_NEW, "}\n");
+	assert_false(change_is_unfinished());
+}
+
 /* The other two would wait for it after their initialisation. */
 static void there_is_no_way_back_to_an_arbiter_that_is_gone(void **state)
 {
@@ -513,6 +531,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(the_administrators_maintenance_mode_stays),
 		cmocka_unit_test(proxmox_gets_a_higher_version_also_for_the_undo),
 		cmocka_unit_test(an_unfinished_change_can_be_taken_back_on_another_node),
+		cmocka_unit_test(a_change_is_unfinished_only_while_its_saved_files_fit),
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
 		cmocka_unit_test(new_times_need_only_a_reload),
