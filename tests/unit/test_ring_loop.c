@@ -6,7 +6,8 @@ struct loop {
 	const char *what;
 	uint32_t nodes, rings;
 	uint32_t gap_percent; /* of token + consensus */
-	bool others_in_standby, others_unfit, maintenance, no_fencing, no_bridge, cold, granted;
+	bool others_in_standby, others_unfit, maintenance, no_fencing, no_bridge, cold;
+	bool others_poll; /* so they can give up their votes */
 	enum self_act act; /* of node 1, which forms a ring alone */
 	bool reported;
 };
@@ -36,7 +37,7 @@ static void prepare(struct lab *l, const struct loop *c)
 static void run_loop(struct lab *l, const struct loop *c, uint64_t ms)
 {
 	for (uint64_t end_ms = l->now_ms + ms; l->now_ms < end_ms; lab_run(l, 20)) {
-		for (uint32_t i = 1; i < l->count && !c->granted; i++) {
+		for (uint32_t i = 1; i < l->count && !c->others_poll; i++) {
 			struct event rejected = { .type = EVENT_POLL_DONE };
 
 			l->node[i].voter.registered = false;
@@ -55,7 +56,9 @@ static void only_the_side_that_would_lose_leaves(void **state)
 		{ "a short fault", 3, 3, 20, .act = SELF_NOTHING },
 		{ "separate faults", 3, 4, 250, .act = SELF_NOTHING },
 		{ "equal votes", 2, 5, 60, .reported = true },
-		{ "granted", 3, 5, 60, .granted = true, .reported = true },
+		/* The stronger side is awaited for one token + consensus, and no longer. */
+		{ "awaited", 3, 5, 60, .others_poll = true, .act = SELF_REBOOT, .reported = true },
+		{ "granted", 3, 5, 180, .others_poll = true, .reported = true },
 		{ "standby", 3, 5, 60, .others_in_standby = true, .reported = true },
 		{ "unfit", 3, 5, 60, .others_unfit = true, .reported = true },
 		{ "maintenance", 3, 5, 60, .maintenance = true, .reported = true },
