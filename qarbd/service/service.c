@@ -98,7 +98,7 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 		counter = "check-lines";
 	} else if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1) {
 		counter = strcat(name, "-restarts");
-	} else if (strncmp(r->text, "cannot start", 12) == 0) {
+	} else if (r->failed_start) {
 		counter = "failed-starts";
 	}
 	if (counter == NULL || throttle_take(&s->m->logged.throttle, arbiter, throttle_key(r->text),
@@ -187,12 +187,13 @@ static bool service_start(struct service *s)
 
 	s->loop = qb_loop_create();
 	if (s->loop == NULL) {
-		log_err("cannot start qarbd-service: no event loop: %s", strerror(errno));
+		log_failed_start("cannot start qarbd-service: no event loop: %s", strerror(errno));
 		return false;
 	}
 	recorder_open(m);
 	if (cluster_start(m) != RC_OK) {
-		log_err("cannot start qarbd-service: cannot create the thread for corosync (out of "
+		log_failed_start(
+			"cannot start qarbd-service: cannot create the thread for corosync (out of "
 			"memory, or too many processes)");
 		return false;
 	}
@@ -200,7 +201,7 @@ static bool service_start(struct service *s)
 	    qb_loop_poll_add(s->loop, QB_LOOP_MED, m->wake_fd[PROC_SERVICE], POLLIN, s,
 			     service_on_wake) != 0 ||
 	    qb_loop_poll_add(s->loop, QB_LOOP_HIGH, m->life_fd, POLLIN, s, service_on_wake) != 0) {
-		log_err("cannot start qarbd-service: out of memory or file descriptors");
+		log_failed_start("cannot start qarbd-service: out of memory or file descriptors");
 		return false;
 	}
 	return true;

@@ -22,16 +22,13 @@ void log_init_thread(uint32_t source)
 	log_source = source;
 }
 
-void log_at(enum log_level level, const char *format, ...)
+__attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, bool failed_start,
+							  const char *format, va_list ap)
 {
-	struct log_record r = { .level = (uint32_t)level };
+	struct log_record r = { .level = (uint32_t)level, .failed_start = failed_start };
 	uint32_t source = log_source < PROC_SOURCES ? log_source : log_source_process;
-	va_list ap;
-	int n;
+	int n = vsnprintf(r.text, sizeof(r.text), format, ap);
 
-	va_start(ap, format);
-	n = vsnprintf(r.text, sizeof(r.text), format, ap);
-	va_end(ap);
 	if (n < 0)
 		return;
 	if (log_shm == NULL) {
@@ -49,4 +46,22 @@ void log_at(enum log_level level, const char *format, ...)
 	while (MUTANT(logging_blocks) && source != PROC_SERVICE &&
 	       queue_waiting(&log_shm->log_lines[source].queue) != 0)
 		clock_sleep_ms(1);
+}
+
+void log_at(enum log_level level, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	log_put(level, false, format, ap);
+	va_end(ap);
+}
+
+void log_failed_start(const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	log_put(LEVEL_ERR, true, format, ap);
+	va_end(ap);
 }

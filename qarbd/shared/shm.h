@@ -109,6 +109,7 @@ struct hello_record {
 struct log_record {
 	uint64_t now_ms;
 	uint32_t level;
+	bool failed_start; /* such lines repeat while a resource is exhausted */
 	char text[SHM_LOG_SIZE];
 };
 

@@ -72,7 +72,7 @@ static void children_log_failed_start(struct children *c, uint32_t id, int error
 
 	(void)snprintf(line, sizeof(line), "cannot start %s: %s; trying again", name,
 		       strerror(error));
-	log_err("%s", line);
+	log_failed_start("%s", line);
 	/* Without the service, no process writes the queued log lines. */
 	if (id != PROC_SERVICE || now < c->next_log_ms)
 		return;
