@@ -16,8 +16,10 @@ static const uint64_t SEQUENCE_SKIP = UINT64_C(16) * SEQUENCE_RANGE;
  * daemon's start number is above all sequence numbers of earlier runs. */
 static const uint64_t SEQUENCE_HEALED = UINT64_C(1) << 40;
 
-static void refuse_arbiter(struct step *st, struct arbiter *s, enum log_event_id id)
+static void refuse_arbiter(struct step *st, struct arbiter *s, enum log_event_id id,
+			   enum arbiter_failure why)
 {
+	s->out_why = why;
 	step_log_arbiter(st, s, id, st->a->own_slot);
 	node_drop_arbiter(st->a, s);
 }
@@ -109,7 +111,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 		same = true;
 	}
 	if (!same) {
-		refuse_arbiter(st, s, LOG_SLOT_FOREIGN);
+		refuse_arbiter(st, s, LOG_SLOT_FOREIGN, FAILURE_SLOT_IN_USE);
 		return true;
 	}
 	if (!RULE(an_earlier_life_is_taken_over) && without_adoption(a, newest))
@@ -310,7 +312,7 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	}
 	if (r->rc != RC_OK || (r->slot.node_id != a->node_id &&
 			       !blocks_unwritten(a, &a->map, &r->slot, a->own_slot))) {
-		refuse_arbiter(st, s, LOG_SLOT_LOST);
+		refuse_arbiter(st, s, LOG_SLOT_LOST, FAILURE_SLOT_CORRUPT);
 		return;
 	}
 	s->sequence = r->slot.sequence;

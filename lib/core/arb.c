@@ -100,8 +100,10 @@ static void take_read(struct step *st, struct arbiter *s, const struct event_io 
 	case READ_SLOT_LOST:
 		step_log_arbiter(st, s, LOG_NO_SLOT, a->node_id);
 		for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
-			if (a->arbiter[i].phase == DISK_BEATING)
-				node_drop_arbiter(a, &a->arbiter[i]);
+			if (a->arbiter[i].phase != DISK_BEATING)
+				continue;
+			a->arbiter[i].out_why = FAILURE_SLOT_TAKEN;
+			node_drop_arbiter(a, &a->arbiter[i]);
 		}
 		break;
 	case READ_CYCLE_DONE:

@@ -51,6 +51,7 @@ struct shown {
 
 struct arbiter {
 	enum disk_phase phase;
+	enum arbiter_failure out_why; /* for status: why the phase is DISK_OUT */
 	struct disk_facts facts;
 	enum cycle_phase io;
 	enum read_purpose purpose; /* why the outstanding read was started */
@@ -59,7 +60,7 @@ struct arbiter {
 	bool own_older;	  /* the last read showed an outdated block in this node's slot */
 	bool read_faulty; /* the last read failed, or had a slot that did not verify */
 	bool lost_logged;
-	bool foreign; /* for status: it is out of use because it does not belong to the set */
+	bool shows_corrupt;	   /* for status: read_faulty was last set by such a slot */
 	uint8_t rolled_back_reads; /* consecutive reads that showed an outdated block */
 	uint8_t copy_complete;	   /* the copy with the newest block that is known to be complete */
 	uint64_t round;		   /* the round whose block was written last */

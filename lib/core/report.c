@@ -74,13 +74,30 @@ static enum reach peer_reach(const struct arb *a, const struct arbiter *at, uint
 	return a->now_ms >= at->ready_ms + a->policy.dead_ms ? REACH_SILENT : REACH_UNKNOWN;
 }
 
+/* What the content of an arbiter shows to be wrong. Only its worker knows why a request fails. */
+static enum arbiter_failure slot_failure(const struct arb *a, const struct arbiter *at)
+{
+	if (at->phase == DISK_OUT)
+		return at->out_why;
+	if (at->not_shared)
+		return FAILURE_NOT_SHARED;
+	if (at->rolled_back_reads > 1)
+		return FAILURE_OLDER_STATE;
+	if (!at->read_faulty)
+		return FAILURE_NONE;
+	if (at->phase == DISK_ADOPTING && a->own_slot == SLOT_NONE && at->answered_ms != 0)
+		return FAILURE_NO_SLOT;
+	return at->shows_corrupt ? FAILURE_SLOT_CORRUPT : FAILURE_NONE;
+}
+
 /* Report one arbiter, and with it the register and the decision, which all arbiters share. */
 static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64_t now_ms,
 			   struct disk_status *s)
 {
 	s->phase = at->phase;
 	s->shared = !at->not_shared;
-	s->foreign = at->foreign;
+	s->failure = slot_failure(a, at);
+	s->foreign = s->failure == FAILURE_OTHER_SET;
 	s->idle = at->phase == DISK_BEATING && !at->not_shared && !arbiter_lost(a, at) &&
 		  at->io == CYCLE_IDLE && now_ms - at->cycle_begin_ms > a->policy.hold_ms;
 	s->beats = a->round.own.beats;

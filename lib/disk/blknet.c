@@ -12,12 +12,18 @@ enum {
 static struct witness blknet_witness;
 static bool blknet_in_use;
 static char blknet_text[WITNESS_WHY_SIZE];
+static enum arbiter_failure blknet_code;
 static const char *blknet_keys = CREDENTIALS_DIR;
 static const struct config *blknet_config;
 
 const char *blknet_why(void)
 {
 	return blknet_text;
+}
+
+enum arbiter_failure blknet_failure(void)
+{
+	return blknet_code;
 }
 
 void blknet_use_keys(const char *dir)
@@ -30,8 +36,9 @@ void blknet_use_config(const struct config *c)
 	blknet_config = c;
 }
 
-static enum rc blknet_fault(enum rc rc, const char *why)
+static enum rc blknet_fault(enum rc rc, enum arbiter_failure failure, const char *why)
 {
+	blknet_code = failure;
 	(void)snprintf(blknet_text, sizeof(blknet_text), "%s", why);
 	return rc;
 }
@@ -84,22 +91,26 @@ enum rc blknet_open(const char *path, enum export_role role, int *fd)
 
 	*fd = -1;
 	if (blknet_in_use)
-		return blknet_fault(RC_IO, "only one witness can be open at a time");
+		return blknet_fault(RC_IO, FAILURE_OTHER, "only one witness can be open at a time");
 	if (why != NULL)
-		return blknet_fault(RC_SYNTAX, why);
+		return blknet_fault(RC_SYNTAX, FAILURE_OTHER, why);
 	if (a.export[0] == 0)
-		return blknet_fault(RC_SYNTAX, "the export is missing: use witness:HOST/EXPORT");
+		return blknet_fault(RC_SYNTAX, FAILURE_OTHER,
+				    "the export is missing: use witness:HOST/EXPORT");
 	witness_resolve(&a, &hosts);
 	if (hosts.count == 0)
-		return blknet_fault(RC_NOTFOUND, hosts.why);
+		return blknet_fault(RC_NOTFOUND, hosts.failure, hosts.why);
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
 	key_file = blknet_find_arbiter(&a);
-	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text))
+	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text)) {
+		blknet_code = credentials.failure;
 		return RC_REFUSED;
+	}
 	rc = witness_connect(&blknet_witness, &params);
 	if (rc != RC_OK)
-		return blknet_fault(rc, blknet_witness.why);
+		return blknet_fault(rc, blknet_witness.failure, blknet_witness.why);
 	blknet_text[0] = 0;
+	blknet_code = FAILURE_NONE;
 	blknet_in_use = true;
 	*fd = BLKNET_FD;
 	return RC_OK;
@@ -121,5 +132,7 @@ enum rc blknet_transfer(int part, struct transfer t)
 	if (rc == RC_TIMEOUT)
 		witness_close(&blknet_witness);
 	blknet_text[0] = 0;
-	return rc == RC_OK ? RC_OK : blknet_fault(RC_IO, blknet_witness.why);
+	blknet_code = FAILURE_NONE;
+	return rc == RC_OK ? RC_OK
+			   : blknet_fault(RC_IO, blknet_witness.failure, blknet_witness.why);
 }

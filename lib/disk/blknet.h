@@ -22,6 +22,8 @@ RC_MUST_CHECK enum rc blknet_transfer(int part, struct transfer t);
 
 /* returns: the error message of the last call; empty if the call succeeded. */
 const char *blknet_why(void);
+/* returns: the code of that error, or FAILURE_NONE. */
+enum arbiter_failure blknet_failure(void);
 
 /* Use the key and the host names that this configuration has for a witness. It is not copied. */
 void blknet_use_config(const struct config *c);

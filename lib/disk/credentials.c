@@ -60,14 +60,17 @@ bool credentials_load(struct credentials *c, const char *dir, const char *key_fi
 	(void)snprintf(c->path, sizeof(c->path), "%s", key_file);
 	for (uint32_t i = 0; i < a->host_count && !own; i++)
 		own = find_key_file(c, dir, a->host[i]);
-	if (own || find_key_file(c, dir, "keys"))
+	if (own || find_key_file(c, dir, "keys")) {
+		c->failure = FAILURE_BAD_KEY;
 		(void)keyfile_read(c->path, take_first_key, c, c->flaw);
-	else
+	} else {
+		c->failure = FAILURE_NO_KEY;
 		(void)snprintf(
 			c->flaw, sizeof(c->flaw),
 			"no keys in %.100s: put the key from the witness there, as %s.psk or "
 			"keys.psk",
 			dir, a->host[0]);
+	}
 	if (c->key.size != 0)
 		return true;
 	(void)snprintf(ca, sizeof(ca), "%s/ca-cert.pem", dir);
@@ -76,6 +79,7 @@ bool credentials_load(struct credentials *c, const char *dir, const char *key_fi
 		return false;
 	}
 	c->flaw[0] = 0;
+	c->failure = FAILURE_BAD_CERTIFICATE;
 	(void)snprintf(c->path, sizeof(c->path), "%s", dir);
 	return check_certificates(dir, why);
 }

@@ -15,32 +15,46 @@
 /* A connection that has carried less than this may not have needed a packet of full size yet. */
 enum { DIAGNOSE_SMALL_BYTES = 4096 };
 
-const char *diagnose_lookup(const char *host, int error)
+static struct diagnosis found(enum arbiter_failure failure, const char *text)
 {
-	if (error == EAI_NONAME && strchr(host, ':') != NULL)
-		return strchr(host, '%') != NULL
-			       ? "not a link-local address with a network interface of this node"
-			       : "not a valid IPv6 address";
-	if (error == EAI_NONAME || error == EAI_NODATA)
-		return "no such name";
-	return error == EAI_AGAIN ? "the name service does not answer" : gai_strerror(error);
+	return (struct diagnosis){ failure, text };
 }
 
-const char *diagnose_connect(const char *address, int error)
+struct diagnosis diagnose_lookup(const char *host, int error)
+{
+	if (error == EAI_NONAME && strchr(host, ':') != NULL && strchr(host, '%') != NULL)
+		return found(FAILURE_NO_ROUTE,
+			     "not a link-local address with a network interface of this node");
+	if (error == EAI_NONAME && strchr(host, ':') != NULL)
+		return found(FAILURE_NO_NAME, "not a valid IPv6 address");
+	if (error == EAI_NONAME || error == EAI_NODATA)
+		return found(FAILURE_NO_NAME, "no such name");
+	if (error == EAI_AGAIN)
+		return found(FAILURE_NO_NAME, "the name service does not answer");
+	return found(FAILURE_NO_NAME, gai_strerror(error));
+}
+
+struct diagnosis diagnose_connect(const char *address, int error)
 {
 	if (error == ECONNREFUSED)
-		return "connection refused, so no witness is listening; check host and port";
+		return found(FAILURE_NOT_LISTENING,
+			     "connection refused, so no witness is listening; check host and port");
 	if (error == ETIMEDOUT)
-		return "no answer: check host and port, and the firewalls";
+		return found(FAILURE_NO_ANSWER,
+			     "no answer: check host and port, and the firewalls");
 	if (error == ENETUNREACH || error == EADDRNOTAVAIL)
-		return "this node has no route to that network";
+		return found(FAILURE_NO_ROUTE, "this node has no route to that network");
 	if (error == EHOSTUNREACH)
-		return "no route to the host: it is off, or a firewall rejects the port";
+		return found(FAILURE_NO_ANSWER,
+			     "no route to the host: it is off, or a firewall rejects the port");
 	if (error == EACCES || error == EPERM)
-		return "a firewall or a security policy forbids the connection";
+		return found(FAILURE_NO_ROUTE,
+			     "a firewall or a security policy forbids the connection");
 	if (error == EINVAL && strncmp(address, "fe80:", 5) == 0)
-		return "a link-local address needs its network interface, as in fe80::1%eth0";
-	return strerror(error);
+		return found(
+			FAILURE_NO_ROUTE,
+			"a link-local address needs its network interface, as in fe80::1%eth0");
+	return found(FAILURE_OTHER, strerror(error));
 }
 
 bool diagnose_heard(int fd)
@@ -52,69 +66,84 @@ bool diagnose_heard(int fd)
 	       tcp.tcpi_bytes_received != 0;
 }
 
-const char *diagnose_silence(int fd)
+struct diagnosis diagnose_silence(int fd)
 {
 	struct tcp_info tcp = { 0 };
 	uint32_t memory[SK_MEMINFO_VARS] = { 0 };
 	socklen_t size = sizeof(tcp);
 
 	if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &tcp, &size) != 0)
-		return "no answer in time";
+		return found(FAILURE_NO_ANSWER, "no answer in time");
 	if (tcp.tcpi_bytes_received == 0)
-		return "no answer in time, although the port is open: the witness hangs, or this "
-		       "is another service";
+		return found(
+			FAILURE_NO_ANSWER,
+			"no answer in time, although the port is open: the witness hangs, or this "
+			"is another service");
 	/* One side holds packets that are out of order, and the gap before them does not close. */
 	size = sizeof(memory);
 	(void)getsockopt(fd, SOL_SOCKET, SO_MEMINFO, memory, &size);
 	if (tcp.tcpi_sacked != 0 ||
 	    (tcp.tcpi_rcv_ooopack != 0 && memory[SK_MEMINFO_RMEM_ALLOC] != 0))
-		return "no answer in time: small packets arrive, but large ones are lost; check "
-		       "the MTU of the path";
+		return found(
+			FAILURE_LARGE_PACKETS,
+			"no answer in time: small packets arrive, but large ones are lost; check "
+			"the MTU of the path");
 	if (tcp.tcpi_bytes_received < DIAGNOSE_SMALL_BYTES && tcp.tcpi_unacked == 0)
-		return "no answer in time on a new connection: check the load of the witness, and "
-		       "the MTU of the path";
-	return "no answer in time";
+		return found(
+			FAILURE_NO_ANSWER,
+			"no answer in time on a new connection: check the load of the witness, and "
+			"the MTU of the path");
+	return found(FAILURE_NO_ANSWER, "no answer in time");
 }
 
 enum login { ANY, KEY, CERTIFICATE };
 
 /* nbdkit sends no TLS alert, so the cause follows from the step at which it hangs up. libnbd names
- * the last handshake messages as (received/sent): 1 is our hello, and 2 is the server's. */
+ * the last handshake messages as (received/sent): 1 is our hello, and 2 is the server's.
+ * libnbd has no codes for these errors, so this table is where its texts become ours. */
 static const struct {
 	const char *part; /* of libnbd's error */
 	enum login login;
+	enum arbiter_failure failure;
 	const char *meaning;
 } causes[] = {
-	{ "server requires TLS", ANY, "the witness requires TLS: remove tls: off" },
-	{ "refused TLS", ANY,
+	{ "server requires TLS", ANY, FAILURE_TLS_DIFFERS,
+	  "the witness requires TLS: remove tls: off" },
+	{ "refused TLS", ANY, FAILURE_TLS_DIFFERS,
 	  "the witness runs without TLS: use tls: off, or start it without --tls=off" },
-	{ "magic", ANY, "the server is not a witness: check host and port" },
-	{ "opt_go", ANY, "the witness refuses the export: see its log" },
-	{ "NBD_OPT_GO", ANY, "the witness refuses the export: see its log" },
-	{ "server disconnected", ANY, "the server closed the connection: see its log" },
-	{ "psk_set_client", KEY, "this node's key is shorter than 8 digits" },
-	{ "Insufficient credentials", KEY,
+	{ "magic", ANY, FAILURE_NOT_A_WITNESS, "the server is not a witness: check host and port" },
+	{ "opt_go", ANY, FAILURE_REFUSED, "the witness refuses the export: see its log" },
+	{ "NBD_OPT_GO", ANY, FAILURE_REFUSED, "the witness refuses the export: see its log" },
+	{ "server disconnected", ANY, FAILURE_REFUSED,
+	  "the server closed the connection: see its log" },
+	{ "psk_set_client", KEY, FAILURE_BAD_KEY, "this node's key is shorter than 8 digits" },
+	{ "Insufficient credentials", KEY, FAILURE_BAD_KEY,
 	  "the witness uses certificates, but this node has a key" },
-	{ "(-1/1)", KEY, "the witness rejects this node's key as unknown or wrong" },
-	{ "x509_trust_file", CERTIFICATE, "this node's ca-cert.pem is invalid" },
-	{ "x509_crl_file", CERTIFICATE, "this node's ca-crl.pem is invalid" },
-	{ "x509_key_file", CERTIFICATE,
+	{ "(-1/1)", KEY, FAILURE_BAD_KEY,
+	  "the witness rejects this node's key as unknown or wrong" },
+	{ "x509_trust_file", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
+	  "this node's ca-cert.pem is invalid" },
+	{ "x509_crl_file", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
+	  "this node's ca-crl.pem is invalid" },
+	{ "x509_key_file", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
 	  "this node's client-cert.pem and client-key.pem are invalid, or are not a pair" },
-	{ "(2/1)", CERTIFICATE, "the witness uses keys, but this node has a certificate" },
-	{ "gnutls_record_", CERTIFICATE,
+	{ "(2/1)", CERTIFICATE, FAILURE_BAD_KEY,
+	  "the witness uses keys, but this node has a certificate" },
+	{ "gnutls_record_", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
 	  "the witness rejects this node's certificate: it is from another CA, revoked, or not "
 	  "valid yet" },
 };
 
-bool diagnose_handshake(const char *error, const char *fault, const struct credentials *c,
-			char *why)
+enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
+					const struct credentials *c, char *why, bool *rejected)
 {
 	enum login login = c == NULL ? ANY : c->key.size != 0 ? KEY : CERTIFICATE;
 	const char *call = strstr(error, ": "); /* the name of libnbd's function is of no use */
 
 	if (fault != NULL) {
 		(void)snprintf(why, WITNESS_WHY_SIZE, "the certificate of the witness %s", fault);
-		return true;
+		*rejected = true;
+		return FAILURE_BAD_CERTIFICATE;
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(causes); i++) {
 		if (strstr(error, causes[i].part) == NULL ||
@@ -126,11 +155,13 @@ bool diagnose_handshake(const char *error, const char *fault, const struct crede
 			(void)snprintf(why, WITNESS_WHY_SIZE, "%s (%.150s)%s%.140s",
 				       causes[i].meaning, c->path, c->flaw[0] != 0 ? "; " : "",
 				       c->flaw);
-		return causes[i].login != ANY;
+		*rejected |= causes[i].login != ANY;
+		return causes[i].failure;
 	}
 	(void)snprintf(why, WITNESS_WHY_SIZE, "the handshake failed: %.300s",
 		       call != NULL ? call + 2 : error);
-	return strstr(error, "gnutls") != NULL;
+	*rejected |= strstr(error, "gnutls") != NULL;
+	return FAILURE_OTHER;
 }
 
 bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned)

@@ -6,7 +6,6 @@
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
@@ -149,9 +148,10 @@ void witness_send(struct witness *w, struct witness_request *request)
 
 /* ---- replies ---- */
 
-static enum rc explain_with(struct witness *w, enum rc rc, const char *why)
+static enum rc explain_with(struct witness *w, enum rc rc, enum arbiter_failure failure,
+			    const char *why)
 {
-	(void)snprintf(w->why, sizeof(w->why), "%s", why);
+	witness_explain(w, failure, "%s", why);
 	return rc;
 }
 
@@ -160,7 +160,7 @@ static enum rc explain_storage(struct witness *w, enum storage_state state, cons
 {
 	if (w->storage == STORAGE_WORKS)
 		w->storage = state;
-	return explain_with(w, RC_IO, why);
+	return explain_with(w, RC_IO, FAILURE_WITNESS_STORAGE, why);
 }
 
 /* A witness of release 0.3.0 or earlier also sends EPERM if its storage is read-only.
@@ -169,16 +169,17 @@ static enum rc explain_refusal(struct witness *w, int error)
 {
 	if (error == ESHUTDOWN)
 		return explain_with(
-			w, RC_GONE,
+			w, RC_GONE, FAILURE_REFUSED,
 			"the witness closed the session: this node has connected again, "
 			"or the disk was replaced");
 	if (error == EINVAL)
-		return explain_with(w, RC_REFUSED, "the witness refuses the block: see its log");
+		return explain_with(w, RC_REFUSED, FAILURE_REFUSED,
+				    "the witness refuses the block: see its log");
 	if (error == EPERM && w->role == EXPORT_NODE)
 		return explain_storage(w, STORAGE_READ_ONLY,
 				       "the storage of the witness is read-only: see its log");
 	if (error == EPERM)
-		return explain_with(w, RC_REFUSED,
+		return explain_with(w, RC_REFUSED, FAILURE_REFUSED,
 				    "the witness refuses the write: its log says whether a disk is "
 				    "in the way or its storage is read-only");
 	if (error == ENOSPC)
@@ -187,7 +188,8 @@ static enum rc explain_refusal(struct witness *w, int error)
 	if (error == EIO)
 		return explain_storage(w, STORAGE_FAILS,
 				       "the storage of the witness has failed: see its log");
-	return explain_with(w, RC_IO, "the witness cannot read or write its file");
+	return explain_with(w, RC_IO, FAILURE_WITNESS_STORAGE,
+			    "the witness cannot read or write its file");
 }
 
 /* in: sent, a read that has succeeded. */
@@ -209,8 +211,8 @@ static void take_storage_state(struct witness *w, struct transfer sent)
 /* in: error, an errno, or 0 if the witness has closed the connection. */
 static enum rc explain_break(struct witness *w, int error)
 {
-	(void)snprintf(w->why, sizeof(w->why), "the connection is broken: %s",
-		       error != 0 ? strerror(error) : "closed by the witness");
+	witness_explain(w, FAILURE_NO_ANSWER, "the connection is broken: %s",
+			error != 0 ? strerror(error) : "closed by the witness");
 	return RC_GONE;
 }
 
@@ -276,9 +278,10 @@ enum rc witness_wait(struct witness *w, uint32_t timeout_ms)
 			break;
 	}
 	if (rc == RC_TIMEOUT) {
+		struct diagnosis cause = diagnose_silence(nbd_aio_get_fd(w->nbd));
+
 		look_at_path(w, now_ms);
-		(void)snprintf(w->why, sizeof(w->why), "%s",
-			       diagnose_silence(nbd_aio_get_fd(w->nbd)));
+		witness_explain(w, cause.failure, "%s", cause.text);
 	} else if (rc == RC_GONE) {
 		witness_abort(w->nbd);
 		w->nbd = NULL;

@@ -10,6 +10,7 @@
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdarg.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
@@ -35,6 +36,16 @@ enum {
 	HANDSHAKE_WAIT_US = 50000, /* how long one read may block before libnbd retries it */
 	HANDSHAKE_STACK_SIZE = 512 * 1024,
 };
+
+void witness_explain(struct witness *w, enum arbiter_failure failure, const char *format, ...)
+{
+	va_list ap;
+
+	w->failure = failure;
+	va_start(ap, format);
+	(void)vsnprintf(w->why, sizeof(w->why), format, ap);
+	va_end(ap);
+}
 
 /* ---- names ---- */
 
@@ -68,6 +79,7 @@ void witness_resolve(const struct witness_address *a, struct witness_hosts *host
 		uint32_t room = WITNESS_ADDRESSES_MAX - (a->host_count - 1 - i);
 		char text[WITNESS_ADDRESS_SIZE];
 		struct addrinfo *list = NULL;
+		struct diagnosis cause;
 		int error = getaddrinfo(a->host[i], NULL, &hints, &list);
 
 		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next) {
@@ -79,8 +91,10 @@ void witness_resolve(const struct witness_address *a, struct witness_hosts *host
 			freeaddrinfo(list);
 			continue;
 		}
+		cause = diagnose_lookup(a->host[i], error);
+		hosts->failure = cause.failure;
 		(void)snprintf(hosts->why, sizeof(hosts->why), "host %s: %s", a->host[i],
-			       diagnose_lookup(a->host[i], error));
+			       cause.text);
 		for (uint32_t k = 0; k < known.count; k++) {
 			if (known.host[k] == i)
 				hosts_add(hosts, i, known.address[k], room);
@@ -113,7 +127,7 @@ struct dial {
 	int key_fd;  /* a file in memory with only our key, because libnbd's parser is strict */
 	int done_fd; /* signalled by handshakes */
 	uint64_t end_ms;
-	const char *unreachable[WITNESS_ADDRESSES_MAX]; /* why TCP failed; NULL: it has not */
+	struct diagnosis unreachable[WITNESS_ADDRESSES_MAX]; /* why TCP failed, if it has */
 	uint32_t why_of; /* the attempt that w->why is about, or ATTEMPTS_MAX */
 	struct attempt attempt[ATTEMPTS_MAX];
 };
@@ -195,15 +209,16 @@ static void drop_attempt(struct attempt *a)
 	a->nbd = NULL;
 }
 
-/* Give up the address of attempt i.  in: why, the error after TCP was established, or NULL. */
-static void fail_address(struct dial *d, uint32_t i, const char *why)
+/* Give up the address of attempt i.  in: cause, the error after TCP was established, if any. */
+static void fail_address(struct dial *d, uint32_t i, struct diagnosis cause)
 {
 	/* Always report the first of the addresses, so that repeated errors have the same text and
 	 * are logged only once. */
-	if (why != NULL && i < d->why_of) {
+	if (cause.failure != FAILURE_NONE && i < d->why_of) {
 		d->why_of = i;
-		(void)snprintf(d->w->why, sizeof(d->w->why), "%s port %u: %s",
-			       d->params->hosts->address[i / 2], d->params->address->port, why);
+		witness_explain(d->w, cause.failure, "%s port %u: %s",
+				d->params->hosts->address[i / 2], d->params->address->port,
+				cause.text);
 	}
 	drop_attempt(&d->attempt[i]);
 	drop_attempt(&d->attempt[i ^ 1]);
@@ -292,7 +307,7 @@ static void begin_handshake(struct dial *d, uint32_t i)
 		d->unreachable[i / 2] = diagnose_connect(address, error);
 		if (error == EHOSTUNREACH)
 			d->w->no_route_ms[i / 2] = clock_now_ms() + WITNESS_NO_ROUTE_MS;
-		fail_address(d, i, NULL);
+		fail_address(d, i, (struct diagnosis){ FAILURE_NONE, "" });
 		return;
 	}
 	drop_attempt(&d->attempt[i ^ 1]);
@@ -301,7 +316,9 @@ static void begin_handshake(struct dial *d, uint32_t i)
 	set_names(d->params->address, address, &a->check);
 	a->done_fd = d->done_fd;
 	if (!start_thread(a))
-		fail_address(d, i, "cannot start a thread for the connection");
+		fail_address(d, i,
+			     (struct diagnosis){ FAILURE_OTHER,
+						 "cannot start a thread for the connection" });
 }
 
 /* returns: whether the witness has accepted the connection. */
@@ -311,15 +328,18 @@ static bool end_handshake(struct dial *d, uint32_t i)
 	const struct credentials *c = d->params->address->tls ? d->params->credentials : NULL;
 	bool certificates = c != NULL && c->key.size == 0;
 	char why[WITNESS_WHY_SIZE];
+	struct diagnosis cause = { .text = why };
 	struct witness *w = d->w;
 
 	w->heard |= diagnose_heard(a->fd);
 	if (!join_thread(a)) {
-		w->rejected |= diagnose_handshake(a->why, a->check.fault, c, why);
+		cause.failure = diagnose_handshake(a->why, a->check.fault, c, why, &w->rejected);
 	} else if (certificates && !a->check.passed) {
-		(void)snprintf(why, sizeof(why), "the certificate of the witness was not checked");
+		cause.failure = FAILURE_BAD_CERTIFICATE;
+		cause.text = "the certificate of the witness was not checked";
 	} else if (diagnose_refusal(a->nbd, why, &w->banned)) {
 		/* All addresses lead to the same witness, so this is the answer for all of them. */
+		cause.failure = w->banned ? FAILURE_BANNED : FAILURE_REFUSED;
 		w->rejected = true;
 		d->why_of = ATTEMPTS_MAX;
 		d->end_ms = 0;
@@ -328,7 +348,7 @@ static bool end_handshake(struct dial *d, uint32_t i)
 	} else {
 		return true;
 	}
-	fail_address(d, i, why);
+	fail_address(d, i, cause);
 	return false;
 }
 
@@ -397,7 +417,7 @@ static bool try_all(struct dial *d)
 }
 
 /* A server that has answered tells most, and then one that has at least accepted the connection.
- * If there is neither, each address may have its own cause. */
+ * If there is neither, each address may have its own cause, and the first one gives the code. */
 static void explain_failure(struct dial *d)
 {
 	const struct witness_hosts *hosts = d->params->hosts;
@@ -411,13 +431,16 @@ static void explain_failure(struct dial *d)
 	if (w->why[0] != 0)
 		return;
 	for (uint32_t i = 0; i < hosts->count && at < sizeof(w->why); i++) {
-		const char *why = d->unreachable[i];
+		struct diagnosis cause = d->unreachable[i];
 		int silence = clock_now_ms() < w->no_route_ms[i] ? EHOSTUNREACH : ETIMEDOUT;
 
+		if (cause.failure == FAILURE_NONE)
+			cause = diagnose_connect("", silence);
+		if (i == 0)
+			w->failure = cause.failure;
 		at += (size_t)snprintf(w->why + at, sizeof(w->why) - at, "%s%s port %u: %s",
 				       i == 0 ? "" : "; ", hosts->address[i],
-				       d->params->address->port,
-				       why != NULL ? why : diagnose_connect("", silence));
+				       d->params->address->port, cause.text);
 	}
 }
 
@@ -448,6 +471,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	 * SIGPIPE. */
 	(void)signal(SIGPIPE, SIG_IGN);
 	w->why[0] = 0;
+	w->failure = FAILURE_NONE;
 	w->nbd = NULL;
 	w->exchange = NULL;
 	w->role = params->name->role;
@@ -456,7 +480,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	if (open_descriptors(&d))
 		ending = try_all(&d);
 	else
-		(void)snprintf(w->why, sizeof(w->why), "cannot connect: %s", strerror(errno));
+		witness_explain(w, FAILURE_OTHER, "cannot connect: %s", strerror(errno));
 	if (w->nbd == NULL)
 		explain_failure(&d);
 	for (uint32_t i = 0; i < ATTEMPTS_MAX; i++)

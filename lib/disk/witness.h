@@ -7,6 +7,7 @@
 #define QARB_DISK_WITNESS_H
 
 #include "disk/mirror.h"
+#include "model/failure.h"
 #include "model/storage_state.h"
 #include "sys/keyfile.h"
 #include "wire/exportname.h"
@@ -21,6 +22,7 @@ struct credentials {
 	char path[CREDENTIALS_PATH_SIZE]; /* the key file, or the directory of the certificates */
 	struct keyfile_key key;		  /* size 0: certificates */
 	char flaw[KEYFILE_WHY_SIZE];	  /* an invalid line after the key, or empty */
+	enum arbiter_failure failure;	  /* if credentials_load() has failed */
 };
 
 /* Use the first of these that exists: key_file, HOST.psk for each host of the address, keys.psk,
@@ -42,6 +44,7 @@ struct witness_hosts {
 	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
 	uint32_t host[WITNESS_ADDRESSES_MAX]; /* the index of the host that has this address */
 	char why[WITNESS_WHY_SIZE];	      /* if count is 0 */
+	enum arbiter_failure failure;	      /* likewise */
 };
 
 struct witness_params {
@@ -64,9 +67,10 @@ struct exchange;
 struct nbd_handle;
 
 struct witness {
-	struct nbd_handle *nbd;	    /* NULL: not connected */
-	char why[WITNESS_WHY_SIZE]; /* error message of the last call */
-	bool heard;		    /* while connecting: a server answered, even if it refused */
+	struct nbd_handle *nbd;	      /* NULL: not connected */
+	char why[WITNESS_WHY_SIZE];   /* error message of the last call */
+	enum arbiter_failure failure; /* its code */
+	bool heard;		      /* while connecting: a server answered, even if it refused */
 	bool rejected; /* while connecting: other credentials might have been accepted */
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
 	enum export_role role;
@@ -76,6 +80,10 @@ struct witness {
 	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */
 	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
+
+/* Set w->failure and w->why. */
+void witness_explain(struct witness *w, enum arbiter_failure failure, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
 
 /* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails. */
 void witness_resolve(const struct witness_address *a, struct witness_hosts *hosts);

@@ -5,6 +5,7 @@
 
 #include "model/action.h"
 #include "model/config.h"
+#include "model/failure.h"
 #include "model/status_fields.h"
 
 /* Shown instead of the name if another quorum device was registered with an empty name. */

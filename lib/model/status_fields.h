@@ -162,6 +162,10 @@
 	  "closed: not in use. adopting: taking over this node's slot. beating: open, even if it " \
 	  "does not answer (see usable). out: not used until the daemon restarts.") \
 	X(OUTPUT, "open", rc_text(s->disk[i].rc), "ok, or why the arbiter cannot be opened.") \
+	X(BYTE, 22, 10, enum arbiter_failure, failure, FAILURE_COUNT - 1) /* in the slots */ \
+	X(OUTPUT, "failure", FIELD_WORD(arbiter_failure_words, status_failure(s, i)), \
+	  "Why this node cannot use the arbiter. none: it can, or it is only starting to.") \
+	X(OUTPUT, "failure_text", s->disk[i].failure, "Details of the failure, as free text.") \
 	X(FIELD, 2, 5, bool, shared, "False if the other nodes use a different arbiter.") \
 	X(OUTPUT, "usable", status_usable(s, i), \
 	  "Whether the arbiter is shared and a heartbeat completed within hold_ms. If not, its " \
@@ -220,7 +224,8 @@
 	X(NESTED, 7, 5, struct ipc_latency write, walk_latency(l, &r->write)) \
 	X(TEXT, 8, 9, failure, IPCWIRE_WHY_SIZE) /* why it does not answer or is not open */ \
 	X(TEXT, 9, 9, key_warning, IPCWIRE_WHY_SIZE) /* why a witness's key file is not used */ \
-	X(BYTE, 10, 10, enum storage_state, storage, STORAGE_STATE_LAST) /* of a witness */
+	X(BYTE, 10, 10, enum storage_state, storage, STORAGE_STATE_LAST) /* of a witness */ \
+	X(BYTE, 11, 10, enum arbiter_failure, failure_code, FAILURE_COUNT - 1) /* of `failure` */
 
 /* struct peer_status: one node, as its slot on one arbiter shows it. An arbiter that does not
  * answer has old data, so its metrics show no node as live or available. */

@@ -245,6 +245,36 @@ static void set_defaults(const struct codec *l, struct ipc_status *s)
 	}
 }
 
+/* Before release 0.4 a daemon sent no codes. Its texts cannot change any more, so the two that
+ * show a lost content are translated here. */
+static enum arbiter_failure released_failure(const struct ipc_disk *d)
+{
+	static const char empty[] = "no quorum disk:", other[] = "this is not the quorum disk";
+
+	if (memcmp(d->failure, empty, sizeof(empty) - 1) == 0)
+		return FAILURE_NOT_INITIALISED;
+	if (memcmp(d->failure, other, sizeof(other) - 1) == 0)
+		return FAILURE_REPLACED;
+	return d->failure[0] != 0 || d->rc != RC_OK ? FAILURE_OTHER : FAILURE_NONE;
+}
+
+static void set_failures(const struct codec *l, struct ipc_status *s)
+{
+	if (!l->reading || l->version >= IPCWIRE_0_4)
+		return;
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		struct disk_status *d = &s->arb.disk[i];
+
+		s->disk[i].failure_code = released_failure(&s->disk[i]);
+		if (d->foreign)
+			d->failure = FAILURE_OTHER_SET;
+		else if (d->phase == DISK_OUT)
+			d->failure = FAILURE_OTHER;
+		else if (!d->shared)
+			d->failure = FAILURE_NOT_SHARED;
+	}
+}
+
 static void walk_why(struct codec *l, struct ipc_status *s)
 {
 	codec_text(l, s->cluster_name, sizeof(s->cluster_name));
@@ -350,8 +380,10 @@ static void walk_response(struct codec *l, void *value)
 	codec_text(l, r->text, sizeof(r->text));
 	if (r->rc != RC_OK)
 		return;
-	if (type == IPC_STATUS)
+	if (type == IPC_STATUS) {
 		walk_service(l, &r->status);
+		set_failures(l, &r->status);
+	}
 	if (type == IPC_WHY)
 		walk_why(l, &r->status);
 	if (type == IPC_STATUS || type == IPC_WHY)

@@ -53,6 +53,21 @@ bool status_current(const struct ipc_status *s)
 	return arbiters_are_majority(usable, s->arb.arbiter_count);
 }
 
+enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index)
+{
+	const struct disk_status *d = &s->arb.disk[index];
+	const struct ipc_disk *device = &s->disk[index];
+
+	if (status_usable(s, index) || d->idle)
+		return FAILURE_NONE;
+	/* What the slots showed may be old while requests fail, but DISK_OUT is final. */
+	if (device->failure_code != FAILURE_NONE && d->phase != DISK_OUT)
+		return device->failure_code;
+	if (d->failure != FAILURE_NONE)
+		return d->failure;
+	return d->phase == DISK_BEATING && d->beats != 0 ? FAILURE_NO_ANSWER : FAILURE_NONE;
+}
+
 uint64_t status_evict_after_ms(const struct ipc_response *r)
 {
 	const struct policy *p = &r->status.arb.policy;

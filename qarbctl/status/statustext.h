@@ -21,6 +21,8 @@ const char *status_reason(enum vote_reason reason);
 bool status_usable(const struct ipc_status *s, uint32_t index);
 /* Whether a majority of the arbiters is usable. If not, the data about the nodes is old. */
 bool status_current(const struct ipc_status *s);
+/* Why this node cannot use an arbiter. FAILURE_NONE if it can, or if it is still opening it. */
+enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index);
 uint64_t status_evict_after_ms(const struct ipc_response *r);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_rank(enum rank_step step);

@@ -40,6 +40,7 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 	if (LATEST_GET(&diskio->trouble, &trouble) != 0) {
 		memcpy(d->failure, trouble.failure, sizeof(d->failure));
 		memcpy(d->key_warning, trouble.key_warning, sizeof(d->key_warning));
+		d->failure_code = trouble.code;
 		d->storage = trouble.storage;
 	}
 	if (LATEST_GET(&diskio->disk, &disk) == 0)

@@ -85,6 +85,7 @@ struct shm_trouble {
 	char failure[IPCWIRE_WHY_SIZE];
 	char key_warning[IPCWIRE_WHY_SIZE];
 	enum storage_state storage; /* of a witness */
+	enum arbiter_failure code;  /* of `failure`, which may be empty nevertheless */
 };
 
 struct shm_diskio {

@@ -97,7 +97,7 @@ enum rc rekey_connect(struct remote *r, struct witness_params *params)
 	enum rc rc = RC_NOTFOUND;
 
 	if (k->ban[0] != 0) {
-		memcpy(w->why, k->ban, sizeof(w->why));
+		witness_explain(w, FAILURE_BANNED, "%s", k->ban);
 		w->heard = true;
 		return rc;
 	}
@@ -106,8 +106,10 @@ enum rc rekey_connect(struct remote *r, struct witness_params *params)
 	if (known)
 		rc = witness_connect(w, params);
 	if (!known || (rc == RC_NOTFOUND && w->rejected && !w->banned && r->address.tls)) {
-		if (!credentials_load(&found, k->dir, k->key_file, &r->address, w->why))
+		if (!credentials_load(&found, k->dir, k->key_file, &r->address, w->why)) {
+			w->failure = found.failure;
 			return RC_REFUSED;
+		}
 		params->credentials = &found;
 		/* A witness that stops during the handshake seems to reject the key, but only once.
 		 */

@@ -2,7 +2,6 @@
 #include "qarbd/worker/remote.h"
 
 #include <sched.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "base/util.h"
@@ -63,11 +62,11 @@ static void wait_for_hosts(struct remote *r)
 	while (LATEST_COUNT(&resolved) == 0 && clock_now_ms() < end_ms && !r->must_end(r->context))
 		clock_sleep_ms(2);
 	if (LATEST_GET(&resolved, &r->hosts) == 0)
-		(void)snprintf(r->w.why, sizeof(r->w.why),
-			       "host %.100s: the name service has not answered yet",
-			       r->address.host[0]);
+		witness_explain(&r->w, FAILURE_NO_NAME,
+				"host %.100s: the name service has not answered yet",
+				r->address.host[0]);
 	else if (r->hosts.count == 0)
-		memcpy(r->w.why, r->hosts.why, sizeof(r->w.why));
+		witness_explain(&r->w, r->hosts.failure, "%s", r->hosts.why);
 }
 
 /* ---- the connection ---- */
@@ -98,22 +97,23 @@ static uint32_t reply_ms(const struct remote *r)
 	       2 * r->w.round_trip_ms;
 }
 
-static enum rc fail_with(struct remote *r, enum rc rc, const char *why)
+static enum rc fail_with(struct remote *r, enum rc rc, enum arbiter_failure failure,
+			 const char *why)
 {
-	(void)snprintf(r->w.why, sizeof(r->w.why), "%s", why);
+	witness_explain(&r->w, failure, "%s", why);
 	return rc;
 }
 
-static void report(const struct remote *r, const char *why)
+static void report(const struct remote *r, enum arbiter_failure failure, const char *why)
 {
 	if (r->report != NULL)
-		r->report(r->context, why);
+		r->report(r->context, failure, why);
 }
 
 /* Log a request that has waited for a whole lease, and again when the reason changes. */
 static void log_if_overdue(struct remote *r)
 {
-	report(r, r->w.why);
+	report(r, r->w.failure, r->w.why);
 	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->w.why) == 0)
 		return;
 	memcpy(r->logged, r->w.why, sizeof(r->logged));
@@ -224,13 +224,11 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 	r->failures = 0;
 	rc = headwire_choose(r->head, h);
 	if (rc == RC_BADMAGIC)
-		return fail_with(r, rc, "no quorum disk: see qarbctl disk init");
+		return fail_with(r, rc, FAILURE_NOT_INITIALISED, REMOTE_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return fail_with(r, rc, rc_text(rc));
+		return fail_with(r, rc, FAILURE_BAD_HEADER, rc_text(rc));
 	if (r->uuid != NULL && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
-		return fail_with(r, RC_BADUUID,
-				 "this is not the quorum disk that was used before, so it is "
-				 "ignored until qarbd restarts");
+		return fail_with(r, RC_BADUUID, FAILURE_REPLACED, REMOTE_OTHER_DISK);
 	return rc;
 }
 
@@ -294,7 +292,7 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 			return RC_GONE;
 		if (rc == RC_IO) {
 			request->rc[REQUEST_WRITE] = request->rc[REQUEST_READ] = RC_IO;
-			report(r, r->w.why);
+			report(r, r->w.failure, r->w.why);
 			return RC_OK;
 		}
 		log_if_overdue(r);
@@ -302,10 +300,10 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 	r->answered = false;
 	r->timeouts = 0;
 	if (request->rc[REQUEST_WRITE] != RC_OK || request->rc[REQUEST_READ] != RC_OK) {
-		report(r, r->w.why);
+		report(r, r->w.failure, r->w.why);
 		return RC_OK;
 	}
-	report(r, "");
+	report(r, FAILURE_NONE, "");
 	if (r->logged[0] != 0)
 		log_info("device=witness:%s: answers again after %llu ms", r->address.host[0],
 			 (unsigned long long)(clock_now_ms() - r->since_ms));

@@ -39,8 +39,8 @@ struct remote {
 	struct export_name name; /* node_id and start */
 	uint32_t hold_ms;
 	bool (*must_end)(void *context); /* called during each wait */
-	/* Called after each attempt at a request; why is empty if it succeeded. May be NULL. */
-	void (*report)(void *context, const char *why);
+	/* Called after each attempt at a request. May be NULL. */
+	void (*report)(void *context, enum arbiter_failure failure, const char *why);
 	void *context;
 	const uint8_t *uuid; /* of the only disk that is accepted; NULL until one is chosen */
 
@@ -72,6 +72,11 @@ RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
  * out: request->rc, which is also RC_IO if the witness has another disk now.
  * returns: RC_OK | RC_GONE: this process must end. */
 RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *request);
+
+/* What is wrong with a header that shows another disk, or none. Local disks use the same words. */
+#define REMOTE_NO_DISK "no quorum disk: see qarbctl disk init"
+#define REMOTE_OTHER_DISK                                                                          \
+	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
 
 /* From rekey.c. The body of its thread.  in: the struct remote. */
 void *rekey_watch(void *remote);

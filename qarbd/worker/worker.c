@@ -23,9 +23,6 @@ enum {
 	WORKER_WHY_SIZE = 640,
 };
 
-static const char worker_another[] =
-	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts";
-
 struct worker {
 	struct shm *m;
 	struct shm_diskio *diskio;
@@ -38,6 +35,8 @@ struct worker {
 	uint64_t path_dev; /* the open device, if it could be one path of several; otherwise 0 */
 	uint64_t multipath_ms;	      /* when to look for a multipath device again */
 	char why[WORKER_WHY_SIZE];    /* opening failed; empty if rc_text() says it all */
+	enum arbiter_failure failure; /* its code; FAILURE_NONE if failure_of_rc() says it all */
+	bool failing[REQUEST_PARTS];  /* the last write, or read, of a local disk has failed */
 	char logged[WORKER_WHY_SIZE]; /* the failure that was logged last; empty if all is well */
 	struct shm_disk disk;	      /* as last published */
 	struct shm_trouble trouble;   /* likewise */
@@ -56,11 +55,12 @@ static void worker_reload(struct worker *w)
 }
 
 /* Note why the disk cannot be opened. returns: rc. */
-__attribute__((format(printf, 3, 4))) static enum rc worker_fail(struct worker *w, enum rc rc,
-								 const char *format, ...)
+__attribute__((format(printf, 4, 5))) static enum rc
+worker_fail(struct worker *w, enum rc rc, enum arbiter_failure failure, const char *format, ...)
 {
 	va_list ap;
 
+	w->failure = failure;
 	va_start(ap, format);
 	(void)vsnprintf(w->why, sizeof(w->why), format, ap);
 	va_end(ap);
@@ -82,11 +82,11 @@ static void worker_log_storage(const struct worker *w, enum storage_state state)
 		log_info("arbiter=%s: the storage of the witness works again", w->config->name);
 }
 
-/* Tell the status why the arbiter cannot be used.  in: why, empty if it can. */
-static void worker_report(void *context, const char *why)
+/* Tell the status why the arbiter cannot be used. */
+static void worker_report(void *context, enum arbiter_failure failure, const char *why)
 {
 	struct worker *w = context;
-	struct shm_trouble now = { "", "", STORAGE_WORKS };
+	struct shm_trouble now = { .code = failure };
 
 	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
 	if (w->remote != NULL) {
@@ -109,8 +109,8 @@ static enum rc worker_check_stack(struct worker *w, uint64_t dev)
 
 	blkstack_inspect("", dev, &s);
 	if (blkstack_refused(s.kind))
-		return worker_fail(w, RC_REFUSED, "%s is %s; it is not used", s.name,
-				   blkstack_text(s.kind));
+		return worker_fail(w, RC_REFUSED, FAILURE_UNSUITABLE, "%s is %s; it is not used",
+				   s.name, blkstack_text(s.kind));
 	if (s.kind != BLKSTACK_PLAIN && !w->disk.open)
 		log_warning("arbiter=%s: %s is %s", w->config->name, s.name, blkstack_text(s.kind));
 	return RC_OK;
@@ -130,7 +130,7 @@ static enum rc worker_claim(struct worker *w, const uint8_t *uuid)
 			continue;
 		if (i < w->arbiter_index)
 			atomic_store(&w->diskio->claim, 0);
-		return worker_fail(w, RC_REFUSED,
+		return worker_fail(w, RC_REFUSED, FAILURE_SAME_DISK,
 				   "this is the same disk as arbiter %s; it is not used",
 				   w->latest.arbiter[i].name);
 	}
@@ -147,14 +147,14 @@ static enum rc worker_check_header(struct worker *w, const struct disk_header *h
 {
 	if (strcmp(h->cluster_name, w->latest.cluster_name) != 0)
 		return worker_fail(
-			w, RC_REFUSED,
+			w, RC_REFUSED, FAILURE_OTHER_CLUSTER,
 			"the disk belongs to cluster '%s', not to '%s', so it is not used",
 			h->cluster_name, w->latest.cluster_name);
 	if (w->config->label[0] != 0 && strcmp(h->label, w->config->label) != 0)
 		return RC_NOTFOUND;
 	/* A device that comes back must be the same disk as before. */
 	if (w->disk.open && memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0)
-		return worker_fail(w, RC_BADUUID, "%s", worker_another);
+		return worker_fail(w, RC_BADUUID, FAILURE_REPLACED, REMOTE_OTHER_DISK);
 	return RC_OK;
 }
 
@@ -169,7 +169,7 @@ static enum rc worker_lock_disk(struct worker *w, const uint8_t *uuid)
 		return RC_OK;
 	if (w->m->late_write_fd >= 0 &&
 	    !late_write_lock(w->m->late_write_fd, blkdev_short_uuid(uuid), &failed_ms))
-		return worker_fail(w, RC_BUSY,
+		return worker_fail(w, RC_BUSY, FAILURE_BUSY,
 				   "a process of an earlier qarbd still uses this disk");
 	if (!w->disk.open)
 		atomic_store(&w->diskio->write_failed_ms, failed_ms);
@@ -187,11 +187,11 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 	if (rc == RC_OK)
 		rc = blkdev_read_header(fd, h);
 	if (rc == RC_BADMAGIC)
-		rc = worker_fail(w, rc, "no quorum disk: see qarbctl disk init");
+		rc = worker_fail(w, rc, FAILURE_NOT_INITIALISED, REMOTE_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
 	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS)
-		return worker_fail(w, RC_REFUSED,
+		return worker_fail(w, RC_REFUSED, FAILURE_UNSUITABLE,
 				   "cannot use a regular file, which no other node can share");
 	if (facts.size < h->slot_offset + (uint64_t)h->facts.slot_count * SHM_PAIR_SIZE)
 		return RC_TOOSMALL;
@@ -203,7 +203,7 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 	enum rc rc = remote_open(w->remote, h);
 
 	if (rc != RC_OK && rc != RC_PARTIAL)
-		return worker_fail(w, rc, "%s", w->remote->w.why);
+		return worker_fail(w, rc, w->remote->w.failure, "%s", w->remote->w.why);
 	return worker_check_header(w, h);
 }
 
@@ -242,18 +242,20 @@ static enum rc worker_find_label(struct worker *w, char *path)
 	}
 	rc = blkdev_find_label("", label, &known, path, other, BLKDEV_PATH_SIZE);
 	if (rc == RC_BUSY)
-		rc = worker_fail(w, rc, "two disks have this label, %s and %s, so neither is used",
-				 path, other);
+		rc = worker_fail(w, rc, FAILURE_SAME_LABEL,
+				 "two disks have this label, %s and %s, so neither is used", path,
+				 other);
 	else if (rc == RC_BADUUID && w->disk.open)
-		rc = worker_fail(w, rc, "%s", worker_another);
+		rc = worker_fail(w, rc, FAILURE_REPLACED, REMOTE_OTHER_DISK);
 	else if (rc == RC_BADUUID)
 		rc = worker_fail(
-			w, rc,
+			w, rc, FAILURE_NOT_ACCEPTED,
 			"%s has this label, but is not the disk that this node used before; "
 			"to use it as the replacement, run 'qarbctl disk accept' on it",
 			path);
 	else if (rc != RC_OK && other[0] != 0)
-		rc = worker_fail(w, rc, "the label was not found, and %s does not answer", other);
+		rc = worker_fail(w, rc, FAILURE_NOT_FOUND,
+				 "the label was not found, and %s does not answer", other);
 	else if (other[0] != 0 && !w->disk.open)
 		log_warning("device=%s does not answer, and was left out of the search", other);
 	if (rc != RC_OK)
@@ -269,7 +271,7 @@ static enum rc worker_open_device(struct worker *w, char *path, int *fd, struct 
 	if (rc == RC_OK)
 		rc = blkdev_open(path, fd);
 	if (rc == RC_REFUSED)
-		return worker_fail(w, rc, "read-only, or not permitted");
+		return worker_fail(w, rc, FAILURE_READ_ONLY, "read-only, or not permitted");
 	return rc == RC_OK ? worker_verify(w, *fd, h) : rc;
 }
 
@@ -283,6 +285,7 @@ static void worker_open(struct worker *w, const char *device)
 	int fd = -1;
 
 	w->why[0] = 0;
+	w->failure = FAILURE_NONE;
 	if (!w->disk.open)
 		atomic_store(&w->diskio->claim, 0);
 	w->retry_ms = RULE(a_disk_is_reopened) ? clock_now_ms() + WORKER_RETRY_MS : UINT64_MAX;
@@ -293,8 +296,9 @@ static void worker_open(struct worker *w, const char *device)
 		rc = worker_claim(w, h.facts.uuid);
 	if (rc == RC_OK)
 		rc = worker_lock_disk(w, h.facts.uuid);
-	worker_report(w, rc != RC_OK ? w->why : "");
 	if (rc != RC_OK) {
+		worker_report(w, w->failure != FAILURE_NONE ? w->failure : failure_of_rc(rc),
+			      w->why);
 		worker_log_failure(w, path, rc);
 		if (fd >= 0)
 			(void)close(fd);
@@ -306,6 +310,7 @@ static void worker_open(struct worker *w, const char *device)
 		}
 		return;
 	}
+	worker_report(w, FAILURE_NONE, "");
 	if (w->fd >= 0)
 		(void)close(w->fd);
 	w->fd = fd;
@@ -380,6 +385,17 @@ static void worker_end(struct worker *w, struct shm_io *io, bool good, const cha
 	atomic_store(&io->ended, atomic_load(&io->submitted));
 }
 
+/* A local disk may open without an error and still fail each request, or only each write. If
+ * opening it has failed too, that reason says more. */
+static void worker_report_transfer(struct worker *w, int part, bool good, const char *why)
+{
+	w->failing[part] = !good;
+	if (!good && w->trouble.code == FAILURE_NONE)
+		worker_report(w, FAILURE_IO, why);
+	else if (!w->failing[REQUEST_WRITE] && !w->failing[REQUEST_READ])
+		worker_report(w, FAILURE_NONE, "");
+}
+
 /* Carry out a write, a read or, on a witness, both at once. The witness reads after it has written,
  * but this process cannot know when, so the read is dated at the start of the write.
  * in: write and read, or NULL. */
@@ -428,6 +444,8 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 		log_info("arbiter=%s device=%s: works again", w->config->name, w->disk.path);
 		w->logged[0] = 0;
 	}
+	if (w->remote == NULL && worker_is_open(w))
+		worker_report_transfer(w, first, good, why);
 }
 
 /* A read that is paired with a write is submitted after the write, and must also run after it. */

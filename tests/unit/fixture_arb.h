@@ -123,6 +123,15 @@ static inline bool lab_logged(const struct one *n, enum log_event_id id)
 	return false;
 }
 
+/* What node index i reports about the content of its first arbiter. */
+static inline enum arbiter_failure lab_failure(const struct lab *l, uint32_t i)
+{
+	static struct arb_status s;
+
+	arb_report(&l->node[i].arb, l->now_ms, &s);
+	return s.disk[0].failure;
+}
+
 static inline struct lab *lab_new(uint32_t count)
 {
 	struct lab *l = calloc(1, sizeof(*l));

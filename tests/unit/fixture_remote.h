@@ -180,6 +180,17 @@ static inline void expect_logged(const char *phrase)
 	fail_msg("the worker did not log '%s'", phrase);
 }
 
+static inline void expect_failure(enum arbiter_failure failure)
+{
+	struct shm_trouble t = { .code = FAILURE_COUNT };
+
+	for (int i = 0; i < PATIENCE_MS / 10 && t.code != failure; i++) {
+		(void)usleep(10000);
+		(void)LATEST_GET(&shm->diskio[0].trouble, &t);
+	}
+	assert_int_equal(t.code, failure);
+}
+
 static inline void wait_open(struct shm_disk *disk)
 {
 	for (int i = 0; i < PATIENCE_MS / 10 && !disk->open; i++) {

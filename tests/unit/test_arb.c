@@ -207,6 +207,7 @@ static void an_own_slot_that_does_not_read_back_puts_the_disk_out_of_use(void **
 	l->disk[1].sequence -= 2;
 	lab_run(l, 1000);
 	assert_true(lab_logged(&l->node[1], LOG_OWN_NOT_READ_BACK));
+	assert_int_equal(lab_failure(l, 1), FAILURE_OLDER_STATE);
 	assert_int_equal(l->node[1].last_poll, ANSWER_NO);
 	free(l);
 }

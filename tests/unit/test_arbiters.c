@@ -209,6 +209,7 @@ static void a_corrupt_slot_does_not_prove_that_an_arbiter_is_shared(void **state
 	lab_step(l, &l->node[0], &e);
 	lab_run(l, 4000);
 	assert_true(lab_logged(&l->node[0], LOG_NOT_SHARED));
+	assert_int_equal(lab_failure(l, 0), FAILURE_NOT_SHARED);
 	paths[0][0].garbled = slot_bit(1);
 	lab_run(l, 1000);
 	assert_false(lab_logged(&l->node[0], LOG_SHARED_AGAIN));

@@ -8,7 +8,7 @@
 #include <netinet/tcp.h>
 
 #include "fixture_witness.h"
-#include "disk/witness.h"
+#include "disk/blknet.h"
 
 #define LOOPBACK "--listen=127.0.0.1"
 
@@ -59,9 +59,10 @@ static void connects(const char *host, uint32_t port)
 	refused(disk("dump", target(host, port), NULL), 1, "no quorum disk");
 }
 
-static void fails(const char *host, uint32_t port, const char *cause)
+static void fails(const char *host, uint32_t port, enum arbiter_failure failure, const char *cause)
 {
 	refused(disk("dump", target(host, port), NULL), 1, cause);
+	assert_int_equal(blknet_failure(), failure);
 }
 
 static uint32_t serve_key(const char *state, const char *key, const char *option)
@@ -167,9 +168,9 @@ static void a_certificate_must_name_the_configured_host(void **state)
 	assert_int_equal(lookups, 1);
 	connects("third.test.", port);
 	connects("127.0.0.1,third.test", port);
-	fails("other.test", port,
+	fails("other.test", port, FAILURE_BAD_CERTIFICATE,
 	      "the certificate of the witness does not name the configured host");
-	fails("127.0.0.1", port,
+	fails("127.0.0.1", port, FAILURE_BAD_CERTIFICATE,
 	      "the certificate of the witness does not name the configured host");
 }
 
@@ -202,18 +203,23 @@ static void each_fault_of_a_certificate_is_named(void **state)
 	uint32_t port = serve_certificate("w", "third.test", 100, LOOPBACK);
 
 	(void)state;
-	fails("third.test", expired, "the certificate of the witness has expired");
+	fails("third.test", expired, FAILURE_BAD_CERTIFICATE,
+	      "the certificate of the witness has expired");
 	save_issued("node/client", &other_ca, "node1", 100);
-	fails("third.test", port, "the witness rejects this node's certificate");
+	fails("third.test", port, FAILURE_BAD_CERTIFICATE,
+	      "the witness rejects this node's certificate");
 	save_issued("node/client", &ca, "node1", -1);
-	fails("third.test", port, "client-cert.pem: this node's certificate expired on");
+	fails("third.test", port, FAILURE_BAD_CERTIFICATE,
+	      "client-cert.pem: this node's certificate expired on");
 	save_issued("node/client", &ca, "node1", 100);
 	save_pair("node/ca", other_ca);
-	fails("third.test", port, "of the witness was not signed by the CA in ca-cert.pem");
+	fails("third.test", port, FAILURE_BAD_CERTIFICATE,
+	      "of the witness was not signed by the CA in ca-cert.pem");
 	save("node/client-key.pem", KEY_A);
-	fails("third.test", port, "client-cert.pem and client-key.pem are invalid");
+	fails("third.test", port, FAILURE_BAD_CERTIFICATE,
+	      "client-cert.pem and client-key.pem are invalid");
 	assert_int_equal(unlink(test_path("node/client-key.pem")), 0);
-	fails("third.test", port, "client-key.pem: No such file");
+	fails("third.test", port, FAILURE_BAD_CERTIFICATE, "client-key.pem: No such file");
 }
 
 /* ---- keys ---- */
@@ -227,10 +233,13 @@ static void sides_that_are_set_up_differently_are_told_so(void **state)
 				      port_word, "--tls=off", "null", NULL };
 
 	(void)state;
-	fails("127.0.0.1", key, "the witness uses keys, but this node has a certificate");
+	fails("127.0.0.1", key, FAILURE_BAD_KEY,
+	      "the witness uses keys, but this node has a certificate");
 	save("node/keys.psk", KEY_A);
-	fails("127.0.0.1", certificate, "the witness uses certificates, but this node has a key");
-	fails("127.0.0.1", serve(plain, port_word), "the witness runs without TLS");
+	fails("127.0.0.1", certificate, FAILURE_BAD_KEY,
+	      "the witness uses certificates, but this node has a key");
+	fails("127.0.0.1", serve(plain, port_word), FAILURE_TLS_DIFFERS,
+	      "the witness runs without TLS");
 }
 
 static void a_rejected_key_is_named_with_its_file(void **state)
@@ -238,20 +247,22 @@ static void a_rejected_key_is_named_with_its_file(void **state)
 	uint32_t port = serve_key("w", KEY_A, LOOPBACK);
 
 	(void)state;
-	fails("third.test", port, "as third.test.psk or keys.psk");
+	fails("third.test", port, FAILURE_NO_KEY, "as third.test.psk or keys.psk");
 	save("node/keys.psk",
 	     "\xef\xbb\xbf# the witness\r\n\r\n a:00112233445566778899AABBCCDDEEFF \r\n");
 	connects("third.test", port);
 	save("node/third.test.psk", KEY_B);
-	fails("third.test", port, "the witness rejects this node's key as unknown or wrong");
+	fails("third.test", port, FAILURE_BAD_KEY,
+	      "the witness rejects this node's key as unknown or wrong");
 	assert_non_null(strstr(err, test_path("node/third.test.psk")));
 	save("node/third.test.psk", "a:0011223344556677\n8899aabbccddeeff\n");
-	fails("third.test", port, "third.test.psk:2: expected a key of the form NAME:HEX");
+	fails("third.test", port, FAILURE_BAD_KEY,
+	      "third.test.psk:2: expected a key of the form NAME:HEX");
 	assert_null(strstr(err, "8899"));
 	save("node/third.test.psk", "a=00\n" KEY_A);
-	fails("third.test", port, "third.test.psk:1: expected a key");
+	fails("third.test", port, FAILURE_BAD_KEY, "third.test.psk:1: expected a key");
 	save("node/third.test.psk", "a:00\n");
-	fails("third.test", port, "this node's key is shorter than 8 digits");
+	fails("third.test", port, FAILURE_BAD_KEY, "this node's key is shorter than 8 digits");
 }
 
 static void three_witnesses_have_three_keys(void **state)
@@ -300,9 +311,10 @@ static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
 		assert_string_equal(hosts.address[0], "127.0.1.3");
 		assert_string_equal(hosts.address[WITNESS_ADDRESSES_MAX - 1], "127.0.0.3");
 	}
-	fails("third.test", 1, "host third.test: the name service does not answer");
+	fails("third.test", 1, FAILURE_NO_NAME,
+	      "host third.test: the name service does not answer");
 	names_fail = false;
-	fails("none.test", 1, "host none.test: no such name");
+	fails("none.test", 1, FAILURE_NO_NAME, "host none.test: no such name");
 }
 
 static void the_address_that_got_furthest_gives_the_cause(void **state)
@@ -313,7 +325,7 @@ static void the_address_that_got_furthest_gives_the_cause(void **state)
 	save("node/keys.psk", KEY_A);
 	connects("many.test,127.0.0.1", port);
 	save("node/keys.psk", KEY_B);
-	fails("many.test,127.0.0.1", port, "the witness rejects this node's key");
+	fails("many.test,127.0.0.1", port, FAILURE_BAD_KEY, "the witness rejects this node's key");
 }
 
 /* Connect to the first server.  in: tick, called while waiting. */
@@ -356,6 +368,7 @@ static void the_time_for_the_handshake_follows_the_round_trip(void **state)
 	assert_int_equal(waitpid(servers[0], NULL, WUNTRACED), servers[0]);
 	assert_int_equal(dial(&w, port, 100, NULL), RC_NOTFOUND);
 	assert_non_null(strstr(w.why, "although the port is open: the witness hangs"));
+	assert_int_equal(w.failure, FAILURE_NO_ANSWER);
 	slow_rtt_ms = 1000;
 	rc = dial(&w, port, 100, continue_server);
 	slow_rtt_ms = 0;
@@ -386,6 +399,7 @@ static void the_loss_of_large_packets_is_named(void **state)
 	for (int i = 0; i < 100 && strstr(w.why, "large ones are lost") == NULL; i++)
 		assert_int_equal(witness_wait(&w, 50), RC_TIMEOUT);
 	assert_non_null(strstr(w.why, "large ones are lost; check the MTU"));
+	assert_int_equal(w.failure, FAILURE_LARGE_PACKETS);
 	witness_close(&w);
 }
 
@@ -407,6 +421,7 @@ static void the_reason_of_a_refusal_is_shown_as_plain_text(void **state)
 	(void)snprintf(address, sizeof(address), "witness:127.0.0.1:%u/demo?tls=off",
 		       serve(argv, port_word));
 	refused(disk("dump", address, NULL), 1, ": the witness refuses: too??[2Jmany %s\n");
+	assert_int_equal(blknet_failure(), FAILURE_REFUSED);
 }
 
 /* This test runs last, because it leaves the process without a network. */
@@ -424,14 +439,17 @@ static void ipv6_works_with_keys_and_with_certificates(void **state)
 	ports[1] = serve_key("k", KEY_A, NULL);
 	for (size_t i = 0; i < ARRAY_SIZE(hosts); i++)
 		connects(hosts[i], ports[0]);
-	fails("[2001:db8::1]", ports[0], "does not name the configured host");
+	fails("[2001:db8::1]", ports[0], FAILURE_BAD_CERTIFICATE,
+	      "does not name the configured host");
 	save("node/keys.psk", KEY_A);
 	for (size_t i = 0; i < ARRAY_SIZE(hosts); i++)
 		connects(hosts[i], ports[1]);
 	connects("[2001:db8::1]", ports[1]);
-	fails("[fe80::1]", ports[1], "a link-local address needs its network interface");
-	fails("[fe80::1%eth9]", ports[1], "with a network interface of this node");
-	fails("[2001:db8::2],127.0.0.1", 1,
+	fails("[fe80::1]", ports[1], FAILURE_NO_ROUTE,
+	      "a link-local address needs its network interface");
+	fails("[fe80::1%eth9]", ports[1], FAILURE_NO_ROUTE,
+	      "with a network interface of this node");
+	fails("[2001:db8::2],127.0.0.1", 1, FAILURE_NO_ROUTE,
 	      "port 1: this node has no route to that network; 127.0.0.1 port 1: connection "
 	      "refused");
 }

@@ -144,7 +144,7 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 
 static void wait_for_failure(const struct shm *m, const char *words)
 {
-	struct shm_trouble t = { "?", "", STORAGE_WORKS };
+	struct shm_trouble t = { .failure = "?" };
 
 	for (int i = 0; words[0] != 0 ? strstr(t.failure, words) == NULL : t.failure[0] != 0; i++) {
 		if (i == 6000)
@@ -210,6 +210,7 @@ static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state
 		r.w = (struct witness){ 0 };
 		assert_int_equal(rekey_connect(&r, &params), RC_NOTFOUND);
 		assert_non_null(strstr(r.w.why, "refuses this node until qarbd restarts: a clone"));
+		assert_int_equal(r.w.failure, FAILURE_BANNED);
 		assert_int_equal(kill(servers[0], SIGSTOP), 0);
 	}
 }

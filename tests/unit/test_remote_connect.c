@@ -13,14 +13,18 @@ static void why_a_witness_is_not_used_is_logged_in_one_line(void **state)
 	(void)state;
 	worker_start();
 	expect_logged("no quorum disk: see qarbctl disk init");
+	expect_failure(FAILURE_NOT_INITIALISED);
 	make_disk("other", NULL);
 	expect_logged("the disk belongs to cluster 'other', not to 'demo', so it is not used");
+	expect_failure(FAILURE_OTHER_CLUSTER);
 	witness_kill();
 	expect_logged("connection refused, so no witness is listening; check host and port");
+	expect_failure(FAILURE_NOT_LISTENING);
 	witness_start_at(port, "off");
 	make_disk("demo", "--force");
 	wait_open(&disk);
 	expect_logged(": open");
+	expect_failure(FAILURE_NONE);
 	assert_string_equal(disk.path, target);
 }
 
@@ -51,6 +55,7 @@ static void a_host_that_nobody_knows_is_logged(void **state)
 		       "witness:nohost.invalid/demo?tls=off");
 	worker_start();
 	expect_logged("host nohost.invalid: ");
+	expect_failure(FAILURE_NO_NAME);
 }
 
 static void a_healthy_start_logs_no_error_while_the_host_is_looked_up(void **state)
@@ -74,6 +79,7 @@ static void a_name_service_that_hangs_is_logged(void **state)
 	lookup_us = 60000000;
 	worker_start();
 	expect_logged("host 127.0.0.1: the name service has not answered yet");
+	expect_failure(FAILURE_NO_NAME);
 }
 
 static void the_name_of_a_silent_witness_is_looked_up_again(void **state)
@@ -103,6 +109,7 @@ static void another_reason_is_logged_too(void **state)
 	expect_logged("does not answer: 127.0.0.1 port ");
 	witness_start_at(port, "on");
 	expect_logged("the witness requires TLS: remove tls: off");
+	expect_failure(FAILURE_TLS_DIFFERS);
 }
 
 /* A listener on the witness's port that never accepts. Once its queue is full, connection requests

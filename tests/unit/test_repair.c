@@ -533,6 +533,8 @@ static void a_daemon_that_starts_with_a_corrupt_slot_waits_for_repair(void **sta
 	lab_view(l, 1, 5, both, 2);
 	lab_run(l, 8000);
 	assert_true(lab_logged(&l->node[1], LOG_SLOT_LOST));
+	assert_int_equal(lab_failure(l, 1), FAILURE_SLOT_CORRUPT);
+	assert_int_equal(lab_failure(l, 0), FAILURE_SLOT_CORRUPT);
 	assert_memory_equal(&before, &l->disk[1], sizeof(before));
 	assert_int_equal(l->corrupt, 2);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);

@@ -278,6 +278,7 @@ static void a_removed_node_that_still_runs_keeps_its_slot(void **state)
 	run_without_flap(l, 10000, 3);
 	assert_int_equal(l->disk[2].node_id, 3);
 	assert_true(lab_logged(&l->node[3], LOG_NO_SLOT));
+	assert_int_equal(lab_failure(l, 3), FAILURE_NO_SLOT);
 	assert_true(lab_logged(&l->node[0], LOG_SLOTS_FULL) ||
 		    lab_logged(&l->node[1], LOG_SLOTS_FULL) ||
 		    lab_logged(&l->node[2], LOG_SLOTS_FULL));
@@ -323,6 +324,7 @@ static void third_is_back(struct lab *l)
 		assert_int_equal(l->disk[2].node_id, 4);
 	}
 	assert_true(lab_logged(&l->node[2], LOG_NO_SLOT));
+	assert_int_equal(lab_failure(l, 2), FAILURE_SLOT_TAKEN);
 }
 
 static void a_node_that_returns_after_its_slot_was_given_away_writes_nothing(void **state)
@@ -464,6 +466,7 @@ static void a_given_slot_that_went_blank_again_ends_the_beats(void **state)
 	memset(&l->disk[2], 0, sizeof(l->disk[2]));
 	lab_run(l, 1000);
 	assert_true(lab_logged(&l->node[0], LOG_DISK_ROLLED_BACK));
+	assert_int_equal(lab_failure(l, 0), FAILURE_OLDER_STATE);
 	assert_int_equal(l->node[0].last_poll, ANSWER_NO);
 	free(l);
 }

@@ -99,6 +99,46 @@ static void expect_logged(uint32_t arbiter_index, const char *phrase)
 	fail_msg("arbiter %u did not say '%s'", arbiter_index, phrase);
 }
 
+static enum arbiter_failure failure_of(uint32_t arbiter_index)
+{
+	struct shm_trouble trouble = { .code = FAILURE_NONE };
+
+	(void)LATEST_GET(&shm->diskio[arbiter_index].trouble, &trouble);
+	return trouble.code;
+}
+
+/* returns: the failure that the first worker reports once it has carried out the request. */
+static enum arbiter_failure failure_after(struct shm_io *io, uint64_t offset, uint32_t size)
+{
+	io->offset = offset;
+	io->size = size;
+	/* The second request begins only after the first one was reported. */
+	for (int request = 0; request < 2; request++) {
+		atomic_fetch_add(&io->submitted, 1);
+		shm_wake(shm, PROC_DISK0);
+		for (int i = 0; i < 6000 && shm_io_pending(io); i++)
+			(void)usleep(10000);
+	}
+	return failure_of(0);
+}
+
+static void a_disk_that_opens_but_fails_its_requests_has_a_failure(void **state)
+{
+	const uint64_t impossible = UINT64_C(1) << 63;
+	struct shm_diskio *io;
+	struct shm_disk disk;
+
+	(void)start(state);
+	io = &shm->diskio[0];
+	worker_start(0);
+	wait_published(0, &disk);
+	assert_int_equal(failure_after(&io->write, impossible, SHM_WRITE_SIZE), FAILURE_IO);
+	assert_int_equal(failure_after(&io->read, 0, SHM_PAIR_SIZE), FAILURE_IO);
+	assert_int_equal(failure_after(&io->write, disk.slots_offset, SHM_WRITE_SIZE),
+			 FAILURE_NONE);
+	worker_end(0);
+}
+
 static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 {
 	uint64_t start_ms = clock_now_ms();
@@ -115,6 +155,7 @@ static void the_second_arbiter_of_one_disk_does_not_use_it(void **state)
 		wait_published(1 - first, &disk);
 		assert_false(disk.open);
 		assert_int_equal(disk.rc, RC_REFUSED);
+		assert_int_equal(failure_of(1 - first), FAILURE_SAME_DISK);
 		expect_logged(1 - first, first == 0 ? "the same disk as arbiter a; it is not used"
 						    : "the same disk as arbiter b; it is not used");
 		/* The first one keeps it when its worker dies. */
@@ -179,6 +220,7 @@ static void a_leftover_worker_holds_up_only_its_disk(void **state)
 	wait_published(1, &disk);
 	assert_false(disk.open);
 	expect_logged(1, "an earlier qarbd still uses this disk");
+	assert_int_equal(failure_of(1), FAILURE_BUSY);
 	late_write_record(shm->late_write_fd, 777);
 	worker_end(0);
 	for (int i = 0; i < 6000 && !disk.open; i++) {
@@ -194,6 +236,7 @@ static void a_leftover_worker_holds_up_only_its_disk(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_disk_that_opens_but_fails_its_requests_has_a_failure),
 		cmocka_unit_test(the_second_arbiter_of_one_disk_does_not_use_it),
 		cmocka_unit_test(two_that_open_it_at_once_do_not_both_use_it_but_one_does),
 		cmocka_unit_test(a_leftover_worker_holds_up_only_its_disk),

@@ -229,6 +229,7 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 		step_log_arbiter(st, s, LOG_SLOT_UNREADABLE, slot_first(bad),
 				 io->slots[slot_first(bad)].rc);
 	s->read_faulty = true;
+	s->shows_corrupt = true;
 }
 
 /* A slot that does not verify could hide a newer value, so repeat the read. With several arbiters
@@ -419,6 +420,7 @@ static enum read_result check_read(struct step *st, struct arbiter *s, struct re
 	checking = s->purpose == READ_OWNERSHIP;
 	/* S6: the arbiter must show what this node has just written. */
 	if (!checking && !shows_newest(a, s, &own->slot) && RULE(a_rollback_is_noticed)) {
+		s->out_why = FAILURE_OLDER_STATE;
 		step_log_arbiter(st, s, LOG_OWN_NOT_READ_BACK, s->sequence, own->slot.sequence);
 		return READ_BAD_ARBITER;
 	}
@@ -451,6 +453,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		if (!s->read_faulty)
 			step_log_arbiter(st, s, LOG_READ_FAILED);
 		s->read_faulty = true;
+		s->shows_corrupt = false;
 		read_again(a, s, false);
 		return READ_HANDLED;
 	}
@@ -465,7 +468,7 @@ enum read_result arbiter_read_done(struct step *st, struct arbiter *s, struct re
 		return READ_HANDLED;
 	}
 	if (membership == FOREIGN) {
-		s->foreign = true;
+		s->out_why = FAILURE_OTHER_SET;
 		step_log_arbiter(st, s, LOG_OTHER_SET, set->count, a->policy.arbiter_count);
 		return READ_BAD_ARBITER;
 	}
