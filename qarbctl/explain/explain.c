@@ -137,17 +137,17 @@ static uint32_t votes_of(const struct config *c, const struct members *m)
 	return votes + (c->nodes.count > 1 ? all - 1 : 1);
 }
 
-/* Format parts as 1,2/3,4. The result is valid until the next call. */
+/* Format parts as 1,2/3,4. */
 static const char *parts_text(const struct members *part, uint32_t count)
 {
-	static char text[NODES_MAX * 12];
+	char text[NODES_MAX * 12] = "/";
 	size_t at = 0;
 
 	for (uint32_t k = 0; k < count; k++)
 		for (uint32_t i = 0; i < part[k].count; i++)
 			at += (size_t)snprintf(text + at, sizeof(text) - at, "%c%u",
 					       i == 0 ? '/' : ',', part[k].node_id[i]);
-	return text + 1;
+	return status_text("%s", text + 1);
 }
 
 /* in: first, the beginning of the line. */

@@ -111,8 +111,10 @@ uint32_t ctl_find_node(const struct config *c, const char *word, const char *bef
 
 const char *ctl_local_time(time_t at)
 {
-	static char text[40];
+	char text[40];
 	struct tm tm;
 
-	return localtime_r(&at, &tm) && strftime(text, sizeof(text), "%F %T", &tm) != 0 ? text : "";
+	if (localtime_r(&at, &tm) == NULL || strftime(text, sizeof(text), "%F %T", &tm) == 0)
+		return "";
+	return status_text("%s", text);
 }

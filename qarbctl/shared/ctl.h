@@ -38,7 +38,7 @@ void ctl_config(const char *path, struct config *c);
 uint32_t ctl_find_node(const struct config *c, const char *word, const char *before,
 		       const char *after);
 
-/* returns: YYYY-MM-DD HH:MM:SS, valid until the next call. */
+/* returns: YYYY-MM-DD HH:MM:SS, as status_text(). */
 const char *ctl_local_time(time_t at);
 
 /* Send a request to the daemon.

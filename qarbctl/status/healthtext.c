@@ -243,6 +243,7 @@ int monitor_main(int argc, char **argv)
 		return command_refuse(COMMAND_USAGE,
 				      "standard output is not a terminal: use --once");
 	for (; ferror(stdout) == 0; (void)sleep(1)) {
+		size_t mark = status_text_mark();
 		struct winsize w = { 0 };
 
 		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
@@ -252,6 +253,7 @@ int monitor_main(int argc, char **argv)
 		/* More rows would push the verdict out of sight. */
 		(void)ioctl(STDOUT_FILENO, TIOCGWINSZ, &w);
 		(void)show(FORM_TEXT, max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
+		status_text_release(mark);
 	}
 	return COMMAND_FAILED;
 }

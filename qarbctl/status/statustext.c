@@ -3,20 +3,54 @@
 
 #include <inttypes.h>
 #include <stdarg.h>
+#include <stdlib.h>
 
 #include "model/timing.h"
 
+/* All texts that were made, oldest first. */
+static struct {
+	char **text;
+	size_t count, capacity;
+} made;
+
+static void status_text_keep(char *text)
+{
+	if (made.count == made.capacity) {
+		size_t capacity = 2 * made.capacity + 64;
+		char **larger = reallocarray(made.text, capacity, sizeof(*larger));
+
+		if (larger == NULL)
+			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+		made.text = larger;
+		made.capacity = capacity;
+	}
+	made.text[made.count++] = text;
+}
+
 char *status_text(const char *format, ...)
 {
-	static char texts[128][STATUS_TEXT_SIZE];
-	static size_t count;
-	char *text = texts[count++ % ARRAY_SIZE(texts)];
+	char *text;
 	va_list ap;
+	int length;
 
 	va_start(ap, format);
-	(void)vsnprintf(text, STATUS_TEXT_SIZE, format, ap);
+	length = vasprintf(&text, format, ap);
 	va_end(ap);
+	if (length < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	status_text_keep(text);
 	return text;
+}
+
+size_t status_text_mark(void)
+{
+	return made.count;
+}
+
+void status_text_release(size_t mark)
+{
+	while (made.count > mark)
+		free(made.text[--made.count]);
 }
 
 const char *status_time(uint64_t ms)
@@ -165,11 +199,11 @@ bool status_lacks_corosync(const struct ipc_status *s, const struct disk_status 
 
 const char *status_nodes(const uint32_t *node_id, uint64_t set)
 {
-	static char text[NODES_MAX * 12];
+	char text[NODES_MAX * 12];
 	size_t at = 0;
 
 	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i))
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%u", at == 0 ? "" : ", ",
 				       node_id[i]);
-	return set != 0 ? text : "nobody";
+	return set != 0 ? status_text("%s", text) : "nobody";
 }

@@ -6,10 +6,13 @@
 #include "cli/field.h"
 #include "wire/ipcwire.h"
 
-enum { STATUS_TEXT_SIZE = 1024 };
+enum { STATUS_TEXT_SIZE = 1024 }; /* for a sentence in a struct */
 
-/* Format a text. It is valid until 128 more were made. */
+/* Format a text. It lasts until the command ends. */
 char *status_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* A loop without an end takes a mark, and after each round frees the texts that were made since. */
+size_t status_text_mark(void);
+void status_text_release(size_t mark);
 /* returns: a time for people, such as "3 min", as status_text(). */
 const char *status_time(uint64_t ms);
 /* Parse a command line whose only option is --output-as. */
@@ -43,7 +46,7 @@ void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);
 void status_prometheus(const struct ipc_response *r);
-/* returns: the nodes in a set of slots, or "nobody", until the next call. node_id is by slot. */
+/* returns: the nodes in a set of slots, or "nobody", as status_text(). node_id is by slot. */
 const char *status_nodes(const uint32_t *node_id, uint64_t set);
 /* Print a line if qarbd is from an earlier release. */
 void status_print_release(const struct ipc_response *r);

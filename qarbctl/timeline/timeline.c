@@ -35,14 +35,13 @@ static const char *const timeline_kind_words[TIMELINE_KIND_COUNT] = {
 	"ring", "quorum", "vote", "grant", "node", "arbiter", "fencing", "daemon"
 };
 
-/* returns: the name of the node that recorded the entry, valid until the next call. */
+/* returns: the name of the node that recorded the entry. */
 static const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
 {
-	static char name[SENTENCE_SIZE];
+	char name[SENTENCE_SIZE] = "";
 
-	name[0] = 0;
 	sentence_add_node(name, &t->names, e->node_id);
-	return e->node_id != 0 ? name : e->host;
+	return e->node_id != 0 ? status_text("%s", name) : e->host;
 }
 
 /* ---- input ---- */

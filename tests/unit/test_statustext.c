@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The formatted texts of qarbctl. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "qarbctl/shared/ctl.h"
+
+static void a_text_outlasts_any_number_of_later_ones(void **state)
+{
+	const uint32_t node_id[NODES_MAX] = { 4, 7 };
+	const char *first = status_text("first %d", 1), *nodes = status_nodes(node_id, 3);
+	const char *early = ctl_local_time(0);
+
+	(void)state;
+	for (int i = 0; i < 10000; i++)
+		(void)status_text("later %d", i);
+	assert_string_equal(status_nodes(node_id, 2), "7");
+	assert_string_not_equal(ctl_local_time(86400), early);
+	assert_string_equal(first, "first 1");
+	assert_string_equal(nodes, "4, 7");
+}
+
+static void a_long_text_is_not_cut(void **state)
+{
+	(void)state;
+	assert_int_equal(strlen(status_text("%5000s", "")), 5000);
+}
+
+static void a_release_frees_only_the_texts_after_its_mark(void **state)
+{
+	const char *kept = status_text("kept");
+	size_t mark = status_text_mark();
+
+	(void)state;
+	(void)status_text("one round");
+	assert_true(status_text_mark() > mark);
+	status_text_release(mark);
+	assert_int_equal(status_text_mark(), mark);
+	(void)status_text("next");
+	assert_string_equal(kept, "kept");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_text_outlasts_any_number_of_later_ones),
+		cmocka_unit_test(a_long_text_is_not_cut),
+		cmocka_unit_test(a_release_frees_only_the_texts_after_its_mark),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
