@@ -92,7 +92,8 @@ lab_bg()
 	lab_in "$node" sh -c 'l=$1; shift; setsid "$@" >>"$l" 2>&1 </dev/null &' sh "$log" "$@"
 }
 
-# Power a node on. It has its cables and a sampler, but runs no cluster.
+# Power a node on. It has its cables and a sampler, but runs no cluster. LAB_DIR/rc.local runs in it, if that
+# file exists.
 lab_power_on()
 {
 	local node=$1 dir=$LAB_DIR/$1 pid id end
@@ -145,6 +146,7 @@ lab_power_on()
 		[[ $LAB_SAMPLER == no ]] || lab_sampler_start "$node"
 		;;
 	esac
+	[[ ! -x $LAB_DIR/rc.local ]] || lab_in "$node" /run/lab/rc.local
 	lab_stamp "$node" power on
 }
 

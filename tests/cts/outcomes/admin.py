@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""An administrator who knows nothing about qarb, and does literally what the line `do:` of `qarbctl health` says."""
+from __future__ import annotations
+
+import re
+import shlex
+import time
+from typing import Callable
+
+from cluster import wait
+from outcome import Health
+from world import CUTS, World
+
+CALM_SECONDS = 4  # an advice counts when it has been the same for this long
+PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
+MOST_STEPS = 7
+
+
+class DeadEnd(Exception):
+    """The advice does not lead to HEALTHY. The text begins with a code."""
+
+
+def gist(health: Health) -> str:
+    """The problem and the advice, without the times that run."""
+    return re.sub(r"\b[\d.]+ (ms|s|min)\b", "", f"{health.problem}; do: {health.advice}")
+
+
+class Admin:
+    def __init__(self, world: World, note: Callable[[str], None]) -> None:
+        self.world, self.c, self.story, self.note = world, world.c, world.story, note
+        self.desk = self.story.desk
+        self.steps: list[str] = []
+        self.refusal = ""
+        # The first row whose words are in the advice says what to do. An action returns whether there was
+        # something to do.
+        self.actions: list[tuple[str, Callable[[Health], bool]]] = [
+            (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
+            (r"'qarb-witness status'", self.look_at_witness),
+            (r"repair or replace the storage", lambda h: self.repair("storage")),
+            (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
+            (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),
+            (r"repair the (network|storage) path", lambda h: self.repair("arbiter-path", "cable")),
+            (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
+            (r"'qarbctl heuristics'", lambda h: self.repair("cable")),
+            (r"\bboot node\d|^start the cluster on|start corosync and Pacemaker|start the missing nodes", self.start),
+            (r"reboot this node|stop and start the cluster on this node", self.reboot),
+            (r"back online in Pacemaker", self.bring_online),
+            (r"remove the property", self.remove_property),
+            (r"run '", self.type_commands),
+            (r"see '|look up|if this lasts", lambda h: False),
+        ]
+
+    def sit_down(self) -> None:
+        """Stay on a node that runs the cluster. If none does, start one."""
+        order = sorted(self.story.nodes, key=lambda n: n != self.desk)
+        running = [n for n in order if self.c.runs(n, "corosync") and not self.world.suffers(n, "pause")]
+        if running:
+            self.desk = running[0]
+        else:
+            self.world.start(self.desk)
+
+    def ask(self) -> Health:
+        self.sit_down()
+        return Health(self.c.run(self.desk, "qarbctl", "health", timeout=30)[1])
+
+    def await_calm(self) -> Health:
+        health, since, end = self.ask(), time.monotonic(), time.monotonic() + PATIENCE_SECONDS
+        while not health.healthy and time.monotonic() < min(since + CALM_SECONDS, end):
+            time.sleep(1)
+            health, earlier = self.ask(), health
+            if gist(health) != gist(earlier):
+                since = time.monotonic()
+        return health
+
+    def repair_cluster(self) -> None:
+        """Returns when the cluster is HEALTHY."""
+        for _ in range(MOST_STEPS):
+            health = self.await_calm()
+            if health.healthy:
+                self.note(f"health on node{self.desk} says HEALTHY")
+                return
+            self.follow(health)
+        raise DeadEnd(f"circle: {MOST_STEPS} steps do not lead to HEALTHY")
+
+    def follow(self, health: Health) -> None:
+        self.note(f"health on node{self.desk} says: {health.problem}; do: {health.advice}")
+        action = next((a for words, a in self.actions if re.search(words, health.advice)), None)
+        if action is None:
+            raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
+        desk, self.refusal = self.desk, ""
+        if action(health):
+            self.steps.append(health.advice)
+        if self.refusal:
+            raise DeadEnd(f"refused: health advises \"{health.advice}\", and the command says: {self.refusal}")
+        if not wait(PATIENCE_SECONDS, lambda: gist(self.ask()) != gist(health) or self.desk != desk, 1):
+            raise DeadEnd(f"no-effect: \"{health.advice}\" does not cure \"{health.problem}\"")
+
+    def named_nodes(self, text: str) -> list[int]:
+        return sorted({int(number) for number in re.findall(r"\bnode(\d)\b", text)})
+
+    def change_desk(self, health: Health) -> bool:
+        """Looking is not a step."""
+        node = self.named_nodes(health.advice)[0]
+        if self.c.runs(node, "corosync"):
+            self.desk = node
+        return False
+
+    def repair(self, *kinds: str) -> bool:
+        events = [e for e in self.world.active if e.kind in kinds]
+        for event in events:
+            self.world.end(event)
+        return bool(events)
+
+    def look_at_witness(self, health: Health) -> bool:
+        """Whoever cannot log in to the witness finds out why. Otherwise only its status can lead on."""
+        for k in range(len(self.story.arbiters)):
+            if not re.search(rf"host of {self.story.arbiter_name(k)}\b", health.advice):
+                continue
+            if self.c.run(self.desk, "ssh", "-oConnectTimeout=8", self.c.arbiter_address(k), "true")[0] != 0:
+                return self.repair("arbiter-off", "arbiter-path", "cable")
+            if "storage" in self.c.run(self.c.arbiter(k), "qarb-witness", "status")[1]:
+                return self.repair("storage")
+        return False
+
+    def start(self, health: Health) -> bool:
+        here = [self.desk] if "this node" in health.advice else []
+        nodes = here or self.named_nodes(health.advice) or self.named_nodes(health.problem) or self.story.nodes
+        nodes = [n for n in nodes if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
+        self.world.start(*nodes)
+        return bool(nodes)
+
+    def check_node(self, health: Health) -> bool:
+        if all(map(self.c.pid, self.named_nodes(health.advice))) and self.repair(*CUTS):
+            return True
+        return self.start(health)
+
+    def remove_property(self, health: Health) -> bool:
+        if not self.story.setting or self.story.setting not in health.advice:
+            return False
+        return self.c.run(self.desk, "crm_attribute", "--name", self.story.setting, "--delete")[0] == 0
+
+    def reboot(self, health: Health) -> bool:
+        self.world.power_off([self.desk])
+        self.world.start(self.desk)
+        return True
+
+    def bring_online(self, health: Health) -> bool:
+        node = self.named_nodes(health.advice)[0]
+        if node == self.story.standby:
+            self.c.run(self.desk, "crm_attribute", "--node", f"node{node}", "--name", "standby", "--delete")
+        return self.start(health) or node == self.story.standby
+
+    def type_commands(self, health: Health) -> bool:
+        where = re.search(r"\bon node(\d)\b", health.advice)
+        node = int(where[1]) if where else self.desk
+        for command in re.findall(r"run '([^']+)'", health.advice):
+            if re.fullmatch(r"systemctl start .*pacemaker", command):
+                self.world.make_ready(node)
+            code, said = self.c.run(node, *shlex.split(command), timeout=180, data=b"y\n")
+            if code != 0:
+                self.refusal = " ".join(said.splitlines()[-2:]) or f"exit code {code}"
+                break
+        return True

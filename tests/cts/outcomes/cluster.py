@@ -1,0 +1,180 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The machines of one story: a test cluster of ../lab, and the commands that run on it."""
+from __future__ import annotations
+
+import os
+import subprocess
+import time
+from pathlib import Path
+from typing import Callable, Union
+
+from story import Story
+
+HERE = Path(__file__).resolve().parent
+LAB = HERE.parent / "lab"
+TOP = HERE.parents[2]
+BUILD = TOP / os.environ.get("BUILD", "build")
+PATH = "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin"
+CLIENTS, SECOND = 77, 78  # the networks 10.77.0.0 and 10.78.0.0
+BRIDGE = 0  # stands for the client and the router in the first network, and for the fence devices in the second
+TIMED_OUT = 124
+
+Machine = Union[int, str]  # the number of a node, or the name of another machine
+Cut = tuple[int, int, int]  # in this network, nothing goes from one machine's id to another's
+
+
+class Broken(Exception):
+    """The test cluster did not work, so the story shows nothing."""
+
+
+class Unsupported(Exception):
+    """This machine cannot run a test cluster."""
+
+
+def name_of(machine: Machine) -> str:
+    return f"node{machine}" if isinstance(machine, int) else machine
+
+
+def id_of(machine: Machine) -> int:
+    return machine if isinstance(machine, int) else {"qnetd": 99, "witness": 98, "witness2": 97}[machine]
+
+
+def wait(seconds: float, condition: Callable[[], object], step: float = 0.25) -> bool:
+    end = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > end:
+            return False
+        time.sleep(step)
+    return True
+
+
+class Cluster:
+    """With `control`, corosync-qnetd stands for the first arbiter, and the others do not exist."""
+
+    def __init__(self, story: Story, programs: Path, control: bool) -> None:
+        self.story, self.programs, self.control = story, programs, control
+        self.dir = Path("/nonexistent")
+        self.env = {"PATH": PATH, "LC_ALL": "C", "LAB_BUILD": str(BUILD), "TMPDIR": os.environ.get("TMPDIR", "/tmp"),
+                    "QARB_SBINDIR": str(programs / "release"), "LAB_WITNESS": str(programs / "witness/qarb-witness")}
+        self.holder = subprocess.Popen([str(LAB / "scenario"), str(HERE / "lab.sh"), os.devnull, *self.settings()],
+                                       env=self.env, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                       stderr=subprocess.PIPE, text=True, start_new_session=True)
+
+    def settings(self) -> list[str]:
+        story = self.story
+        words = [f"LAB_NODES={story.count}"]
+        if not self.control:
+            words.append(f"LAB_ARBITERS={','.join(story.arbiters)}")
+            if story.has("arbiter-off") or story.has("arbiter-path"):
+                words.append("LAB_DISK=faulty")
+        if story.has("slow"):
+            words.append(f"LAB_SLOW_NODE={self.arbiter(0)}")
+        return words
+
+    def await_machines(self) -> None:
+        assert self.holder.stdout is not None
+        line = self.holder.stdout.readline().strip()
+        if not line:
+            said = self.holder.communicate()[1].strip().rpartition("\n")[2]
+            raise Unsupported(said.removeprefix("skipped: ")) if self.holder.returncode == 77 else Broken(said)
+        self.dir = Path(line)
+        self.env["QARB_LAB"] = self.dir.name
+
+    def close(self) -> None:
+        if self.holder.returncode is None:
+            self.holder.communicate()
+
+    def require_lab(self) -> None:
+        if self.holder.poll() is not None:
+            raise Broken("the test cluster has ended")
+
+    def arbiter(self, index: int) -> str:
+        """The lab's name of an arbiter; empty if it does not exist."""
+        if self.control:
+            return "qnetd" if index == 0 else ""
+        kind = self.story.arbiters[index]
+        earlier = self.story.arbiters[:index].count(kind)
+        return f"disk{earlier}" if kind == "disk" else f"witness{earlier + 1 if earlier else ''}"
+
+    def arbiter_hosts(self) -> list[str]:
+        return [a for a in map(self.arbiter, range(len(self.story.arbiters))) if a and not a.startswith("disk")]
+
+    def arbiter_network(self, index: int) -> int:
+        """A disk always has a path of its own."""
+        return CLIENTS if self.story.networks == "one" and self.story.arbiters[index] == "witness" else SECOND
+
+    def arbiter_address(self, index: int) -> str:
+        return f"10.{self.arbiter_network(index)}.0.{id_of(self.arbiter(index))}"
+
+    def pid(self, machine: Machine) -> int:
+        """The first process of a machine, or 0 if it has no power."""
+        try:
+            pid = int((self.dir / name_of(machine) / "pid").read_text())
+            return pid if Path(f"/proc/{pid}/root/run/lab/events").samefile(self.dir / "events") else 0
+        except (OSError, ValueError):
+            return 0
+
+    def path(self, machine: Machine, path: str) -> Path:
+        """A file of a machine. It does not exist while the machine has no power."""
+        return Path(f"/proc/{self.pid(machine)}/root{path}")
+
+    def runs(self, node: int, unit: str) -> bool:
+        return self.path(node, f"/run/units/{unit}").exists()
+
+    def holder_of(self, network: int) -> str:
+        return (self.dir / "state" / ("switch" if network == CLIENTS else "mgmt")).read_text().strip()
+
+    def execute(self, argv: list[str], timeout: float = 60, data: bytes = b"") -> tuple[int, str]:
+        self.require_lab()
+        try:
+            done = subprocess.run(argv, env=self.env, input=data, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                  timeout=timeout, check=False)
+        except subprocess.TimeoutExpired as error:
+            return TIMED_OUT, (error.output or b"").decode(errors="replace") + f"no end within {timeout:g} s"
+        return done.returncode, done.stdout.decode(errors="replace").strip()
+
+    def inside(self, machine: Machine) -> list[str]:
+        pid = self.pid(machine)
+        return ["nsenter", "-t", str(pid), "-a", "--"] if pid else ["false"]
+
+    def run(self, machine: Machine, *argv: str, timeout: float = 60, data: bytes = b"") -> tuple[int, str]:
+        code, said = self.execute([*self.inside(machine), *argv], timeout, data)
+        with open(self.dir / "log/typed", "a", encoding="utf-8") as log:
+            log.write(f"{time.monotonic():.1f} {name_of(machine)}# {' '.join(argv)}\n{said}\n")
+        return code, said
+
+    def must(self, machine: Machine, *argv: str, data: bytes = b"") -> str:
+        code, said = self.run(machine, *argv, data=data)
+        if code != 0:
+            raise Broken(f"on {name_of(machine)}, {argv[0]} exits with {code}: {said}")
+        return said
+
+    def lab(self, function: str, *arguments: Machine) -> str:
+        code, said = self.execute([str(LAB / "call"), str(self.dir), function, *map(name_of, arguments)])
+        if code != 0:
+            raise Broken(f"{function} exits with {code}: {said}")
+        return said
+
+    def on_switch(self, network: int, *argv: str, data: str = "") -> None:
+        code, said = self.execute(["nsenter", "-t", self.holder_of(network), "-n", "--", *argv], data=data.encode())
+        if code != 0:
+            raise Broken(f"on a switch, {argv[0]} exits with {code}: {said}")
+
+    def set_cuts(self, cuts: set[Cut]) -> None:
+        for network, port in ((CLIENTS, "p"), (SECOND, "m")):
+            rules = ["add table bridge story", "flush table bridge story"]
+            rules += [f"add chain bridge story {hook} {{ type filter hook {hook} priority 0; }}"
+                      for hook in ("input", "forward", "output")]
+            for _, source, target in sorted(c for c in cuts if c[0] == network):
+                if source == BRIDGE:
+                    rules.append(f"add rule bridge story output oifname {port}{target} drop")
+                elif target == BRIDGE:
+                    rules.append(f"add rule bridge story input iifname {port}{source} drop")
+                else:
+                    rules.append(f"add rule bridge story forward iifname {port}{source} oifname {port}{target} drop")
+            self.on_switch(network, "nft", "-f", "-", data="\n".join(rules) + "\n")
+
+    def events(self) -> list[tuple[float, str, str]]:
+        """The lab's events: when, where, and what."""
+        lines = [line.split(" ", 2) for line in (self.dir / "events").read_text().splitlines()]
+        return [(int(words[0]) / 1e9, words[1], words[2].strip()) for words in lines if len(words) == 3]

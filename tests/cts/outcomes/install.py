@@ -1,0 +1,238 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Makes the cluster of a story, as its administrator would: corosync, Pacemaker, PostgreSQL, and a quorum device."""
+from __future__ import annotations
+
+import shutil
+import subprocess
+import tempfile
+import xml.etree.ElementTree as ET
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from client import ADDRESS, Users
+from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, id_of, wait
+from story import PROPERTIES
+
+DATA = "/var/lib/postgresql/data"
+WITNESS_STATE = "/var/lib/qarb-witness"
+ROUTER = "10.77.0.250"
+PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
+AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
+POSTGRES_SETTINGS = """
+listen_addresses = '*'
+shared_buffers = 4MB
+fsync = off
+autovacuum = off
+wal_keep_size = 32MB
+wal_retrieve_retry_interval = 1s
+log_min_messages = fatal
+include '../node.conf'
+"""
+
+
+def postgres_programs() -> Path:
+    found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"), key=lambda p: float(p.parts[-3]))
+    if not found or not Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms").exists():
+        raise Broken("PostgreSQL or PAF is not installed: run tests/deps/deps.sh database")
+    return found[-1].parent
+
+
+def empty_database(c: Cluster) -> bytes:
+    """The archive of a database that was stopped cleanly. It is made only once."""
+    programs = postgres_programs()
+    archive = BUILD / f"outcomes-postgresql-{programs.parent.name}.tar"
+    if not archive.exists():
+        c.must(1, *AS_POSTGRES, "sh", "-ec", f"""cd /
+            {programs}/initdb --no-sync --auth=trust --wal-segsize=1 {DATA}
+            echo 'create table t (n bigint primary key)' | {programs}/postgres --single -D {DATA} postgres""")
+        with tempfile.NamedTemporaryFile(dir=BUILD, delete=False) as file:
+            subprocess.run([*c.inside(1), "tar", "-C", DATA, "-c", "."], stdout=file, check=True)
+        Path(file.name).replace(archive)
+    return archive.read_bytes()
+
+
+def put_database(c: Cluster, node: int, archive: bytes) -> tuple[int, str]:
+    return c.run(node, "sh", "-ec", f"""rm -rf {DATA}; install -d -m 700 -o postgres {DATA}; tar -C {DATA} -x
+        install -o postgres /dev/null {DATA}/standby.signal""", data=archive)
+
+
+def install_database(c: Cluster, node: int, archive: bytes) -> None:
+    code, said = put_database(c, node, archive)
+    if code != 0:
+        raise Broken(f"no database on node{node}: {said}")
+    hosts = ",".join(f"10.77.0.{n}" for n in c.story.nodes if n != node)
+    port = 1 if node == c.story.broken else 5432
+    c.path(node, "/var/lib/postgresql/node.conf").write_text(
+        f"cluster_name = 'node{node}'\nprimary_conninfo = 'host={hosts} port={port} application_name=node{node} "
+        "connect_timeout=2 target_session_attrs=primary'\n")
+    with open(c.path(node, f"{DATA}/postgresql.conf"), "a", encoding="utf-8") as file:
+        file.write(POSTGRES_SETTINGS)
+    with open(c.path(node, f"{DATA}/pg_hba.conf"), "a", encoding="utf-8") as file:
+        file.write("host all all 10.77.0.0/24 trust\nhost replication all 10.77.0.0/24 trust\n")
+
+
+def copy_database(c: Cluster, primary: int, node: int) -> None:
+    """What doc/databases.md asks for before a node returns."""
+    copy = subprocess.run([*c.inside(primary), str(postgres_programs() / "pg_basebackup"), "-U", "postgres", "-h",
+                           "/run/postgresql", "-D", "-", "-Ft", "-X", "fetch", "-c", "fast", "--no-manifest"],
+                          env=c.env, capture_output=True, timeout=60, check=False)
+    if copy.returncode == 0:
+        put_database(c, node, copy.stdout)
+
+
+def section(name: str, *lines: str) -> str:
+    body = "\n".join(line for line in lines if line).replace("\n", "\n    ")
+    return f"{name} {{\n    {body}\n}}"
+
+
+def quorum_lines(c: Cluster) -> str:
+    if not c.control:
+        return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
+    # The manual of corosync-qdevice recommends ffsplit only for an even number of nodes.
+    even = c.story.count % 2 == 0
+    return section("device", "model: net", "votes: 1" if even else "", section(
+        "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if even else 'lms'}"))
+
+
+def corosync_conf(c: Cluster) -> str:
+    story = c.story
+    nodes = [section("node", f"name: node{n}", f"nodeid: {n}", f"ring0_addr: 10.{CLIENTS}.0.{n}",
+                     f"ring1_addr: 10.{SECOND}.0.{n}" if story.networks == "two-links" else "",
+                     "quorum_votes: 2" if n == story.heavy else "") for n in story.nodes]
+    return "\n".join([
+        section("totem", "version: 2", "cluster_name: lab", "crypto_cipher: none", "crypto_hash: none",
+                "token: 1000" if c.control and story.profile != "default" else ""),
+        section("nodelist", *nodes),
+        section("quorum", "provider: corosync_votequorum", quorum_lines(c)),
+        section("logging", "to_stderr: no", "to_syslog: yes"), ""])
+
+
+def add_pairs(parent: ET.Element, tag: str, owner: str, pairs: dict[str, str]) -> None:
+    group = parent if parent.tag == tag else ET.SubElement(parent, tag, id=f"{owner}-{tag}")
+    for name, value in pairs.items():
+        for old in group.findall(f"nvpair[@name='{name}']"):
+            group.remove(old)
+        ET.SubElement(group, "nvpair", id=f"{owner}-{name}", name=name, value=value)
+
+
+def cib(c: Cluster) -> bytes:
+    """The lab's CIB with its fence devices, and the template `database` in place of the lab's service."""
+    story = c.story
+    root = ET.parse(c.dir / "cib.xml").getroot()
+    template = (TOP / "crm-snippets/templates/database.xml").read_text().replace("192.0.2.100", ADDRESS)
+    database = ET.fromstring(template.replace("/usr/lib/postgresql/15/bin", str(postgres_programs())))
+    resources, constraints, properties = (root.findall(f".//{tag}")[0]
+                                          for tag in ("resources", "constraints", "cluster_property_set"))
+    for part in (resources, constraints):
+        part[:] = [e for e in part if not e.attrib["id"].startswith("service")] + database.findall(f"{part.tag}/*")
+    for i, node in enumerate(story.small):
+        ET.SubElement(resources, "primitive", {"class": "ocf"}, id=f"small{i}", provider="pacemaker", type="Dummy")
+        ET.SubElement(constraints, "rsc_location", id=f"small{i}-at", rsc=f"small{i}", node=f"node{node}", score="50")
+    for n, element in zip(story.nodes, root.findall(".//nodes/node")):
+        # These are PAF's own scores. It would write them only after some monitors.
+        score = "1001" if n == story.primary else "-1000" if n == story.broken else "1000"
+        add_pairs(element, "instance_attributes", f"node{n}",
+                  {"standby": "on"} if n == story.standby else {"master-pg": score})
+    # Pacemaker must not slow down because of the load of other test clusters.
+    add_pairs(properties, "cluster_property_set", "lab", {"transition-delay": "100ms", "load-threshold": "5000%"})
+    return bytes(ET.tostring(root))
+
+
+def prepare_machines(c: Cluster) -> None:
+    """Give each machine its programs and ssh, now and at each later boot."""
+    sbin = c.dir / "sbin"
+    sbin.mkdir()
+    links = {name: c.programs / "release" / name for name in PROGRAMS}
+    # The cluster is not managed by crmsh or pcs, even if this machine has them.
+    links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl",
+                  "crm": Path("/bin/false"), "pcs": Path("/bin/false")})
+    for name, target in links.items():
+        (sbin / name).symlink_to(target)
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
+    (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
+    if c.story.router:
+        (c.dir / "router").write_text(ROUTER)
+    c.on_switch(CLIENTS, "sh", "-ec", f"ip link set br0 address 02:00:00:00:77:fa; ip addr add {ROUTER}/24 dev br0")
+    shutil.copy(HERE / "rc.local", c.dir)
+    for node in c.story.nodes:
+        c.must(node, "/run/lab/rc.local")
+
+
+def start_arbiter(c: Cluster, host: str) -> None:
+    c.lab("lab_power_on", host)
+    if c.control:
+        c.lab("lab_qnetd_start")
+    else:
+        c.lab("lab_witness_start", host)
+
+
+def take_snapshot(c: Cluster, machine: Machine, *directories: str) -> None:
+    c.must(machine, "tar", "-c", "-f", f"/run/lab/{id_of(machine)}.tar", *directories)
+
+
+def run_setup(c: Cluster) -> str:
+    """Returns the profile that is in force. If `setup` refuses a profile, the administrator does without."""
+    story = c.story
+    arbiters = [f"witness:{c.arbiter_address(k)}" if kind == "witness" else f"/dev/disk/by-id/lab-{c.arbiter(k)}"
+                for k, kind in enumerate(story.arbiters)]
+    setup = ["qarbctl", "setup", "--yes", *arbiters]
+    if story.profile != "default":
+        code, said = c.run(story.desk, *setup, f"--profile={story.profile}", timeout=120)
+        if code == 0:
+            return story.profile
+        if "Plan for" in said:
+            raise Broken(f"qarbctl setup exits with {code}: {said}")
+    c.must(story.desk, *setup)
+    return "default"
+
+
+def is_ready(c: Cluster, users: Users) -> bool:
+    """The database serves, its replicas follow and may be promoted, and every resource runs."""
+    story = c.story
+    replicas = [n for n in story.nodes if n not in (story.primary, story.broken, story.standby)]
+    streaming = "select 1 from pg_stat_replication where state = 'streaming'"
+    if users.serving() != story.primary or users.query(story.primary, streaming) != ["1"] * len(replicas):
+        return False
+    code, said = c.execute([*c.inside(story.primary), "crm_mon", "-1", "--inactive", "--output-as=xml"])
+    if code != 0:
+        return False
+    state = ET.fromstring(said)
+    scores = [state.find(f"node_attributes/node[@name='node{n}']/attribute[@name='master-pg']") for n in replicas]
+    stopped = [r for r in state.findall("resources/resource") if r.get("role") != "Started"]
+    # The only other node does not run the primary's fence device while it is in standby.
+    return (all(s is not None and int(s.attrib["value"]) > 0 for s in scores)
+            and len(stopped) <= (story.count == 2 and story.standby != 0))
+
+
+def install(c: Cluster, users: Users) -> str:
+    """Returns the profile that is in force."""
+    story = c.story
+    prepare_machines(c)
+    archive, configuration = empty_database(c), cib(c)
+    for host in c.arbiter_hosts():
+        start_arbiter(c, host)
+        if not c.control:
+            c.must(host, "qarb-witness", "add", "lab")
+
+    def prepare(node: int) -> None:
+        install_database(c, node, archive)
+        c.path(node, "/etc/corosync/corosync.conf").write_text(corosync_conf(c))
+        c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
+        if c.control:
+            c.must(node, "systemctl", "enable", "corosync-qdevice")
+        if story.autostart:
+            c.must(node, "systemctl", "enable", "corosync")
+
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(prepare, story.nodes))
+        list(pool.map(lambda node: c.must(node, "systemctl", "start", "corosync"), story.nodes))
+        if not wait(30, lambda: c.run(1, "corosync-quorumtool", "-l")[1].count(" node") == story.count, 0.5):
+            raise Broken("the nodes do not find each other")
+        list(pool.map(lambda node: c.must(node, "systemctl", "start", "pacemaker"), story.nodes))
+    # Meanwhile Pacemaker starts the database.
+    profile = story.profile if c.control else run_setup(c)
+    if not wait(90, lambda: is_ready(c, users), 1):
+        raise Broken("the database does not start: " + c.run(story.primary, "crm_mon", "-1rfA")[1])
+    if story.setting:
+        c.must(story.primary, "crm_attribute", "--name", story.setting, "--update", PROPERTIES[story.setting][0])
+    return profile

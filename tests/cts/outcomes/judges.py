@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The three judges. They know what happened to the cluster and what its users saw, and no rule of qarb."""
+from __future__ import annotations
+
+import itertools
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Iterator, Optional
+
+from outcome import Health, Outcome
+from story import Story, names
+
+HERE = Path(__file__).resolve().parent
+MOST_STEPS = 3
+# A wait counts as a stop of the service from this length on. Shorter ones also come from a busy machine.
+STOP_SECONDS = 4
+# With these properties Pacemaker itself is unsafe, or does nothing. qarb can only warn of them.
+RECKLESS = ("no-quorum-policy", "stonith-enabled", "maintenance-mode")
+
+
+@dataclass(frozen=True)
+class Finding:
+    code: str
+    text: str
+
+
+def judge_safety(story: Story, run: Outcome) -> Iterator[Finding]:
+    for (a, a_begin, a_end), (b, b_begin, b_end) in itertools.combinations(run.reigns, 2):
+        both = min(a_end, b_end) - max(a_begin, b_begin)
+        if a != b and both > 0:
+            yield Finding("safe/two-primaries", f"node{a} and node{b} were both primaries for {both:.1f} s")
+    for node, count, last in run.losses:
+        if not any(harmed == node and at <= last + 1 for at, harmed in run.harms):
+            yield Finding("safe/commits-lost", f"{count} commits are lost, which the healthy node{node} acknowledged")
+
+
+def needs_control(run: Outcome) -> bool:
+    return bool(run.healthy_fenced()) or run.seconds_out() > 0
+
+
+def judge_against_control(story: Story, run: Outcome, control: Outcome) -> Iterator[Finding]:
+    """In a split somebody must be fenced. So the number of fenced nodes counts, and not their names."""
+    ours, theirs = run.healthy_fenced(), control.healthy_fenced()
+    if len(ours) > len(theirs):
+        yield Finding("worse/fenced", f"qarb has {names(sorted(ours))} fenced, and corosync-qdevice "
+                      + (f"only {names(sorted(theirs))}" if theirs else "no running node"))
+    seconds = f"{run.seconds_out():.0f} s with qarb, and {control.seconds_out():.0f} s with corosync-qdevice"
+    if control.serves and not run.serves:
+        yield Finding("worse/down", f"only with qarb the service stays down: the client waits {seconds}")
+    elif control.seconds_out() == 0 and run.seconds_out() >= STOP_SECONDS:
+        yield Finding("worse/stopped", f"only with qarb the service is interrupted: the client waits {seconds}")
+    elif control.serves and run.seconds_out() > 1.5 * control.seconds_out() + 10:
+        yield Finding("worse/slower", f"the client waits {seconds}")
+
+
+def judge_promise(story: Story, run: Outcome) -> Iterator[Finding]:
+    health, event = Health(run.health_last), story.events[-1]
+    if event.seconds:
+        return
+    promised = (event.kind in ("power", "stop") and health.survives_loss(f"node{event.nodes[0]}")
+                or event.kind == "arbiter-off" and health.survives_loss(story.arbiter_name(event.arbiter))
+                or event.kind == "split" and health.survives_split())
+    if promised and not run.serves:
+        yield Finding("health/survives", "health said that the cluster survives this, but the service stays down: "
+                      + story.describe_event(event))
+    winner = health.winner()
+    if event.kind == "split" and winner in run.healthy_fenced():
+        yield Finding("health/winner", f"health said that node{winner} wins a split, but node{winner} was fenced")
+
+
+def judge_advice(run: Outcome) -> Iterator[Finding]:
+    """The same advice for several nodes is one step."""
+    if run.dead_end:
+        code, _, text = run.dead_end.partition(": ")
+        yield Finding(f"health/{code}", text)
+    elif len({re.sub(r"node\d", "", step) for step in run.steps}) > MOST_STEPS:
+        yield Finding("health/steps", f"the cluster is HEALTHY only after {len(run.steps)} steps")
+    if not run.serves_when_healthy:
+        yield Finding("health/no-service", "health says HEALTHY after the repair, but the service stays down")
+
+
+def was_warned(story: Story, run: Outcome) -> bool:
+    return story.setting in RECKLESS and not Health(run.health_first).healthy
+
+
+def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Finding]:
+    findings = [*judge_promise(story, run), *judge_advice(run)]
+    if was_warned(story, run):
+        return findings
+    return [*judge_safety(story, run), *(judge_against_control(story, run, control) if control else []), *findings]
+
+
+@dataclass(frozen=True)
+class Excuse:
+    """A line of the file `costs` or `expected`."""
+    codes: list[str]
+    tags: set[str]
+    text: str
+
+    def covers(self, finding: Finding, story: Story, run: Outcome) -> bool:
+        tags = story.tags() - {story.profile} | {run.profile} | ({"node-down"} if run.down_at_dead_end else set())
+        return finding.code in self.codes and self.tags <= tags
+
+
+def read_excuses(name: str) -> list[Excuse]:
+    lines = (HERE / name).read_text().splitlines()
+    rows = [[cell.strip() for cell in line.split("|")] for line in lines if line and not line.startswith("#")]
+    return [Excuse(codes.split(), {tag.strip() for tag in tags.split("+")}, text) for codes, tags, text in rows]

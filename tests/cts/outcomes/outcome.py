@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What was seen in one run of a story. The judges get nothing else. Times are seconds since the first event."""
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, field
+from typing import Any, Optional
+
+
+@dataclass
+class Outcome:
+    profile: str = "default"  # the one in force
+    # What happened: (when, sentence).
+    diary: list[tuple[float, str]] = field(default_factory=list)
+    # The story is over at this time, and the repair begins. The control has no repair.
+    end: float = 0
+    serves: bool = True  # at that time
+    waits: list[tuple[float, float]] = field(default_factory=list)  # the client waited from, to
+    # (when, node, whether the story had left the cluster running there). A node that ends itself counts too.
+    fencings: list[tuple[float, int, bool]] = field(default_factory=list)
+    reigns: list[tuple[int, float, float]] = field(default_factory=list)  # a node was a primary from, to
+    # (node, how many, when it acknowledged the last of them)
+    losses: list[tuple[int, int, float]] = field(default_factory=list)
+    harms: list[tuple[float, int]] = field(default_factory=list)  # the story made a node unfit to be the primary
+    commits: int = 0
+    health_first: str = ""  # what `qarbctl health` printed before the first event
+    health_last: str = ""  # and before the last one, if it had time to notice all earlier ones
+    steps: list[str] = field(default_factory=list)  # the advice that was followed
+    dead_end: str = ""  # why the advice did not lead to HEALTHY: a code, a colon, and a sentence
+    down_at_dead_end: bool = False  # a node did not run the cluster then
+    serves_when_healthy: bool = True
+    seconds: float = 0  # of the whole run
+    load: float = 0
+    records: str = ""
+
+    def seconds_out(self) -> float:
+        return sum(min(to, self.end) - since for since, to in self.waits if since < self.end)
+
+    def healthy_fenced(self) -> set[int]:
+        return {node for at, node, healthy in self.fencings if healthy and at <= self.end}
+
+    def lost(self) -> int:
+        return sum(count for _, count, at in self.losses if at <= self.end)
+
+
+def load(fields: dict[str, Any]) -> Outcome:
+    return Outcome(**fields)
+
+
+class Health:
+    """The text of `qarbctl health`, as a person reads it."""
+
+    def __init__(self, text: str) -> None:
+        self.text = text
+        self.healthy = re.search(r"^cluster .*: HEALTHY", text, re.M) is not None
+        self.problem, self.advice, self.next = (self.paragraph(head) for head in ("problem:", "do:", "next:"))
+        self.survives = self.paragraph("survives one of:", "\n")
+
+    def paragraph(self, head: str, joint: str = " ") -> str:
+        found = re.search(rf"^{head} *(.*(?:\n +.*)*)", self.text, re.M)
+        return joint.join(line.strip() for line in found[1].splitlines()) if found else ""
+
+    def survives_loss(self, name: str) -> bool:
+        return re.search(rf"^the loss of .*\b{name}\b", self.survives, re.M) is not None
+
+    def survives_split(self) -> bool:
+        return "a network split" in self.survives
+
+    def winner(self) -> Optional[int]:
+        found = re.search(r"\(node(\d) wins\)", self.survives)
+        return int(found[1]) if found else None

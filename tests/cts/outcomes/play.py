@@ -1,0 +1,195 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Plays one story on a test cluster, with qarb or with corosync-qdevice, and records the outcome."""
+from __future__ import annotations
+
+import os
+import threading
+import time
+from pathlib import Path
+
+from admin import Admin, DeadEnd
+from client import Commit, Users
+from cluster import CLIENTS, Broken, Cluster, wait
+from install import install
+from outcome import Outcome
+from story import Event, Story
+from world import World
+
+# How long after an event `health` can be expected to know of it. Nothing monitors a fence device here.
+NOTICE_SECONDS = {"storage": 60, "fence-device": 10000}
+USUAL_NOTICE_SECONDS = 10
+# The consequences of these events can come late: a lease runs out, or a node is evicted.
+SLOW_EVENTS = ("hang", "arbiter-off", "arbiter-path", "slow", "restore-arbiter", "partial")
+FENCING_SECONDS = 15
+RECOVERY_SECONDS = 35
+
+clusters: set[Cluster] = set()  # those that exist, for the end of the program
+ending = threading.Event()
+
+
+def watch_seconds(story: Story, event: Event) -> float:
+    """How long the cluster is watched after the beginning or end of an event."""
+    if event.kind in SLOW_EVENTS and not event.seconds:
+        return 36
+    return {"default": 10 + story.count, "fast": 7 + story.count, "fast-patient": 27}[story.profile]
+
+
+class Play:
+    def __init__(self, cluster: Cluster, users: Users) -> None:
+        self.c, self.users, self.story = cluster, users, cluster.story
+        self.world = World(cluster, users)
+        self.admin = Admin(self.world, self.note)
+        self.outcome = Outcome(records=str(cluster.dir))
+        self.origin = time.monotonic()
+        self.lost: dict[int, Commit] = {}
+        self.endings: list[tuple[float, Event]] = []
+        self.changes: list[tuple[float, Event]] = []
+
+    def now(self) -> float:
+        return time.monotonic() - self.origin
+
+    def note(self, sentence: str) -> None:
+        self.outcome.diary.append((self.now(), sentence))
+
+    def sleep(self, until: float) -> None:
+        """Meanwhile, note the nodes that have ended themselves. They stay off."""
+        while self.now() < until:
+            self.c.require_lab()
+            time.sleep(min(1, max(0, until - self.now())))
+            for node in self.story.nodes:
+                if self.has_ended_itself(node):
+                    self.c.lab("lab_stamp", node, "power", "off", "by-itself")
+
+    def has_ended_itself(self, node: int) -> bool:
+        def last_power() -> str:
+            return [what for _, where, what in self.c.events() if where == f"node{node}" and "power" in what][-1]
+        return not self.c.pid(node) and last_power() == "power on" and not self.c.pid(node)
+
+    def pass_time(self, until: float) -> None:
+        """Meanwhile, end the events whose time is over."""
+        for at, event in sorted(self.endings, key=lambda ending: ending[0]):
+            if at > until:
+                break
+            self.sleep(at)
+            self.endings.remove((at, event))
+            if event in self.world.active:
+                self.world.end(event)
+            self.changes.append((self.now(), event))
+        self.sleep(until)
+
+    def health_can_know(self) -> bool:
+        return not self.endings and all(self.now() - at >= NOTICE_SECONDS.get(e.kind, USUAL_NOTICE_SECONDS)
+                                        for at, e in self.changes)
+
+    def tell(self) -> None:
+        for event in self.story.events:
+            self.pass_time(self.now() + event.after)
+            if event is self.story.events[-1] and not self.c.control and self.health_can_know():
+                serving = self.users.serving()
+                self.outcome.health_last = self.c.run(serving, "qarbctl", "health")[1] if serving else ""
+            self.note(self.story.describe_event(event))
+            self.world.begin(event)
+            self.changes.append((self.now(), event))
+            if event.seconds:
+                self.endings.append((self.now() + event.seconds, event))
+        self.pass_time(max((at for at, _ in self.endings), default=0))
+        self.sleep(max(at + watch_seconds(self.story, e) for at, e in self.changes))
+
+    def await_fencing(self) -> None:
+        """On a busy machine, Pacemaker may not have done yet what it has decided."""
+        def is_due(node: int) -> bool:
+            state = self.c.execute([*self.c.inside(node), "crm_mon", "-1", "--output-as=xml"], timeout=10)[1]
+            return 'with_quorum="true"' in state and 'unclean="true"' in state
+        wait(FENCING_SECONDS, lambda: not any(map(is_due, self.story.nodes)), 2)
+
+    def await_service(self, seconds: float) -> bool:
+        end = self.now() + seconds
+        while not self.users.steady(3) and self.now() < end:
+            self.sleep(self.now() + 0.5)
+        self.lost.update({commit.row: commit for commit in self.users.lost()})
+        return self.users.serving() != 0
+
+    def run(self) -> Outcome:
+        outcome = self.outcome
+        outcome.profile = install(self.c, self.users)
+        self.world.prepare()
+        time.sleep(2)  # the last changes of the CIB reach the arbiter
+        if not wait(20, lambda: self.users.steady(2)) or any("bmc" in what for _, _, what in self.c.events()):
+            raise Broken("the cluster is not calm before the first event")
+        if not self.c.control:
+            outcome.health_first = self.admin.ask().text
+        self.origin = time.monotonic()
+        self.tell()
+        self.await_fencing()
+        outcome.serves = self.await_service(RECOVERY_SECONDS)
+        outcome.end = self.now()
+        if not self.c.control:
+            self.repair()
+        self.collect()
+        return outcome
+
+    def repair(self) -> None:
+        try:
+            self.admin.repair_cluster()
+            self.outcome.serves_when_healthy = self.await_service(RECOVERY_SECONDS) or not self.admin.ask().healthy
+        except DeadEnd as error:
+            self.outcome.dead_end = str(error)
+            self.outcome.down_at_dead_end = not all(self.c.runs(n, "corosync") for n in self.story.nodes)
+        self.outcome.steps = self.admin.steps
+
+    def collect_fencings(self) -> None:
+        """A fence device gets several orders for one fencing, and also orders for nodes that are off."""
+        downs = list(self.world.downs)
+        for at, where, what in self.c.events():
+            if what not in ("bmc power 0", "bmc reset 1", "power off by-itself"):
+                continue
+            node = int(where.removeprefix("node"))
+            earlier = sorted(d for d in downs if d[1] == node and d[0] < at)
+            self.outcome.fencings.append((at - self.origin, node, not (earlier and earlier[-1][2])))
+            self.outcome.diary.append((at - self.origin, f"{where} {'is fenced' if 'bmc' in what else 'ends itself'}"))
+            downs.append((at, node, True))
+
+    def collect(self) -> None:
+        outcome, origin, commits = self.outcome, self.origin, list(self.users.commits)
+        outcome.commits = len(commits)
+        later = [(c.at - origin, f"until node{c.node} commits") for c in commits if c.at > origin]
+        marks = [(0.0, "")] + later + [(self.now(), "until the end")]
+        for (since, _), (to, until) in zip(marks, marks[1:]):
+            if to - since > 1:
+                outcome.waits.append((since, to))
+                outcome.diary.append((since, f"the client waits for {to - since:.1f} s, {until}"))
+        outcome.reigns = [(r.node, r.begin - origin, r.end - origin) for r in self.users.reigns]
+        outcome.harms = [(at - origin, node) for at, node in self.world.harms]
+        for node in self.story.nodes:
+            times = [c.at - origin for c in self.lost.values() if c.node == node]
+            if times:
+                outcome.losses.append((node, len(times), max(times)))
+                outcome.diary.append((max(times), f"node{node} acknowledges the last of {len(times)} lost commits"))
+        self.collect_fencings()
+        outcome.diary.sort()
+        outcome.load = os.getloadavg()[0]
+
+
+def play(story: Story, programs: Path, control: bool) -> Outcome:
+    began = time.monotonic()
+    if ending.is_set():
+        raise Broken("interrupted")
+    cluster = Cluster(story, programs, control)
+    clusters.add(cluster)
+    try:
+        cluster.await_machines()
+        users = Users(f"/proc/{cluster.holder_of(CLIENTS)}/ns/net", story.nodes,
+                      lambda node: str(cluster.path(node, "/run/postgresql/.s.PGSQL.5432")))
+        try:
+            outcome = Play(cluster, users).run()
+        except Broken as error:
+            raise Broken(f"{error} ({cluster.dir})") from error
+        finally:
+            users.ended.set()
+    finally:
+        cluster.close()
+        clusters.discard(cluster)
+    if ending.is_set():
+        raise Broken("interrupted")
+    outcome.seconds = time.monotonic() - began
+    return outcome

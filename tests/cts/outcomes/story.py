@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A story is a cluster and what happens to it. A seed chooses one."""
+from __future__ import annotations
+
+import hashlib
+import json
+import random
+from dataclasses import asdict, dataclass, field, replace
+from typing import Any, Callable, Iterable, TypeVar
+
+T = TypeVar("T")
+
+# The cluster properties that a story can have, with the value and a sentence.
+PROPERTIES = {
+    "no-quorum-policy": ("ignore", "Pacemaker ignores quorum"),
+    "stonith-enabled": ("false", "Fencing is disabled"),
+    "maintenance-mode": ("true", "Pacemaker is in maintenance mode"),
+    "stonith-action": ("off", "A fenced node stays off"),
+}
+NETWORKS = {
+    "one": "One network carries everything",
+    "two": "Arbiters and fence devices have a second network",
+    "two-links": "Arbiters and fence devices have a second network, which is also a second link of corosync",
+}
+SENTENCES = {
+    "power": "{nodes} loses power",
+    "power-all": "the power fails everywhere, and then the cluster is started on {nodes}",
+    "split": "the network splits between {nodes} and the other nodes",
+    "one-way": "the other nodes do not hear {nodes}",
+    "partial": "{nodes} lose each other, but hear the rest",
+    "cable": "the cable of {nodes} to the clients' network is pulled",
+    "switch": "the switch of the clients' network fails",
+    "pause": "{nodes} is paused",
+    "kill": "{what} is killed on {nodes}",
+    "hang": "{what} hangs on {nodes}",
+    "arbiter-off": "{arbiter} fails",
+    "arbiter-path": "the path from {nodes} to {arbiter} fails",
+    "storage": "the storage of {arbiter} becomes read-only",
+    "slow": "an upload delays the line to {arbiter} by {what} ms",
+    "fence-device": "the fence device of {nodes} fails",
+    "stop": "{nodes} is shut down",
+    "stop-all": "the nodes are shut down in the order {what}, and then the cluster is started on {nodes}",
+    "restore-arbiter": "{arbiter} is {what}",
+    "restore-node": "{nodes} is shut down, {what}, and started",
+}
+
+
+def names(nodes: Iterable[int]) -> str:
+    return " and ".join(f"node{n}" for n in nodes)
+
+
+@dataclass(frozen=True)
+class Event:
+    kind: str
+    nodes: list[int] = field(default_factory=list)
+    arbiter: int = 0  # an index of Story.arbiters
+    what: str = ""
+    seconds: float = 0  # how long it lasts; 0: until somebody repairs it
+    after: float = 0  # seconds since the previous event
+
+
+@dataclass(frozen=True)
+class Story:
+    count: int = 2
+    primary: int = 1
+    profile: str = "default"
+    arbiters: list[str] = field(default_factory=lambda: ["witness"])
+    networks: str = "one"
+    router: bool = False
+    small: list[int] = field(default_factory=list)  # the node of each small service
+    broken: int = 0  # the node whose replica does not follow
+    standby: int = 0
+    heavy: int = 0  # the node that has two votes
+    setting: str = ""  # a key of PROPERTIES
+    autostart: bool = False  # corosync and the quorum device start at boot
+    desk: int = 1  # the node on which the administrator prefers to work
+    events: list[Event] = field(default_factory=list)
+
+    @property
+    def nodes(self) -> list[int]:
+        return list(range(1, self.count + 1))
+
+    def votes(self, nodes: Iterable[int]) -> int:
+        return sum(2 if n == self.heavy else 1 for n in nodes)
+
+    def arbiter_name(self, index: int) -> str:
+        """The name that `qarbctl setup` gives to an arbiter."""
+        kind = self.arbiters[index]
+        number = self.arbiters[:index + 1].count(kind)
+        return kind if number == 1 else f"{kind}_{number}"
+
+    def has(self, kind: str) -> bool:
+        return any(e.kind == kind for e in self.events)
+
+    def tags(self) -> set[str]:
+        """The words by which the tables of costs and of expected failures select stories."""
+        tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
+        tags |= {self.profile, f"{self.count}-nodes", f"networks:{self.networks}", self.setting, *self.arbiters}
+        return tags | {name for name in ("broken", "standby", "heavy", "router") if getattr(self, name)}
+
+    def describe_cluster(self) -> list[str]:
+        arbiters = ", ".join(self.arbiter_name(k) for k in range(len(self.arbiters)))
+        lines = [f"The cluster has {self.count} nodes, the profile {self.profile}, and as arbiters: {arbiters}",
+                 NETWORKS[self.networks], f"The primary is on node{self.primary}"]
+        lines += [f"Small services on node{n}: {self.small.count(n)}" for n in sorted(set(self.small))]
+        optional = [(self.router, "The nodes have a default router"),
+                    (self.broken, f"The replica on node{self.broken} is broken"),
+                    (self.standby, f"node{self.standby} is in standby"),
+                    (self.heavy, f"node{self.heavy} has two votes"),
+                    (self.autostart, "Corosync starts at boot")]
+        lines += [text for present, text in optional if present]
+        if self.setting:
+            lines.append(PROPERTIES[self.setting][1])
+        return [line + "." for line in lines]
+
+    def describe_event(self, event: Event) -> str:
+        text = SENTENCES[event.kind].format(nodes=names(event.nodes), what=event.what,
+                                            arbiter=f"arbiter {self.arbiter_name(event.arbiter)}")
+        return text + (f" for {event.seconds:g} s" if event.seconds else "")
+
+    def describe(self) -> list[str]:
+        lines = self.describe_cluster()
+        for i, event in enumerate(self.events):
+            lines.append(f"{f'{event.after:g} s later,' if i else 'Then'} {self.describe_event(event)}.")
+        return lines
+
+    def dump(self) -> str:
+        return json.dumps(asdict(self), indent=1) + "\n"
+
+    def digest(self) -> str:
+        return hashlib.sha256(self.dump().encode()).hexdigest()[:12]
+
+
+def load(fields: dict[str, Any]) -> Story:
+    return replace(Story(**fields), events=[Event(**event) for event in fields["events"]])
+
+
+class Dice:
+    """Uses only random(), which gives the same numbers in every release of Python."""
+
+    def __init__(self, seed: str) -> None:
+        self.source = random.Random(seed)
+
+    def weighted(self, weights: dict[T, int]) -> T:
+        return self.one([value for value, weight in weights.items() for _ in range(weight)])
+
+    def one(self, values: list[T]) -> T:
+        return values[int(self.source.random() * len(values))]
+
+    def chance(self, percent: int) -> bool:
+        return self.source.random() * 100 < percent
+
+    def shuffled(self, values: list[T]) -> list[T]:
+        return sorted(values, key=lambda _: self.source.random())
+
+
+def choose_cluster(dice: Dice) -> Story:
+    count = dice.weighted({2: 15, 3: 4, 4: 1})
+    nodes = list(range(1, count + 1))
+    primary = dice.one(nodes + [count])  # a tie goes to node1, so a primary elsewhere shows more
+    other = dice.one([n for n in nodes if n != primary])
+    oddity = dice.weighted({"": 11, "broken": 2, "standby": 2, "heavy": 2, "setting": 3})
+    return Story(
+        count=count, primary=primary,
+        profile=dice.weighted({"default": 7, "fast": 1, "fast-patient": 2}),
+        arbiters=dice.weighted({"witness": 14, "disk": 4, "disk,witness,witness": 1, "disk,disk,disk": 1}).split(","),
+        networks=dice.weighted({"one": 4, "two": 4, "two-links": 1}),
+        router=dice.chance(70),
+        small=[dice.one([other, other, primary])] * dice.weighted({0: 4, 1: 1, 2: 1, 3: 4}),
+        broken=other if oddity == "broken" else 0,
+        standby=other if oddity == "standby" else 0,
+        heavy=dice.one(nodes) if oddity == "heavy" else 0,
+        setting=dice.one(list(PROPERTIES)) if oddity == "setting" else "",
+        autostart=dice.chance(40), desk=dice.one(nodes))
+
+
+class Chooser:
+    """Chooses the events for one cluster."""
+
+    def __init__(self, dice: Dice, story: Story) -> None:
+        self.dice, self.story = dice, story
+        self.events: list[Event] = []
+
+    def gone(self) -> list[int]:
+        """The nodes on which the events so far have ended the cluster."""
+        ended = [n for e in self.events for n in e.nodes if e.kind in ("power", "stop") or e.what == "corosync"]
+        return ended + [n for e in self.events if e.kind.endswith("-all") for n in self.story.nodes if n not in e.nodes]
+
+    def node(self) -> list[int]:
+        return [self.dice.one([n for n in self.story.nodes + [self.story.primary] if n not in self.gone()])]
+
+    def some(self, count: int) -> list[int]:
+        return sorted(self.dice.shuffled(self.story.nodes)[:count])
+
+    def short(self) -> float:
+        """A time that is clearly within the token, or clearly beyond it. In between, luck decides."""
+        return self.dice.one([1.5, 12] if self.story.profile == "default" else [0.4, 5, 12])
+
+    def cut(self) -> float:
+        return self.short() if self.dice.chance(20) else 0
+
+    def outage(self) -> float:
+        return self.dice.one([0, 0, 8, 20, 35])
+
+    def started(self) -> list[int]:
+        return self.some(self.story.count - self.dice.one([0, 1]))
+
+    def stop_all(self) -> Event:
+        order = ", ".join(f"node{n}" for n in self.dice.shuffled(self.story.nodes))
+        return Event("stop-all", self.started(), what=order)
+
+    def blows(self) -> list[tuple[int, Callable[[], Event]]]:
+        """Events that make the cluster decide, each with its weight."""
+        dice, story = self.dice, self.story
+        several = story.count - len(self.gone()) > 1
+        return [
+            (8, lambda: Event("power", self.node())),
+            (10 * several, lambda: Event("split", self.some(dice.one([1, story.count // 2])), seconds=self.cut())),
+            (2 * several, lambda: Event("one-way", self.node(), seconds=self.cut())),
+            (3 if story.count > 2 else 0, lambda: Event("partial", self.some(2))),
+            (5, lambda: Event("cable", self.node(), seconds=self.cut())),
+            (2, lambda: Event("switch", seconds=dice.one([self.short(), 30]))),
+            (3, lambda: Event("pause", self.node(), seconds=self.short())),
+            (2, lambda: Event("kill", self.node(), what="corosync")),
+            (4, lambda: Event("stop", self.node())),
+            (2, self.stop_all),
+            (2, lambda: Event("power-all", self.started())),
+        ]
+
+    def ailments(self, arbiter: int) -> list[tuple[int, Callable[[], Event]]]:
+        """Events that weaken the cluster, and need no decision."""
+        dice, story = self.dice, self.story
+        witness = story.arbiters[arbiter] == "witness"
+        restores = ["reinstalled", "restored from a backup", "set back to a snapshot"]
+        return [
+            (5, lambda: Event("arbiter-off", arbiter=arbiter, seconds=self.outage())),
+            (4, lambda: Event("arbiter-path", self.node(), arbiter, seconds=self.outage())),
+            (4 if witness else 0, lambda: Event("storage", arbiter=arbiter)),
+            (6 if story.arbiters == ["witness"] and story.networks == "one" else 0,
+             lambda: Event("slow", what=dice.one(["300", "1200"]))),
+            (6 if witness else 0, lambda: Event("restore-arbiter", arbiter=arbiter, what=dice.one(restores))),
+            (2, lambda: Event("kill", self.node(), what=dice.one(["the quorum device", "the fence bridge"]))),
+            (4, lambda: Event("hang", self.node(), what=dice.one(["the quorum device"] * 2 + ["the fence bridge"]),
+                              seconds=dice.one([0, 20]))),
+            (2, lambda: Event("fence-device", self.node())),
+            (2, lambda: Event("restore-node", self.node(), what=dice.one(["reinstalled", "set back to a snapshot"]))),
+        ]
+
+    def event(self, family: str, arbiter: int) -> Event:
+        table = self.blows() if family == "blow" else self.ailments(arbiter)
+        return self.dice.weighted({make: weight for weight, make in table})()
+
+
+def generate(seed: int) -> Story:
+    story = choose_cluster(Dice(f"cluster {seed}"))
+    dice = Dice(f"events {seed}")
+    chooser = Chooser(dice, story)
+    shape = dice.weighted({"blow": 4, "ailment": 1, "ailment blow": 9, "blow ailment": 3, "blow blow": 2,
+                           "ailment ailment": 1})
+    events = chooser.events
+    for family in shape.split():
+        # The control has only one arbiter, which stands for the first. So that one fails first.
+        failed = sum("{arbiter}" in SENTENCES[e.kind] for e in events)
+        event = chooser.event(family, min(failed, len(story.arbiters) - 1))
+        if events:
+            event = replace(event, after=dice.one([65] if events[0].kind == "storage" else [1, 3, 7, 12, 12, 30]))
+        events.append(event)
+    return replace(story, events=events)

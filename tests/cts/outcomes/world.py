@@ -1,0 +1,268 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Lets the events of a story happen, and ends them. It knows what is broken at each moment."""
+from __future__ import annotations
+
+import re
+import shutil
+import time
+from concurrent.futures import ThreadPoolExecutor
+from typing import Callable, Iterable
+
+from client import Users
+from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, id_of
+from install import WITNESS_STATE, copy_database, start_arbiter, take_snapshot
+from story import Event
+
+NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
+CUTS = ("split", "one-way", "partial", "cable", "switch")
+
+
+def both_ways(networks: Iterable[int], these: Iterable[int], those: Iterable[int]) -> set[Cut]:
+    return {cut for net in networks for a in these for b in those if a != b for cut in ((net, a, b), (net, b, a))}
+
+
+class World:
+    def __init__(self, cluster: Cluster, users: Users) -> None:
+        self.c, self.users, self.story = cluster, users, cluster.story
+        self.active: list[Event] = []
+        self.cuts: set[Cut] = set()
+        self.failed_paths: set[str] = set()
+        self.links = [CLIENTS, SECOND] if self.story.networks == "two-links" else [CLIENTS]
+        # When the story ended the cluster on a node (True), or started it (False).
+        self.downs: list[tuple[float, int, bool]] = []
+        # When a node was in no state to go on as the primary.
+        self.harms: list[tuple[float, int]] = []
+        # How each kind of event begins, and how it ends. update() does the cuts and the paths to disks.
+        self.actions: dict[str, tuple[Callable[[Event], object], ...]] = {
+            "power": (lambda e: self.power_off(e.nodes),),
+            "power-all": (self.power_cut,),
+            "pause": (lambda e: self.signal_all(e, "STOP"), lambda e: self.signal_all(e, "CONT")),
+            "kill": (self.kill,),
+            "hang": (lambda e: self.signal(e, "STOP"), lambda e: self.signal(e, "CONT")),
+            "arbiter-off": (self.fail_arbiter, self.repair_arbiter),
+            "storage": (self.fail_storage, self.repair_storage),
+            "slow": (lambda e: self.delay(e.what), lambda e: self.delay("0")),
+            "fence-device": (lambda e: self.c.lab("lab_bmc_fail", *e.nodes),
+                             lambda e: self.c.lab("lab_bmc_repair", *e.nodes)),
+            "stop": (lambda e: self.shut_down(e.nodes[0]),),
+            "stop-all": (self.stop_all,),
+            "restore-arbiter": (self.restore_arbiter,),
+            "restore-node": (self.restore_node,),
+        }
+
+    def prepare(self) -> None:
+        """Take the snapshots and backups that the story needs."""
+        for event in self.story.events:
+            if event.kind == "restore-node":
+                take_snapshot(self.c, event.nodes[0], *NODE_STATE)
+            if event.kind == "restore-arbiter" and not self.c.control:
+                host = self.c.arbiter(event.arbiter)
+                take_snapshot(self.c, host, WITNESS_STATE)
+                self.c.must(host, "sync", "-f", WITNESS_STATE)
+                shutil.copy(self.c.dir / f"ram/{host}.img", self.c.dir / f"ram/{host}.snapshot")
+
+    def begin(self, event: Event) -> None:
+        actions = self.actions.get(event.kind, ())
+        if len(actions) != 1:
+            self.active.append(event)
+        self.update()
+        for action in actions[:1]:
+            action(event)
+
+    def end(self, event: Event) -> None:
+        self.active.remove(event)
+        self.update()
+        for action in self.actions.get(event.kind, ())[1:]:
+            action(event)
+
+    def update(self) -> None:
+        cuts = {cut for event in self.active for cut in self.cuts_of(event)}
+        if cuts != self.cuts:
+            self.c.set_cuts(cuts)
+            self.cuts = cuts
+        self.update_paths()
+        self.harms += [(time.monotonic(), n) for n in self.story.nodes if self.is_harmed(n)]
+
+    # ---- the network
+
+    def cuts_of(self, event: Event) -> set[Cut]:
+        rest = [n for n in self.story.nodes if n not in event.nodes]
+        everybody = [BRIDGE, *self.story.nodes, *map(id_of, self.c.arbiter_hosts())]
+        if event.kind == "split":
+            return both_ways(self.links, event.nodes, rest)
+        if event.kind == "one-way":
+            return {(net, event.nodes[0], n) for net in self.links for n in rest}
+        if event.kind == "partial":
+            return both_ways(self.links, event.nodes, event.nodes)
+        if event.kind in ("cable", "switch"):
+            nodes = event.nodes or self.story.nodes
+            fencing = both_ways([SECOND], nodes, [BRIDGE]) if self.story.networks == "one" else set()
+            return both_ways([CLIENTS], nodes, everybody) | fencing
+        host = self.c.arbiter(event.arbiter)
+        if event.kind == "arbiter-path" and host in self.c.arbiter_hosts():
+            return both_ways([self.c.arbiter_network(event.arbiter)], event.nodes, [id_of(host)])
+        return set()
+
+    def delay(self, ms: str) -> None:
+        for node in self.story.nodes:
+            self.c.lab("lab_path_slow", node, ms, "0", self.c.arbiter(0))
+
+    # ---- who is harmed
+
+    def suffers(self, node: int, kind: str) -> bool:
+        return any(e.kind == kind and node in e.nodes and e.what != "the fence bridge" for e in self.active)
+
+    def hears(self, node: int) -> set[int]:
+        return {n for n in self.story.nodes if self.c.runs(n, "corosync") and any(
+            (net, node, n) not in self.cuts and (net, n, node) not in self.cuts for net in self.links)}
+
+    def reaches_arbiters(self, node: int) -> bool:
+        lost = {e.arbiter for e in self.active if e.kind == "arbiter-path" and node in e.nodes}
+        return not self.suffers(node, "hang") and 2 * len(lost) < len(self.story.arbiters)
+
+    def is_harmed(self, node: int) -> bool:
+        """Is the node paused, cut off from its clients, or on the side of a cut that any quorum may give up?"""
+        if self.suffers(node, "pause") or self.suffers(node, "cable"):
+            return True
+        own = self.hears(node)
+        for rival in (n for n in self.story.nodes if n not in own and self.c.runs(n, "corosync")):
+            other = self.hears(rival)
+            if self.story.votes(other) > self.story.votes(own) or own & other:
+                return True
+            if all(map(self.reaches_arbiters, other)) and not all(map(self.reaches_arbiters, own)):
+                return True
+        return False
+
+    def note_down(self, nodes: list[int]) -> None:
+        self.downs += [(time.monotonic(), n, True) for n in nodes]
+        self.harms += [(time.monotonic(), n) for n in nodes]
+
+    # ---- nodes
+
+    def power_off(self, nodes: list[int]) -> None:
+        self.note_down(nodes)
+        powered = [n for n in nodes if self.c.pid(n)]
+        if powered:
+            self.c.lab("lab_power_off_all", *powered)
+
+    def make_ready(self, node: int) -> None:
+        """What comes before the start of Pacemaker: a node that is off boots, and it gets the primary's data."""
+        self.c.lab("lab_power_on", node)
+        primary = self.users.serving()
+        if primary not in (0, node) and not self.c.runs(node, "pacemaker"):
+            copy_database(self.c, primary, node)
+        self.downs.append((time.monotonic(), node, False))
+
+    def start(self, *nodes: int) -> None:
+        def start_one(node: int) -> None:
+            self.make_ready(node)
+            self.c.run(node, "systemctl", "start", "pacemaker")
+
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(start_one, nodes))
+
+    def shut_down(self, node: int) -> None:
+        """A shutdown that hangs is ended by the power switch."""
+        self.note_down([node])
+        self.c.run(node, "sh", "-c", """systemctl stop qarb-fence-bridge pacemaker; touch /run/qarb/halting
+            systemctl stop qarbd corosync""", timeout=45)
+        self.power_off([node])
+
+    def stop_all(self, event: Event) -> None:
+        for number in re.findall(r"\d+", event.what):
+            self.shut_down(int(number))
+        self.start(*event.nodes)
+
+    def power_cut(self, event: Event) -> None:
+        hosts = [h for h in self.c.arbiter_hosts() if self.c.pid(h)]
+        self.power_off(self.story.nodes)
+        for host in hosts:
+            self.crash(host)
+        time.sleep(2)
+        for host in hosts:
+            start_arbiter(self.c, host)
+        # The reboot has mounted the storage again.
+        self.active = [e for e in self.active if e.kind != "storage"]
+        self.start(*event.nodes)
+
+    def restore_node(self, event: Event) -> None:
+        """A reinstalled node gets the configuration back, as doc/procedures.md says, but no state."""
+        node = event.nodes[0]
+        self.shut_down(node)
+        self.c.lab("lab_power_on", node)
+        self.c.run(node, "systemctl", "stop", "qarbd", "corosync")
+        self.c.run(node, "find", *NODE_STATE, "-mindepth", "1", "-delete")
+        if event.what != "reinstalled":
+            self.c.run(node, "tar", "-C", "/", "-x", "-f", f"/run/lab/{node}.tar")
+        self.start(node)
+
+    def signal_all(self, event: Event, signal: str) -> None:
+        self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} -1")
+
+    def signal(self, event: Event, signal: str) -> None:
+        unit = {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
+                "the quorum device": "corosync-qdevice" if self.c.control else "qarbd"}[event.what]
+        if self.c.runs(event.nodes[0], unit):
+            # The processes of a unit may be in several process groups, but they are in one session.
+            self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} $(ps -o pid= -s $(cat /run/units/{unit}/pid))")
+
+    def kill(self, event: Event) -> None:
+        if event.what == "corosync":
+            self.note_down(event.nodes)
+        self.signal(event, "KILL")
+
+    # ---- arbiters
+
+    def update_paths(self) -> None:
+        disks = [(e, self.c.arbiter(e.arbiter)) for e in self.active if e.kind in ("arbiter-off", "arbiter-path")]
+        failed = {f"node{n}" if disk == "disk0" else f"node{n}@{disk}"
+                  for e, disk in disks if disk.startswith("disk") for n in e.nodes or self.story.nodes}
+        for path in failed ^ self.failed_paths:
+            self.c.lab("lab_disk_fail" if path in failed else "lab_disk_repair", path)
+        self.failed_paths = failed
+
+    def crash(self, host: str) -> None:
+        """A filesystem that has failed cannot be crashed again."""
+        failed = any(e.kind == "storage" and self.c.arbiter(e.arbiter) == host for e in self.active)
+        self.c.lab("lab_kill_node" if failed else "lab_power_off", host)
+
+    def fail_arbiter(self, event: Event) -> None:
+        if self.c.arbiter(event.arbiter) in self.c.arbiter_hosts():
+            self.crash(self.c.arbiter(event.arbiter))
+
+    def repair_arbiter(self, event: Event) -> None:
+        host = self.c.arbiter(event.arbiter)
+        if host in self.c.arbiter_hosts() and not self.c.pid(host):
+            start_arbiter(self.c, host)
+
+    def fail_storage(self, event: Event) -> None:
+        """corosync-qnetd writes nothing, so nothing happens to it."""
+        if not self.c.control:
+            self.c.run(self.c.arbiter(event.arbiter), "mount", "-o", "remount,abort", WITNESS_STATE)
+
+    def repair_storage(self, event: Event) -> None:
+        self.c.lab("lab_kill_node", self.c.arbiter(event.arbiter))
+        self.repair_arbiter(event)
+
+    def restore_arbiter(self, event: Event) -> None:
+        """corosync-qnetd has no state, so it is only rebooted."""
+        c, host = self.c, self.c.arbiter(event.arbiter)
+        if not host:
+            return
+        self.crash(host)
+        self.active = [e for e in self.active
+                       if e.kind not in ("storage", "arbiter-off") or e.arbiter != event.arbiter]
+        if c.control:
+            start_arbiter(c, host)
+            return
+        if event.what == "set back to a snapshot":
+            device = (c.dir / f"disk/{host}.dev").read_text().strip()
+            c.execute(["dd", f"if={c.dir}/ram/{host}.snapshot", f"of={device}", "bs=1M", "conv=fsync"])
+        else:
+            c.lab("lab_power_on", host)
+            c.must(host, "find", WITNESS_STATE, "-mindepth", "1", "-delete")
+        if event.what == "restored from a backup":
+            c.must(host, "tar", "-C", "/", "-x", "-f", f"/run/lab/{id_of(host)}.tar")
+        start_arbiter(c, host)
+        if event.what == "reinstalled":
+            c.must(host, "qarb-witness", "add", "lab")
