@@ -41,6 +41,15 @@ first_fault()
 	esac
 }
 
+# Pacemaker fences one node after the other, so the second may come long after the decision.
+no_fencing_is_pending()
+{
+	local n
+	while read -r n; do
+		grep -q " $n bmc " "$LAB_DIR/events" || return 1
+	done < <(sed -n 's/.*Scheduling node \(node[0-9]*\) for fencing.*/\1/p' "$LAB_DIR"/node*/log/syslog)
+}
+
 scenario()
 {
 	scene_patient_start
@@ -60,6 +69,7 @@ scenario()
 		;;
 	esac
 	sleep "$TWO_FAULTS_WATCH_S"
+	LAB_WAIT_STEP=1 lab_wait 30 no_fencing_is_pending || :
 }
 
 # Who was fenced, and how many seconds after the second fault. The table judges that. The other audits hold here too.
