@@ -33,7 +33,20 @@ bool smallfile_read_line(const char *path, char *line, size_t size)
 	return good;
 }
 
-bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
+/* Some filesystems refuse every chown(2). in: like, NULL for any owner. */
+static bool smallfile_own(int fd, const struct stat *like)
+{
+	struct stat now;
+
+	if (like == NULL)
+		return true;
+	if (fstat(fd, &now) == 0 && now.st_uid == like->st_uid && now.st_gid == like->st_gid)
+		return true;
+	return fchown(fd, like->st_uid, like->st_gid) == 0;
+}
+
+static bool smallfile_write(int dir, const char *name, const char *text, mode_t mode,
+			    const struct stat *like)
 {
 	char part[PATH_MAX];
 	bool good;
@@ -48,7 +61,7 @@ bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
 	fd = openat(dir, part, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
 	if (fd < 0)
 		return false;
-	good = dprintf(fd, "%s", text) >= 0 && fsync(fd) == 0 &&
+	good = smallfile_own(fd, like) && dprintf(fd, "%s", text) >= 0 && fsync(fd) == 0 &&
 	       renameat(dir, part, dir, name) == 0;
 	error = errno;
 	(void)close(fd);
@@ -56,6 +69,16 @@ bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
 		(void)unlinkat(dir, part, 0);
 	errno = error;
 	return good;
+}
+
+bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode)
+{
+	return smallfile_write(dir, name, text, mode, NULL);
+}
+
+bool smallfile_replace_like(int dir, const char *name, const char *text, const struct stat *like)
+{
+	return smallfile_write(dir, name, text, like->st_mode & 0777, like);
 }
 
 enum rc statefile_read(const char *dir, const char *name, char *line, size_t size)

@@ -4,6 +4,7 @@
 #define QARB_SYS_SMALLFILE_H
 
 #include <stdbool.h>
+#include <sys/stat.h>
 #include <sys/types.h>
 
 #include "base/rc.h"
@@ -19,6 +20,8 @@ bool smallfile_read_line(const char *path, char *line, size_t size);
 /* Replace a file atomically: write NAME.tmp, flush it to the disk and rename it.
  * returns: false, with errno set, if the file was left unchanged. */
 bool smallfile_replace(int dir, const char *name, const char *text, mode_t mode);
+/* The same, with the owner, the group and the mode of another file. */
+bool smallfile_replace_like(int dir, const char *name, const char *text, const struct stat *like);
 
 /* Holds the state that survives a restart of the daemon. */
 #define STATE_DIR "/var/lib/qarb"

@@ -8,12 +8,14 @@
  *
  *   change.c        the checks, the question and the last line
  *   plan.c          which steps a change needs, and what the plan shows
+ *   cost.c          what the cluster gives up with the new file
  *   course.c        the order of the steps, and what follows if one fails or a node dies
  *   steps.c         the table of the steps
  *   team.c          the nodes, and how they do one task together
  *   transport_*.c   how a task gets to a node: by ssh, or by commands that meet in corosync
  *   task.c          `qarbctl step`, which does one task on this node; tasks.def lists them
  *   task_*.c        the tasks
+ *   history.c       what a node keeps of finished changes
  *   job.c           what a task is told about the change
  *   node.c          the files of a node
  */

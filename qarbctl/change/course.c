@@ -72,6 +72,8 @@ static enum course_end course_commit(struct change *change, enum phase phase)
 	     step++)
 		if (!course_take_despite_losses(change, step))
 			return COURSE_STEP_FAILED;
+	if (team_is_complete(change) && team_do(change, TASK_RECORD, ON_ALL_NODES) == TEAM_FAILED)
+		return COURSE_STEP_FAILED;
 	return course_close(change, COURSE_DONE);
 }
 

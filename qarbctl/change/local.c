@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -71,21 +72,50 @@ bool change_run(const char *const argv[], bool report)
 	return code == 0;
 }
 
+/* A rename would part the names of a file that has several. */
+static bool write_in_place(const char *path, const char *text)
+{
+	int fd = open(path, O_WRONLY | O_CLOEXEC);
+	bool good = fd >= 0 && dprintf(fd, "%s", text) >= 0 &&
+		    ftruncate(fd, (off_t)strlen(text)) == 0 && fsync(fd) == 0;
+
+	if (fd >= 0)
+		(void)close(fd);
+	return good;
+}
+
+static bool write_like(const char *path, const char *text, const struct stat *old)
+{
+	if (old->st_nlink > 1)
+		return write_in_place(path, text);
+	return smallfile_replace_like(AT_FDCWD, path, text, old);
+}
+
+static void flush_directory_of(const char *path)
+{
+	char parent[PATH_MAX];
+	int dir;
+
+	(void)snprintf(parent, sizeof(parent), "%.*s", (int)(strrchr(path, '/') - path), path);
+	dir = open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (dir < 0)
+		return;
+	(void)fsync(dir);
+	(void)close(dir);
+}
+
 bool change_write(const char *path, const char *text, unsigned int mode)
 {
-	char *parent = strndup(path, (size_t)(strrchr(path, '/') - path));
-	int dir = parent != NULL ? open(parent, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	char target[PATH_MAX];
+	struct stat old;
+	bool keep = mode != 0600 && realpath(path, target) != NULL && stat(target, &old) == 0;
 	mode_t mask = umask(0);
-	struct stat st;
-	bool keep = mode != 0600 && stat(path, &st) == 0;
-	bool good = dir >= 0 &&
-		    smallfile_replace(AT_FDCWD, path, text, keep ? st.st_mode & 0777 : mode);
+	bool good = keep ? write_like(target, text, &old)
+			 : smallfile_replace(AT_FDCWD, path, text, mode);
 
 	if (!good)
 		(void)command_refuse(COMMAND_FAILED, "%s: %s", path, strerror(errno));
 	(void)umask(mask);
-	(void)fsync(dir);
-	(void)close(dir);
-	free(parent);
+	flush_directory_of(keep ? target : path);
 	return good;
 }

@@ -25,7 +25,8 @@ bool change_run(const char *const argv[], bool report);
 /* What the last program printed. It is never NULL after change_run(). */
 extern char *change_output;
 
-/* Replace a file atomically and durably. An existing file keeps its mode, unless mode is 0600.
+/* Replace a file durably. Unless mode is 0600, an existing file keeps its links, owner, group and
+ * mode. That is atomic unless the file has hard links.
  * returns: whether it was written; the reason was printed. */
 bool change_write(const char *path, const char *text, unsigned int mode);
 

@@ -53,6 +53,25 @@ static void node_parse_cluster(struct node_file *f, const struct conf *parsed)
 	}
 }
 
+/* Count as votequorum does. */
+static void node_parse_votes(struct node_file *f, const struct conf *parsed)
+{
+	uint32_t count = f->cluster.nodes.count;
+	uint64_t votes;
+
+	if (f->device == NODE_NO_DEVICE)
+		f->device_votes = 0;
+	else if (number_read(node_value(parsed, "quorum.device.votes"), CONFIG_VOTES_MAX, &votes))
+		f->device_votes = (uint32_t)votes;
+	else if (strcmp(node_value(parsed, "quorum.device.net.algorithm"), "ffsplit") == 0)
+		f->device_votes = 1;
+	else
+		f->device_votes = max_u32(count, 1) - 1;
+	f->quorum = (config_total_votes(&f->cluster) + f->device_votes) / 2 + 1;
+	if (count == 2 && strcmp(node_value(parsed, "quorum.two_node"), "1") == 0)
+		f->quorum = 1;
+}
+
 void node_parse(struct node_file *f, const char *text)
 {
 	static struct conf parsed;
@@ -65,6 +84,7 @@ void node_parse(struct node_file *f, const char *text)
 	if (!f->valid)
 		memset(&f->config, 0, sizeof(f->config));
 	node_parse_cluster(f, &parsed);
+	node_parse_votes(f, &parsed);
 }
 
 char *node_load(const char *path)

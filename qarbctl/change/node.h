@@ -26,6 +26,8 @@ struct node_file {
 	 * a name is named after its address. */
 	struct config cluster;
 	char address[NODES_MAX][CONFIG_VALUE_SIZE]; /* ring0_addr of each node, or empty */
+	uint32_t device_votes;			    /* 0 without a device */
+	uint32_t quorum;			    /* the votes that a partition needs */
 };
 
 /* in: f, zero or parsed before. */

@@ -6,6 +6,9 @@
 
 #include "config/confile.h"
 #include "model/timing.h"
+#include "qarbctl/change/cost.h"
+#include "qarbctl/change/diff.h"
+#include "qarbctl/change/history.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/operations.h"
 #include "qarbctl/change/steps.h"
@@ -140,10 +143,27 @@ static void plan_print_risks(const struct job *job)
 	if (job->flags.pause)
 		(void)puts(
 			"Quorum and services stay, if no node fails while the device is stopped.");
+	else
+		(void)puts("The vote does not pause, and nothing restarts.");
+}
+
+static void plan_print_diff(const struct job *job)
+{
+	const char *source = job_source(job)->text, *goal = job_goal(job)->text;
+
+	if (node_same(source, goal)) {
+		(void)puts("The settings in corosync.conf stay as they are.");
+		return;
+	}
+	(void)puts("--- " CTL_CONFIG "\n+++ " CTL_CONFIG " (planned)");
+	diff_print(stdout, source, goal);
+	if (!job->flags.back)
+		(void)puts("A dated copy of the old file stays in " HISTORY ".");
 }
 
 void plan_print(const struct change *change, const struct conf *f)
 {
+	plan_print_diff(&change->job);
 	if (change->job.flags.back) {
 		(void)puts("Plan: take all nodes back to " NODE_SAVED_OLD ".");
 		return;
@@ -153,5 +173,6 @@ void plan_print(const struct change *change, const struct conf *f)
 	plan_print_file_warnings(&change->job.after.config, f);
 	for (uint32_t n = 0; n < change->node_count; n++)
 		plan_print_node_warnings(change, &change->node[n]);
+	cost_print(&change->job);
 	plan_print_risks(&change->job);
 }

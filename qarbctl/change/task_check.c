@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "config/confile.h"
+#include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/disk/disk.h"
@@ -110,13 +111,15 @@ bool task_unedited(const struct job *job)
 
 static void refuse_foreign_file(const struct job *job)
 {
-	const char *path = foreign_file(job);
+	const char *path = foreign_file(job), *text;
 
-	if (path != NULL)
-		COMMAND_FAIL(COMMAND_UNSAFE,
-			     "%s differs from the other copies: copy the right one to all nodes, "
-			     "and reload it",
-			     path);
+	if (path == NULL)
+		return;
+	text = node_load(path);
+	COMMAND_FAIL(COMMAND_UNSAFE,
+		     "%s differs from the other copies (%s): copy the right one to all nodes, and "
+		     "reload it",
+		     path, text != NULL ? diff_describe(text, job->before.text) : "it is missing");
 }
 
 /* A change that only reloads needs a running qarbd. Any other must be able to stop it. */

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "disk/witness.h"
+#include "qarbctl/change/history.h"
 #include "qarbctl/change/task.h"
 #include "sys/clock.h"
 
@@ -56,6 +57,11 @@ static bool restore_key(const struct job *job, uint32_t arbiter)
 	if (old[0] == 0)
 		return CHANGE_RUN("rm", "-f", path);
 	return CHANGE_RUN("cp", copy, path);
+}
+
+bool task_record(const struct job *job)
+{
+	return history_add(job);
 }
 
 bool task_forget(const struct job *job)

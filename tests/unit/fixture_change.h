@@ -28,7 +28,7 @@
 #define MOCK_SECRET "00112233445566778899aabbccddeeff"
 #define MOCK_PVE "/etc/pve/corosync.conf"
 
-enum { MOCK_FILES = 12, MOCK_TEXT_SIZE = 1024 };
+enum { MOCK_FILES = 24, MOCK_TEXT_SIZE = 1024 };
 
 enum mock_fault { FAULT_NONE, FAULT_FAIL, FAULT_SIGNAL, FAULT_KILL, FAULT_NODE_LOST };
 

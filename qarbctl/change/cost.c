@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/cost.h"
+
+#include <inttypes.h>
+
+#include "model/timing.h"
+
+static void cost_print_arbiters(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]))
+			(void)printf("cost: %s%s is no longer an arbiter.\n",
+				     old->arbiter[i].device, old->arbiter[i].label);
+}
+
+/* returns: the votes of nodes that are enough if the device votes, too. */
+static uint32_t cost_votes_with_device(const struct node_file *f)
+{
+	return f->quorum > f->device_votes ? f->quorum - f->device_votes : 1;
+}
+
+/* returns: such as "3 of 4 nodes". */
+static const char *cost_share(const struct node_file *f, uint32_t votes)
+{
+	uint32_t total = config_total_votes(&f->cluster);
+
+	return status_text("%u of %u %s", votes, total,
+			   total == f->cluster.nodes.count ? "nodes" : "votes of nodes");
+}
+
+/* With ffsplit the device has one vote. */
+static void cost_print_alternative(const struct node_file *new)
+{
+	uint32_t quorum = (config_total_votes(&new->cluster) + 1) / 2 + 1;
+
+	if (new->device == NODE_QARB && quorum < new->quorum)
+		(void)printf("note: with algorithm ffsplit, that would be %u without the arbiter, "
+			     "and %u with it.\n",
+			     quorum, quorum - 1);
+}
+
+static void cost_print_quorum(const struct job *job)
+{
+	const struct node_file *old = &job->before, *new = &job->after;
+
+	if (old->quorum == new->quorum && old->device_votes == new->device_votes)
+		return;
+	(void)printf(
+		"cost: without the arbiter, quorum needs %s (now %u). With it, quorum needs %u "
+		"(now %u).\n",
+		cost_share(new, new->quorum), old->quorum, cost_votes_with_device(new),
+		cost_votes_with_device(old));
+	cost_print_alternative(new);
+}
+
+static void cost_print_detection(const struct job *job)
+{
+	uint64_t old_ms = timing_detection_ms(&job->before.cluster.policy);
+	uint64_t new_ms = timing_detection_ms(&job->after.cluster.policy);
+
+	/* With end_consensus, qarbd shortens that time. */
+	if (new_ms > old_ms && !job->after.config.policy.end_consensus)
+		(void)printf("cost: corosync notices a dead node after %" PRIu64 " ms (now %" PRIu64
+			     ").\n",
+			     new_ms, old_ms);
+}
+
+void cost_print(const struct job *job)
+{
+	cost_print_arbiters(job);
+	cost_print_quorum(job);
+	cost_print_detection(job);
+}
