@@ -46,10 +46,6 @@ const char disk_help[] =
 	"\n"
 	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
 
-static _Alignas(BLKDEV_ALIGN) uint8_t images[2][HEADWIRE_DISK_SIZE];
-uint8_t *const disk_now = images[0], *const disk_then = images[1];
-struct disk_device disk_device = { .fd = -1, .hold_fd = -1 };
-
 /* in: rc, the result of the last blkdev call. returns: the most specific error text. */
 static const char *disk_rc_text(enum rc rc)
 {
@@ -89,63 +85,71 @@ static int disk_refuse_rc(enum rc rc, const char *device)
 			      text);
 }
 
-void disk_open(bool writing)
+struct disk_device *disk_begin(struct disk_device *dev)
+{
+	dev->path[0] = 0;
+	dev->fd = -1;
+	dev->hold_fd = -1;
+	return dev;
+}
+
+void disk_open(struct disk_device *dev, bool writing)
 {
 	int fd = -1;
 
-	disk_require((writing ? blkdev_open : blkdev_open_reading)(disk_device.path, &fd));
-	disk_device.fd = fd;
+	disk_require(dev, (writing ? blkdev_open : blkdev_open_reading)(dev->path, &fd));
+	dev->fd = fd;
 }
 
-void disk_close(void)
+void disk_close(struct disk_device *dev)
 {
-	if (disk_device.fd != -1)
-		blkdev_close(disk_device.fd);
-	disk_device.fd = -1;
+	if (dev->fd != -1)
+		blkdev_close(dev->fd);
+	dev->fd = -1;
 }
 
-void disk_release(void)
+void disk_release(struct disk_device *dev)
 {
-	disk_close();
-	if (disk_device.hold_fd != -1)
-		(void)close(disk_device.hold_fd);
-	disk_device.hold_fd = -1;
+	disk_close(dev);
+	if (dev->hold_fd != -1)
+		(void)close(dev->hold_fd);
+	dev->hold_fd = -1;
 }
 
-void disk_exit(int exit_code)
+void disk_exit(struct disk_device *dev, int exit_code)
 {
-	disk_release();
+	disk_release(dev);
 	command_exit(exit_code);
 }
 
-void disk_require(enum rc rc)
+void disk_require(struct disk_device *dev, enum rc rc)
 {
 	if (rc != RC_OK)
-		disk_exit(disk_refuse_rc(rc, disk_device.path));
+		disk_exit(dev, disk_refuse_rc(rc, dev->path));
 }
 
-void disk_read(uint8_t *data, size_t size, uint64_t offset)
+void disk_read(struct disk_device *dev, uint8_t *data, size_t size, uint64_t offset)
 {
-	disk_require(blkdev_read(disk_device.fd, data, size, offset));
+	disk_require(dev, blkdev_read(dev->fd, data, size, offset));
 }
 
-void disk_write(size_t size, size_t offset, const char *failure)
+void disk_write(struct disk_device *dev, size_t size, size_t offset, const char *failure)
 {
-	enum rc rc = blkdev_write(disk_device.fd, disk_then + offset, size, offset);
+	enum rc rc = blkdev_write(dev->fd, dev->then + offset, size, offset);
 
 	if (rc == RC_OK)
-		rc = blkdev_read(disk_device.fd, disk_now + offset, size, offset);
+		rc = blkdev_read(dev->fd, dev->now + offset, size, offset);
 	if (rc != RC_OK)
-		disk_fail(COMMAND_FAILED, "%s: %s", failure, disk_rc_text(rc));
-	if (memcmp(disk_then + offset, disk_now + offset, size) != 0)
-		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
+		disk_fail(dev, COMMAND_FAILED, "%s: %s", failure, disk_rc_text(rc));
+	if (memcmp(dev->then + offset, dev->now + offset, size) != 0)
+		disk_fail(dev, COMMAND_FAILED, "the data read back differs from what was written");
 }
 
-int disk_target(const char *config, const char *word, const char *cluster)
+int disk_target(struct disk_device *dev, const char *config, const char *word, const char *cluster)
 {
 	static struct config_items items;
 	static struct config c;
-	char *target = disk_device.path, error[CONFIG_LINE_SIZE];
+	char *target = dev->path, error[CONFIG_LINE_SIZE];
 	struct witness_address a;
 	const char *why;
 
@@ -200,10 +204,10 @@ const char *disk_target_advice(const char *target)
 			 "witness with 'qarb-witness add EXPORT'";
 }
 
-int disk_load(const char *word)
+int disk_load(struct disk_device *dev, const char *word)
 {
-	const char *device = disk_device.path;
-	int exit_code = disk_target(CTL_CONFIG, word, NULL);
+	const char *device = dev->path;
+	int exit_code = disk_target(dev, CTL_CONFIG, word, NULL);
 	struct blkdev_facts facts = { 0 };
 	enum rc rc;
 	bool whole;
@@ -217,15 +221,15 @@ int disk_load(const char *word)
 	rc = blkdev_inspect(fd, &facts);
 	whole = facts.size >= HEADWIRE_DISK_SIZE;
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, disk_now, whole ? HEADWIRE_DISK_SIZE : HEADWIRE_SLOT_OFFSET,
+		rc = blkdev_read(fd, dev->now, whole ? HEADWIRE_DISK_SIZE : HEADWIRE_SLOT_OFFSET,
 				 0);
 	blkdev_close(fd);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
-	disk_decode();
-	if (!disk_seen.valid)
+	disk_decode(dev);
+	if (!dev->seen.valid)
 		return command_refuse(COMMAND_FAILED, "%s: no quorum disk: %s", device,
-				      disk_seen.mixed ? DISK_MIXED_HEADERS : rc_text(disk_seen.rc));
+				      dev->seen.mixed ? DISK_MIXED_HEADERS : rc_text(dev->seen.rc));
 	if (whole)
 		return COMMAND_DONE;
 	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",

@@ -30,11 +30,44 @@ enum disk_purpose {
 /* Check or initialise a configured arbiter. After an error, end the program. */
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
 
-/* Set the path of disk_device from a DEVICE argument. A witness address without an export gets the
+struct disk_slot {
+	enum rc rc[SLOTWIRE_COPIES];
+	struct slot copy[SLOTWIRE_COPIES]; /* where rc is RC_OK */
+	struct slot_read newest;
+};
+
+/* What disk_decode() has found. */
+struct disk_seen {
+	enum rc rc; /* of headwire_choose() */
+	enum rc header_rc[HEADWIRE_COPIES];
+	bool valid; /* h and uuid are those of a valid header */
+	bool mixed; /* see DISK_MIXED_HEADERS */
+	struct disk_header h;
+	char uuid[HEADWIRE_UUID_TEXT_SIZE];
+	uint32_t states; /* a bit for each enum slot_state that some slot has */
+	struct disk_slot slot[NODES_MAX];
+};
+
+/* The device that a command works on. The struct is too large for the stack. */
+struct disk_device {
+	/* What the command has read, and a second reading or what it writes. */
+	_Alignas(BLKDEV_ALIGN) uint8_t now[HEADWIRE_DISK_SIZE];
+	_Alignas(BLKDEV_ALIGN) uint8_t then[HEADWIRE_DISK_SIZE];
+	struct disk_seen seen;
+	char path[BLKDEV_PATH_SIZE];
+	/* The descriptors are -1 while they are not open. */
+	int fd;
+	int hold_fd; /* from blkdev_hold() */
+};
+
+/* Call this first.  returns: dev, without a path, and closed. */
+struct disk_device *disk_begin(struct disk_device *dev);
+
+/* Set the path of dev from a DEVICE argument. A witness address without an export gets the
  * cluster name as its export.
  * in: config, the path of corosync.conf; cluster, or NULL to take it from there.
  * returns: the exit code; the reason was printed. */
-int disk_target(const char *config, const char *word, const char *cluster);
+int disk_target(struct disk_device *dev, const char *config, const char *word, const char *cluster);
 
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);
@@ -42,35 +75,24 @@ const char *disk_target_advice(const char *target);
 /* The help text of all disk commands. */
 extern const char disk_help[];
 
-/* HEADWIRE_DISK_SIZE bytes each: what a command has read, and a second reading or what it writes.
- */
-extern uint8_t *const disk_now, *const disk_then;
-
-/* The device of a command that works on one. The descriptors are -1 while they are not open. */
-extern struct disk_device {
-	char path[BLKDEV_PATH_SIZE];
-	int fd;
-	int hold_fd; /* from blkdev_hold() */
-} disk_device;
-
-/* The following functions work on disk_device. After an error they close it and end the program. */
-void disk_open(bool writing);
-void disk_close(void);
+/* After an error, the following functions close the device and end the program. */
+void disk_open(struct disk_device *dev, bool writing);
+void disk_close(struct disk_device *dev);
 /* Close both descriptors. */
-void disk_release(void);
-void disk_read(uint8_t *data, size_t size, uint64_t offset);
-/* Write a part of disk_then, and verify it in disk_now.  in: failure, begins the message. */
-void disk_write(size_t size, size_t offset, const char *failure);
+void disk_release(struct disk_device *dev);
+void disk_read(struct disk_device *dev, uint8_t *data, size_t size, uint64_t offset);
+/* Write a part of dev->then, and verify it in dev->now.  in: failure, begins the message. */
+void disk_write(struct disk_device *dev, size_t size, size_t offset, const char *failure);
 /* in: rc, of a call that has opened or read the device. */
-void disk_require(enum rc rc);
-_Noreturn void disk_exit(int exit_code);
+void disk_require(struct disk_device *dev, enum rc rc);
+_Noreturn void disk_exit(struct disk_device *dev, int exit_code);
 /* The message is printed after the device's path. */
-#define disk_fail(exit_code, ...)                                                                  \
-	disk_exit(command_refuse(exit_code, "%s: %s", disk_device.path, status_text(__VA_ARGS__)))
+#define disk_fail(dev, exit_code, ...)                                                             \
+	disk_exit(dev, command_refuse(exit_code, "%s: %s", (dev)->path, status_text(__VA_ARGS__)))
 
-/* Read and decode a quorum disk. The disk becomes disk_device, and is closed again.
+/* Read and decode a quorum disk. The device is closed again.
  * in: word, a DEVICE argument.  returns: the exit code; the reason was printed. */
-int disk_load(const char *word);
+int disk_load(struct disk_device *dev, const char *word);
 
 struct disk_ring {
 	bool silent;		      /* corosync's socket exists, but does not answer */
@@ -86,29 +108,13 @@ struct disk_ring {
  * returns: RC_OK | RC_GONE: the membership is unknown. */
 RC_MUST_CHECK enum rc disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 
-/* Detect in disk_now what libblkid does not know: blocks of a quorum disk, and an sbd device. */
-bool disk_content_remains(void);
-bool disk_content_sbd(void);
+/* Detect in the image of a device what libblkid does not know: blocks of a quorum disk, and an sbd
+ * device. */
+bool disk_content_remains(const uint8_t *image);
+bool disk_content_sbd(const uint8_t *image);
 
-struct disk_slot {
-	enum rc rc[SLOTWIRE_COPIES];
-	struct slot copy[SLOTWIRE_COPIES]; /* where rc is RC_OK */
-	struct slot_read newest;
-};
-
-/* What disk_decode() has found in disk_now. */
-extern struct disk_seen {
-	enum rc rc; /* of headwire_choose() */
-	enum rc header_rc[HEADWIRE_COPIES];
-	bool valid; /* h and uuid are those of a valid header */
-	bool mixed; /* see DISK_MIXED_HEADERS */
-	struct disk_header h;
-	char uuid[HEADWIRE_UUID_TEXT_SIZE];
-	uint32_t states; /* a bit for each enum slot_state that some slot has */
-	struct disk_slot slot[NODES_MAX];
-} disk_seen;
-
-void disk_decode(void);
+/* Fill in dev->seen from dev->now. */
+void disk_decode(struct disk_device *dev);
 /* The slot of a node that has crashed has one of these states, too. */
 #define DISK_RUNNING (1U << SLOT_STARTING | 1U << SLOT_RUNNING)
 #define DISK_MIXED_HEADERS "the two copies of the header belong to different disks"

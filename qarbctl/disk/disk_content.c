@@ -7,32 +7,30 @@
 
 #include "qarbctl/disk/disk.h"
 
-struct disk_seen disk_seen;
-
-bool disk_content_remains(void)
+bool disk_content_remains(const uint8_t *image)
 {
 	for (size_t at = 0; at < HEADWIRE_DISK_SIZE; at += HEADWIRE_BLOCK_SIZE)
-		if (!memcmp(disk_now + at, at < HEADWIRE_SLOT_OFFSET ? "QARBHEAD" : "QARBSLOT", 8))
+		if (!memcmp(image + at, at < HEADWIRE_SLOT_OFFSET ? "QARBHEAD" : "QARBSLOT", 8))
 			return true;
 	return false;
 }
 
-bool disk_content_sbd(void)
+bool disk_content_sbd(const uint8_t *image)
 {
-	return memcmp(disk_now, "SBD_SBD_", 8) == 0;
+	return memcmp(image, "SBD_SBD_", 8) == 0;
 }
 
-void disk_decode(void)
+void disk_decode(struct disk_device *dev)
 {
-	struct disk_seen *d = &disk_seen;
+	const uint8_t *image = dev->now;
+	struct disk_seen *d = &dev->seen;
 	const uint8_t *uuid = d->h.facts.uuid;
 	struct disk_header ignored;
 	uint64_t fingerprint;
 
 	for (uint32_t c = 0; c < HEADWIRE_COPIES; c++)
-		d->header_rc[c] = headwire_decode(disk_now + (size_t)c * HEADWIRE_SIZE, c,
-						  &ignored);
-	d->rc = headwire_choose(disk_now, &d->h);
+		d->header_rc[c] = headwire_decode(image + (size_t)c * HEADWIRE_SIZE, c, &ignored);
+	d->rc = headwire_choose(image, &d->h);
 	d->valid = d->rc == RC_OK || d->rc == RC_PARTIAL;
 	d->mixed = !d->valid && d->header_rc[0] == RC_OK;
 	headwire_uuid_text(uuid, d->uuid);
@@ -40,11 +38,11 @@ void disk_decode(void)
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		struct disk_slot *s = &d->slot[i];
 
-		(void)!slotwire_choose(disk_now + headwire_slot_offset(i, 0), uuid, i, &s->newest,
+		(void)!slotwire_choose(image + headwire_slot_offset(i, 0), uuid, i, &s->newest,
 				       &fingerprint);
 		for (uint32_t c = 0; c < SLOTWIRE_COPIES; c++) {
-			s->rc[c] = slotwire_decode(disk_now + headwire_slot_offset(i, c), uuid, i,
-						   c, &s->copy[c]);
+			s->rc[c] = slotwire_decode(image + headwire_slot_offset(i, c), uuid, i, c,
+						   &s->copy[c]);
 			if (s->rc[c] == RC_OK)
 				d->states |= 1U << s->copy[c].state;
 		}

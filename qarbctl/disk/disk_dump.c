@@ -19,11 +19,11 @@ static const char *const ahead_words[] = {
 };
 
 /* returns: whether the slot belongs to a node, or is not empty. */
-static bool is_shown(uint32_t i)
+static bool is_shown(const struct disk_seen *seen, uint32_t i)
 {
-	const enum rc *rc = disk_seen.slot[i].rc;
+	const enum rc *rc = seen->slot[i].rc;
 
-	return (slot_map_used(&disk_seen.h.facts.map) & slot_bit(i)) != 0 || rc[0] != RC_BADMAGIC ||
+	return (slot_map_used(&seen->h.facts.map) & slot_bit(i)) != 0 || rc[0] != RC_BADMAGIC ||
 	       rc[1] != RC_BADMAGIC;
 }
 
@@ -113,8 +113,9 @@ static void put_slot(uint32_t index, const struct disk_slot *both)
 			     s->poison[i].node_id, s->poison[i].incarnation);
 }
 
-static void show_text(const struct disk_header *h)
+static void show_text(const struct disk_seen *seen)
 {
+	const struct disk_header *h = &seen->h;
 	const struct timings *t = &h->facts.timings;
 	time_t created_s = (time_t)h->created_s;
 	char created[64];
@@ -124,7 +125,7 @@ static void show_text(const struct disk_header *h)
 	    strftime(created, sizeof(created), "%Y-%m-%d %T UTC", &tm) == 0)
 		(void)snprintf(created, sizeof(created), "%" PRIu64 " s since 1970", h->created_s);
 	(void)printf("label %s, cluster %s, uuid %s%s\n", h->label,
-		     h->cluster_name[0] ? h->cluster_name : "-", disk_seen.uuid,
+		     h->cluster_name[0] ? h->cluster_name : "-", seen->uuid,
 		     h->lab ? ", for tests" : "");
 	(void)printf("format %u (readable from %u), made %s\n", h->version, h->version_oldest,
 		     created);
@@ -133,11 +134,11 @@ static void show_text(const struct disk_header *h)
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
 		     t->counted_ms, t->interval_ms);
 	put_map("; map ", &h->facts.map);
-	(void)printf("\nheader copies: %s, %s\n", rc_text(disk_seen.header_rc[0]),
-		     rc_text(disk_seen.header_rc[1]));
+	(void)printf("\nheader copies: %s, %s\n", rc_text(seen->header_rc[0]),
+		     rc_text(seen->header_rc[1]));
 	for (uint32_t i = 0; i < NODES_MAX; i++)
-		if (is_shown(i))
-			put_slot(i, &disk_seen.slot[i]);
+		if (is_shown(seen, i))
+			put_slot(i, &seen->slot[i]);
 }
 
 /* in: k, of a proposal under this ballot, or NULL. */
@@ -251,8 +252,9 @@ static void json_copies(struct emit *j, const enum rc *rc)
 	emit_close(j);
 }
 
-static void show_json(const struct disk_header *h)
+static void show_json(const struct disk_seen *seen)
 {
+	const struct disk_header *h = &seen->h;
 	struct emit j;
 
 	emit_begin(&j, FORM_JSON, stdout, NULL);
@@ -260,7 +262,7 @@ static void show_json(const struct disk_header *h)
 	emit_object(&j, "header");
 	emit_text(&j, "label", h->label);
 	emit_text(&j, "cluster", h->cluster_name);
-	emit_text(&j, "uuid", disk_seen.uuid);
+	emit_text(&j, "uuid", seen->uuid);
 	emit_number(&j, "version", h->version);
 	emit_number(&j, "version_oldest", h->version_oldest);
 	emit_bool(&j, "lab", h->lab);
@@ -270,17 +272,17 @@ static void show_json(const struct disk_header *h)
 	emit_number(&j, "block_size", h->block_size);
 	json_timings(&j, &h->facts.timings);
 	emit_numbers(&j, "map", h->facts.map.node_id, h->facts.map.count);
-	json_copies(&j, disk_seen.header_rc);
+	json_copies(&j, seen->header_rc);
 	emit_close(&j);
 	emit_list(&j, "slots");
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const struct slot_read *newest = &disk_seen.slot[i].newest;
+		const struct slot_read *newest = &seen->slot[i].newest;
 
-		if (!is_shown(i))
+		if (!is_shown(seen, i))
 			continue;
 		emit_object(&j, NULL);
 		emit_number(&j, "slot", i);
-		json_copies(&j, disk_seen.slot[i].rc);
+		json_copies(&j, seen->slot[i].rc);
 		emit_bool(&j, "verified", newest->rc == RC_OK);
 		if (newest->rc == RC_OK) {
 			emit_number(&j, "copy", newest->copy);
@@ -293,6 +295,8 @@ static void show_json(const struct disk_header *h)
 
 int disk_dump_main(int argc, char **argv)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	enum command_form form = FORM_TEXT;
 	const struct command_option options[] = {
 		{ "output-as", 'o', .form = &form, .allowed = "text or json" },
@@ -301,7 +305,7 @@ int disk_dump_main(int argc, char **argv)
 	const struct command_line line = { "disk dump", disk_help, options, 1, 1, "one DEVICE" };
 
 	ctl_parse(&line, &argc, &argv);
-	ctl_require(disk_load(argv[0]));
-	(form == FORM_JSON ? show_json : show_text)(&disk_seen.h);
+	ctl_require(disk_load(dev, argv[0]));
+	(form == FORM_JSON ? show_json : show_text)(&dev->seen);
 	return COMMAND_DONE;
 }

@@ -120,47 +120,48 @@ static void read_config(struct init *i, struct config *c)
 	i->cluster = c->cluster_name;
 }
 
-static void check_stack(uint64_t dev)
+static void check_stack(struct disk_device *dev, uint64_t device_number)
 {
 	struct blkstack s;
 
-	blkstack_inspect("", dev, &s);
+	blkstack_inspect("", device_number, &s);
 	if (blkstack_refused(s.kind))
-		disk_fail(COMMAND_UNSAFE, "%s is %s", s.name, blkstack_text(s.kind));
+		disk_fail(dev, COMMAND_UNSAFE, "%s is %s", s.name, blkstack_text(s.kind));
 	if (s.kind != BLKSTACK_PLAIN)
-		command_warn("%s: %s is %s", disk_device.path, s.name, blkstack_text(s.kind));
+		command_warn("%s: %s is %s", dev->path, s.name, blkstack_text(s.kind));
 }
 
 /* These checks cannot be overridden by an option. */
-static void check_device(struct init *i)
+static void check_device(struct disk_device *dev, struct init *i)
 {
 	const struct blkdev_facts *f = &i->facts;
 
-	disk_require(blkdev_inspect(disk_device.fd, &i->facts));
+	disk_require(dev, blkdev_inspect(dev->fd, &i->facts));
 	if (f->regular && f->home != BLKDEV_HOME_LOCAL)
 		disk_fail(
-			COMMAND_UNSAFE,
+			dev, COMMAND_UNSAFE,
 			"a file on a network or cluster filesystem: an abandoned write can arrive "
 			"late and undo a newer one; use a witness or a block device");
 	if (f->regular && !i->lab)
-		disk_fail(COMMAND_UNSAFE, "a regular file, which no other node can share (--lab "
-					  "allows it, for tests)");
+		disk_fail(dev, COMMAND_UNSAFE,
+			  "a regular file, which no other node can share (--lab "
+			  "allows it, for tests)");
 	if (!f->regular && i->lab)
-		disk_fail(COMMAND_USAGE, "%s: --lab is for regular files",
+		disk_fail(dev, COMMAND_USAGE, "%s: --lab is for regular files",
 			  f->witness ? "a witness" : "a block device");
 	if (f->readonly)
-		disk_fail(COMMAND_FAILED, "read-only");
+		disk_fail(dev, COMMAND_FAILED, "read-only");
 	if (f->block_size != 512 && f->block_size != 4096)
-		disk_fail(COMMAND_FAILED, "logical block size %u: only 512 and 4096 are supported",
-			  f->block_size);
+		disk_fail(dev, COMMAND_FAILED,
+			  "logical block size %u: only 512 and 4096 are supported", f->block_size);
 	if (f->size < HEADWIRE_DISK_SIZE)
-		disk_fail(COMMAND_FAILED, "too small: %llu bytes, a quorum disk needs %d",
+		disk_fail(dev, COMMAND_FAILED, "too small: %llu bytes, a quorum disk needs %d",
 			  (unsigned long long)f->size, HEADWIRE_DISK_SIZE);
 	/* Keep the device claimed until the end, so that two commands cannot initialise it at
 	 * once. */
-	disk_require(blkdev_hold(disk_device.path, &disk_device.hold_fd));
+	disk_require(dev, blkdev_hold(dev->path, &dev->hold_fd));
 	if (!f->regular && !f->witness)
-		check_stack(f->dev);
+		check_stack(dev, f->dev);
 }
 
 /* returns: the longest interval of any slot, 0 if there is no slot. The UUID is not compared,
@@ -185,33 +186,33 @@ static uint32_t longest_interval_ms(const uint8_t *disk)
 
 /* Refuse if a slot changes, because a node is then using the disk. --force does not override
  * this. in: label, of the disk if it is not to be overwritten anyway, or NULL. */
-static void check_silent(const char *label)
+static void check_silent(struct disk_device *dev, const char *label)
 {
-	uint64_t wait_ms = longest_interval_ms(disk_now);
+	uint64_t wait_ms = longest_interval_ms(dev->now);
 
 	if (wait_ms == 0)
 		return;
-	if (disk_seen.valid)
-		wait_ms = max_u64(wait_ms, disk_seen.h.facts.timings.interval_ms);
+	if (dev->seen.valid)
+		wait_ms = max_u64(wait_ms, dev->seen.h.facts.timings.interval_ms);
 	/* No daemon uses a longer interval, whatever the slot claims. */
 	wait_ms = min_u64(wait_ms, DEAD_MS_MAX / 3);
 	/* A node that starts may not have written its interval yet. */
 	wait_ms = wait_ms * INTERVALS_WATCHED + INTERVALS_WATCHED * 50;
 	if (wait_ms > WATCH_ANNOUNCED_MS)
-		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", disk_device.path,
+		(void)fprintf(stderr, "%s: watching its slots for %llu ms\n", dev->path,
 			      (unsigned long long)wait_ms);
 	clock_sleep_ms(wait_ms);
-	disk_read(disk_then, HEADWIRE_DISK_SIZE, 0);
+	disk_read(dev, dev->then, HEADWIRE_DISK_SIZE, 0);
 	for (uint32_t n = 0; n < NODES_MAX * 2; n++) {
-		if (memcmp(disk_now + headwire_slot_offset(n / 2, n % 2),
-			   disk_then + headwire_slot_offset(n / 2, n % 2),
+		if (memcmp(dev->now + headwire_slot_offset(n / 2, n % 2),
+			   dev->then + headwire_slot_offset(n / 2, n % 2),
 			   HEADWIRE_BLOCK_SIZE) == 0)
 			continue;
 		if (label != NULL)
-			disk_fail(COMMAND_UNSAFE,
+			disk_fail(dev, COMMAND_UNSAFE,
 				  "already quorum disk '%s', and running nodes use it. %s", label,
-				  disk_target_advice(disk_device.path));
-		disk_fail(COMMAND_UNSAFE,
+				  disk_target_advice(dev->path));
+		disk_fail(dev, COMMAND_UNSAFE,
 			  "slot %u changed within %llu ms: a running cluster uses this disk (only "
 			  "--while-running overwrites it)",
 			  n / 2, (unsigned long long)wait_ms);
@@ -219,24 +220,24 @@ static void check_silent(const char *label)
 }
 
 /* The name does not prove that this cluster made the disk: many clusters keep a default name. */
-static void check_quorum_disk(struct init *i, const struct disk_header *h)
+static void check_quorum_disk(struct disk_device *dev, struct init *i, const struct disk_header *h)
 {
 	if (strcmp(h->cluster_name, i->cluster) != 0)
-		disk_fail(COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s", h->label,
-			  h->cluster_name, i->hint);
-	if (i->own || (i->take_unused && disk_seen.states == 1U << SLOT_NEVER))
+		disk_fail(dev, COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s",
+			  h->label, h->cluster_name, i->hint);
+	if (i->own || (i->take_unused && dev->seen.states == 1U << SLOT_NEVER))
 		return;
-	if ((disk_seen.states & DISK_RUNNING) != 0)
-		check_silent(h->label);
-	disk_fail(COMMAND_UNSAFE,
+	if ((dev->seen.states & DISK_RUNNING) != 0)
+		check_silent(dev, h->label);
+	disk_fail(dev, COMMAND_UNSAFE,
 		  "already quorum disk '%s' of this cluster, or of another cluster named '%s'%s",
 		  h->label, h->cluster_name, i->hint);
 }
 
 /* These checks can be overridden with --force. */
-static void check_content(struct init *i)
+static void check_content(struct disk_device *dev, struct init *i)
 {
-	bool valid = disk_seen.valid, remains = disk_content_remains();
+	bool valid = dev->seen.valid, remains = disk_content_remains(dev->now);
 	size_t blank_size = valid ? 0 : remains ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE;
 	char what[100];
 	enum rc rc;
@@ -244,55 +245,54 @@ static void check_content(struct init *i)
 	if (valid && i->force)
 		return;
 	if (valid)
-		check_quorum_disk(i, &disk_seen.h);
-	if (disk_seen.rc == RC_BADVERSION && !i->force)
-		disk_fail(COMMAND_UNSAFE, "quorum disk of a later format%s", i->hint);
+		check_quorum_disk(dev, i, &dev->seen.h);
+	if (dev->seen.rc == RC_BADVERSION && !i->force)
+		disk_fail(dev, COMMAND_UNSAFE, "quorum disk of a later format%s", i->hint);
 	/* An initialisation that was interrupted leaves slots without a header. */
 	if (remains && !valid && !i->force && !i->own)
-		disk_fail(COMMAND_UNSAFE, "quorum disk with a damaged header%s", i->hint);
+		disk_fail(dev, COMMAND_UNSAFE, "quorum disk with a damaged header%s", i->hint);
 	/* A witness holds nothing but quorum disks. */
-	rc = i->facts.witness ? RC_OK
-			      : disk_content_signature(disk_device.path, what, sizeof(what));
+	rc = i->facts.witness ? RC_OK : disk_content_signature(dev->path, what, sizeof(what));
 	if (rc == RC_IO)
-		disk_fail(COMMAND_FAILED, "cannot check whether it holds a filesystem");
+		disk_fail(dev, COMMAND_FAILED, "cannot check whether it holds a filesystem");
 	if (i->force)
 		return;
 	if (rc == RC_BUSY)
-		disk_fail(COMMAND_UNSAFE, "holds %s%s", what, i->hint);
+		disk_fail(dev, COMMAND_UNSAFE, "holds %s%s", what, i->hint);
 	/* libblkid knows neither sbd nor applications that keep their data on the bare device. */
-	if (disk_content_sbd())
-		disk_fail(COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
+	if (disk_content_sbd(dev->now))
+		disk_fail(dev, COMMAND_UNSAFE, "holds an sbd device%s", i->hint);
 	for (size_t at = 0; at < blank_size; at++)
-		if (disk_now[at] != 0)
-			disk_fail(COMMAND_UNSAFE, "holds data of an unknown kind, at byte %zu%s",
-				  at, i->hint);
+		if (dev->now[at] != 0)
+			disk_fail(dev, COMMAND_UNSAFE,
+				  "holds data of an unknown kind, at byte %zu%s", at, i->hint);
 }
 
 /* On a new disk nothing is granted, and every node is pending, which means that it may still have
  * an old vote (doc/protocol.md#the-register). The header is erased first and written last, so that
  * a partly written disk is not taken for a quorum disk. */
-static void write_image(const struct disk_header *h)
+static void write_image(struct disk_device *dev, const struct disk_header *h)
 {
 	const struct slot_map *map = &h->facts.map;
 	struct slot s = { .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
 
-	memset(disk_then, 0, HEADWIRE_DISK_SIZE);
-	disk_write(HEADWIRE_SLOT_OFFSET, 0, "writing");
+	memset(dev->then, 0, HEADWIRE_DISK_SIZE);
+	disk_write(dev, HEADWIRE_SLOT_OFFSET, 0, "writing");
 	s.value.pending = slot_map_used(map);
 	s.value.map = *map;
 	for (uint32_t n = 0; n < map->count; n++) {
 		s.node_id = map->node_id[n];
 		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
 			slotwire_encode(&s, h->facts.uuid, n, copy,
-					disk_then + headwire_slot_offset(n, copy));
+					dev->then + headwire_slot_offset(n, copy));
 	}
-	disk_write(HEADWIRE_DISK_SIZE - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET, "writing");
+	disk_write(dev, HEADWIRE_DISK_SIZE - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET, "writing");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
-		headwire_encode(h, copy, disk_then + (size_t)copy * HEADWIRE_SIZE);
-	disk_write(HEADWIRE_SLOT_OFFSET, 0, "writing");
-	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
-	if (memcmp(disk_now, disk_then, HEADWIRE_DISK_SIZE) != 0)
-		disk_fail(COMMAND_FAILED, "the data read back differs from what was written");
+		headwire_encode(h, copy, dev->then + (size_t)copy * HEADWIRE_SIZE);
+	disk_write(dev, HEADWIRE_SLOT_OFFSET, 0, "writing");
+	disk_read(dev, dev->now, HEADWIRE_DISK_SIZE, 0);
+	if (memcmp(dev->now, dev->then, HEADWIRE_DISK_SIZE) != 0)
+		disk_fail(dev, COMMAND_FAILED, "the data read back differs from what was written");
 }
 
 /* Record the new disk as the replacement of the disk that this node used under the same label. If
@@ -317,7 +317,7 @@ static void disk_replace(const char *device, const struct disk_header *h)
 			     device, strerror(errno), h->label);
 }
 
-static void write_disk(const struct init *i, const struct config *c)
+static void write_disk(struct disk_device *dev, const struct init *i, const struct config *c)
 {
 	struct disk_header h = { .version = HEADWIRE_VERSION,
 				 .version_oldest = HEADWIRE_VERSION,
@@ -335,19 +335,18 @@ static void write_disk(const struct init *i, const struct config *c)
 	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s", i->cluster);
 	memcpy(h.facts.map.node_id, c->nodes.node_id, sizeof(c->nodes.node_id));
 	if (getrandom(h.facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
-		disk_fail(COMMAND_FAILED, "cannot get random numbers for the UUID");
+		disk_fail(dev, COMMAND_FAILED, "cannot get random numbers for the UUID");
 	/* Version 4, variant 1: a random UUID. */
 	h.facts.uuid[6] = (uint8_t)((h.facts.uuid[6] & 0x0f) | 0x40);
 	h.facts.uuid[8] = (uint8_t)((h.facts.uuid[8] & 0x3f) | 0x80);
 
 	errno = EIO;
-	if (i->force && !i->facts.witness &&
-	    disk_content_signature(disk_device.path, NULL, 0) != RC_OK)
-		disk_fail(COMMAND_FAILED, "the old signatures on it could not be removed: %s",
+	if (i->force && !i->facts.witness && disk_content_signature(dev->path, NULL, 0) != RC_OK)
+		disk_fail(dev, COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  strerror(errno));
-	disk_require(blkdev_open_new(disk_device.path, i->force, &disk_device.fd));
-	write_image(&h);
-	disk_close();
+	disk_require(dev, blkdev_open_new(dev->path, i->force, &dev->fd));
+	write_image(dev, &h);
+	disk_close(dev);
 	/* The other nodes use the header's timings for a node until it has published its own. */
 	if (i->default_timings)
 		command_warn(
@@ -356,25 +355,27 @@ static void write_disk(const struct init *i, const struct config *c)
 			"(give --config)",
 			i->config, takeover_ms / 1000, takeover_ms % 1000 / 100);
 	headwire_uuid_text(h.facts.uuid, uuid);
-	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", disk_device.path,
+	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", dev->path,
 		     h.label, h.cluster_name, h.facts.map.count, uuid);
 	if (!i->facts.regular && !i->facts.witness)
-		disk_replace(disk_device.path, &h);
+		disk_replace(dev->path, &h);
 }
 
-static void inspect(struct init *i)
+static void inspect(struct disk_device *dev, struct init *i)
 {
-	check_device(i);
-	disk_read(disk_now, HEADWIRE_DISK_SIZE, 0);
-	disk_decode();
-	check_content(i);
+	check_device(dev, i);
+	disk_read(dev, dev->now, HEADWIRE_DISK_SIZE, 0);
+	disk_decode(dev);
+	check_content(dev, i);
 	if (!i->while_running)
-		check_silent(NULL);
-	disk_close();
+		check_silent(dev, NULL);
+	disk_close(dev);
 }
 
 int disk_init_main(int argc, char **argv)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	static struct config c;
 	struct init i = { .hint = " (--force overwrites it)" };
 	const struct command_option options[] = {
@@ -398,18 +399,20 @@ int disk_init_main(int argc, char **argv)
 			     "begin with a letter or digit",
 			     i.label);
 	read_config(&i, &c);
-	ctl_require(disk_target(i.config, argv[0], i.cluster));
-	disk_open(false);
-	inspect(&i);
-	write_disk(&i, &c);
-	disk_release();
+	ctl_require(disk_target(dev, i.config, argv[0], i.cluster));
+	disk_open(dev, false);
+	inspect(dev, &i);
+	write_disk(dev, &i, &c);
+	disk_release(dev);
 	return COMMAND_DONE;
 }
 
 int disk_accept_main(int argc, char **argv)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
-	const struct disk_header *h = &disk_seen.h;
+	const struct disk_header *h = &dev->seen.h;
 	static struct config c;
 	struct stat st;
 
@@ -420,19 +423,20 @@ int disk_accept_main(int argc, char **argv)
 				      argv[0]);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
-	ctl_require(disk_load(argv[0]));
+	ctl_require(disk_load(dev, argv[0]));
 	if (stat(argv[0], &st) == 0 && S_ISREG(st.st_mode))
-		disk_fail(COMMAND_FAILED,
+		disk_fail(dev, COMMAND_FAILED,
 			  "a regular file: only block devices are found by their label");
 	(void)read_defaults(CTL_CONFIG, false, &c);
 	if (c.cluster_name[0] != 0 && strcmp(c.cluster_name, h->cluster_name) != 0)
-		disk_fail(COMMAND_FAILED, "belongs to cluster '%s', but this node belongs to '%s'",
-			  h->cluster_name, c.cluster_name);
+		disk_fail(dev, COMMAND_FAILED,
+			  "belongs to cluster '%s', but this node belongs to '%s'", h->cluster_name,
+			  c.cluster_name);
 	if (blkdev_remember(NULL, h->label, h->cluster_name, h->facts.uuid, "") != RC_OK)
-		disk_fail(COMMAND_FAILED, "the state directory cannot be written: %s",
+		disk_fail(dev, COMMAND_FAILED, "the state directory cannot be written: %s",
 			  strerror(errno));
 	(void)printf("%s: this node uses this disk for label '%s' now, uuid %s\n", argv[0],
-		     h->label, disk_seen.uuid);
+		     h->label, dev->seen.uuid);
 	return COMMAND_DONE;
 }
 
@@ -450,6 +454,8 @@ static bool qarbd_uses(const struct disk_header *h)
 
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 	struct init i = { .label = headwire_label_allowed(a->name) ? a->name : "qarb",
 			  .hint = " ('qarbctl disk init --force' overwrites it)",
@@ -458,27 +464,27 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 			  .cluster = c->cluster_name,
 			  .while_running = purpose != DISK_RESET_OWN };
 	struct disk_header present;
-	enum rc rc = disk_locate(c, arbiter, disk_device.path);
+	enum rc rc = disk_locate(c, arbiter, dev->path);
 
 	/* If another node has initialised the disk, this node's qarbd follows it later. */
 	if (rc == RC_BADUUID && purpose == DISK_RESET_OWN)
-		disk_fail(COMMAND_UNSAFE,
+		disk_fail(dev, COMMAND_UNSAFE,
 			  "not the disk that this node used as '%s': see 'qarbctl disk accept'",
 			  a->label);
 	if (rc != RC_OK && rc != RC_BADUUID)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s: not the label of one disk; give a path, or witness:HOST",
 			     a->label);
-	disk_open(false);
-	rc = blkdev_read_header(disk_device.fd, &present);
+	disk_open(dev, false);
+	rc = blkdev_read_header(dev->fd, &present);
 	if (rc == RC_OK || rc == RC_PARTIAL) {
 		i.label = present.label;
 		i.lab = present.lab;
 		i.own = i.own || qarbd_uses(&present); /* under another address */
 	}
-	inspect(&i);
+	inspect(dev, &i);
 	i.force = i.facts.witness; /* lets the witness replace its disk */
 	if (purpose == DISK_RESET_OWN)
-		write_disk(&i, c);
-	disk_release();
+		write_disk(dev, &i, c);
+	disk_release(dev);
 }

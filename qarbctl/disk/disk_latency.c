@@ -123,15 +123,15 @@ uint64_t disk_latency_of_witness(const struct disk_latency *read,
 /* Refuse a scratch block among the slots of a quorum disk, even if its header is corrupt. A daemon
  * may still write there, and this command would write back an older block.
  * in: size, the size of the device. */
-static void check_slots(const struct probe *p, uint64_t size)
+static void check_slots(struct disk_device *dev, const struct probe *p, uint64_t size)
 {
 	bool remains;
 
-	memset(disk_now, 0, HEADWIRE_DISK_SIZE);
-	disk_read(disk_now, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
-	remains = disk_content_remains();
-	if (remains || disk_content_sbd())
-		disk_fail(COMMAND_UNSAFE,
+	memset(dev->now, 0, HEADWIRE_DISK_SIZE);
+	disk_read(dev, dev->now, (size_t)min_u64(size / BLOCK * BLOCK, HEADWIRE_DISK_SIZE), 0);
+	remains = disk_content_remains(dev->now);
+	if (remains || disk_content_sbd(dev->now))
+		disk_fail(dev, COMMAND_UNSAFE,
 			  "--scratch %" PRIu64 " is within %s: the offset must be at least %d",
 			  p->scratch,
 			  remains ? "a quorum disk with a damaged header" : "an sbd device",
@@ -140,10 +140,10 @@ static void check_slots(const struct probe *p, uint64_t size)
 
 /* The command writes back what it has read, so it destroys nothing. But it would undo another
  * program's concurrent write, so the block must be unused. */
-static void choose_scratch(struct probe *p, uint64_t size)
+static void choose_scratch(struct disk_device *dev, struct probe *p, uint64_t size)
 {
 	if (p->witness && (p->scratch_given || !p->quorum_disk))
-		disk_fail(COMMAND_UNSAFE, "%s",
+		disk_fail(dev, COMMAND_UNSAFE, "%s",
 			  p->quorum_disk ? "--scratch cannot be used with a witness"
 					 : "no quorum disk: see qarbctl disk init");
 	/* This is safe on a witness: it accepts an unchanged block, and rejects the block once a
@@ -153,38 +153,40 @@ static void choose_scratch(struct probe *p, uint64_t size)
 		return;
 	}
 	if (!p->quorum_disk && !p->scratch_given)
-		disk_fail(COMMAND_UNSAFE, "no quorum disk: --write needs --scratch OFFSET, a block "
-					  "that nothing uses");
+		disk_fail(dev, COMMAND_UNSAFE,
+			  "no quorum disk: --write needs --scratch OFFSET, a block "
+			  "that nothing uses");
 	if (!p->scratch_given)
 		p->scratch = HEADWIRE_DISK_SIZE;
 	if (p->quorum_disk && p->scratch < HEADWIRE_DISK_SIZE)
-		disk_fail(COMMAND_UNSAFE,
+		disk_fail(dev, COMMAND_UNSAFE,
 			  "--scratch %" PRIu64
 			  " is within the quorum disk's header and slots, which end at %d",
 			  p->scratch, HEADWIRE_DISK_SIZE);
 	if (!p->scratch_given && size >= HEADWIRE_DISK_SIZE && size < HEADWIRE_DISK_SIZE + BLOCK)
-		disk_fail(COMMAND_FAILED,
+		disk_fail(dev, COMMAND_FAILED,
 			  "large enough for a quorum disk, but --write needs %d bytes: probe "
 			  "without --write",
 			  HEADWIRE_DISK_SIZE + BLOCK);
 	if (size < BLOCK || p->scratch > size - BLOCK)
-		disk_fail(COMMAND_FAILED,
+		disk_fail(dev, COMMAND_FAILED,
 			  "no block to write at offset %" PRIu64 ": the device ends at %" PRIu64,
 			  p->scratch, size);
 	if (p->scratch < HEADWIRE_DISK_SIZE)
-		check_slots(p, size);
-	disk_require(blkdev_check_unused(disk_device.path));
+		check_slots(dev, p, size);
+	disk_require(dev, blkdev_check_unused(dev->path));
 }
 
-static void prepare_probe(struct probe *p, int fd)
+static void prepare_probe(struct disk_device *dev, struct probe *p)
 {
 	struct blkdev_facts facts;
 	enum rc rc;
 
-	disk_require(blkdev_inspect(fd, &facts));
+	disk_require(dev, blkdev_inspect(dev->fd, &facts));
 	if (facts.size < BLOCK)
-		disk_fail(COMMAND_FAILED, "too small to be read");
-	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(fd, &p->header) : RC_TOOSMALL;
+		disk_fail(dev, COMMAND_FAILED, "too small to be read");
+	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(dev->fd, &p->header)
+					      : RC_TOOSMALL;
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
 	p->witness = facts.witness;
 	p->read_size = BLOCK;
@@ -194,7 +196,7 @@ static void prepare_probe(struct probe *p, int fd)
 	if (p->quorum_disk && !p->witness && p->header.facts.map.count != 0)
 		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;
 	if (p->write)
-		choose_scratch(p, facts.size);
+		choose_scratch(dev, p, facts.size);
 }
 
 static bool record_io(struct probe *p, struct disk_latency *s, enum rc rc, uint64_t start_us)
@@ -212,40 +214,40 @@ static bool record_io(struct probe *p, struct disk_latency *s, enum rc rc, uint6
 }
 
 /* Write a block, then read all slots, as a heartbeat does. */
-static void one_beat(struct probe *p, int fd)
+static void one_beat(struct disk_device *dev, struct probe *p)
 {
 	uint64_t start_us = clock_now_us();
 	uint64_t read_us;
 	bool good = true;
 
 	if (p->write)
-		good = record_io(p, &p->written, blkdev_write(fd, disk_then, BLOCK, p->scratch),
-				 start_us);
+		good = record_io(p, &p->written,
+				 blkdev_write(dev->fd, dev->then, BLOCK, p->scratch), start_us);
 	read_us = clock_now_us();
-	if (record_io(p, &p->read, blkdev_read(fd, disk_now, p->read_size, p->read_offset),
+	if (record_io(p, &p->read, blkdev_read(dev->fd, dev->now, p->read_size, p->read_offset),
 		      read_us) &&
 	    good)
 		disk_latency_add(&p->beat, clock_now_us() - start_us);
 }
 
-static void run_probe(struct probe *p, int fd)
+static void run_probe(struct disk_device *dev, struct probe *p)
 {
 	struct sigaction action = { .sa_handler = end_early }, before;
 	uint64_t end_us;
 
 	if (p->write)
-		disk_read(disk_then, BLOCK, p->scratch);
+		disk_read(dev, dev->then, BLOCK, p->scratch);
 	probe_ended = 0;
 	(void)sigaction(SIGINT, &action, &before);
 	p->last_end_us = clock_now_us();
 	end_us = p->last_end_us + p->seconds * 1000000;
 	while (!probe_ended && clock_now_us() < end_us) {
-		one_beat(p, fd);
+		one_beat(dev, p);
 		clock_sleep_ms(PACE_MS);
 	}
 	(void)sigaction(SIGINT, &before, NULL);
 	if (p->beat.count == 0)
-		disk_fail(COMMAND_FAILED,
+		disk_fail(dev, COMMAND_FAILED,
 			  "no heartbeat completed: %" PRIu64 " reads or writes failed", p->failed);
 }
 
@@ -267,12 +269,12 @@ static void print_histogram(const char *name, const struct disk_latency *s)
 	}
 }
 
-static void show_text(const struct probe *p)
+static void show_text(const struct disk_device *dev, const struct probe *p)
 {
 	const struct timings *t = &p->header.facts.timings;
 	uint64_t margin_ms = t->hold_ms - min_u32(t->hold_ms, t->interval_ms);
 
-	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, disk_device.path,
+	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, dev->path,
 		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
 		     p->read_offset);
 	if (p->write)
@@ -328,7 +330,7 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 	emit_close(j);
 }
 
-static void show_json(const struct probe *p)
+static void show_json(const struct disk_device *dev, const struct probe *p)
 {
 	uint64_t least = disk_latency_least_dead_ms(p->beat_us);
 	uint64_t advised = disk_latency_advised_dead_ms(p->beat_us);
@@ -338,7 +340,7 @@ static void show_json(const struct probe *p)
 		advised = disk_latency_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
-	emit_text(&j, "device", disk_device.path);
+	emit_text(&j, "device", dev->path);
 	emit_bool(&j, "quorum_disk", p->quorum_disk);
 	emit_bool(&j, "written", p->write);
 	sample_json(&j, "read", &p->read);
@@ -354,6 +356,8 @@ static void show_json(const struct probe *p)
 
 int disk_latency_main(int argc, char **argv)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	struct probe p = { .seconds = SECONDS_DEFAULT };
 	enum command_form form = FORM_TEXT;
 	const char *scratch = NULL;
@@ -375,15 +379,15 @@ int disk_latency_main(int argc, char **argv)
 			     scratch, BLOCK);
 	if (p.scratch_given && !p.write)
 		COMMAND_FAIL(COMMAND_USAGE, "--scratch requires --write");
-	ctl_require(disk_target(CTL_CONFIG, argv[0], NULL));
-	disk_open(p.write);
-	prepare_probe(&p, disk_device.fd);
-	run_probe(&p, disk_device.fd);
-	disk_close();
+	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], NULL));
+	disk_open(dev, p.write);
+	prepare_probe(dev, &p);
+	run_probe(dev, &p);
+	disk_close(dev);
 	/* Without --write, a write to a disk is assumed to take as long as a read. */
 	p.beat_us = p.write ? p.beat.worst_us : 2 * p.read.worst_us;
 	if (p.witness)
 		p.beat_us = disk_latency_of_witness(&p.read, &p.written, &p.round_trip_ms);
-	(form == FORM_JSON ? show_json : show_text)(&p);
+	(form == FORM_JSON ? show_json : show_text)(dev, &p);
 	return COMMAND_DONE;
 }

@@ -54,13 +54,15 @@ static bool qarbd_runs_here(void)
 
 int disk_list_main(int argc, char **argv)
 {
+	static struct disk_device storage;
+	struct disk_device *dev = disk_begin(&storage);
 	struct list l = { .output = FORM_TEXT };
 	const struct command_option options[] = {
 		{ "output-as", 'o', .form = &l.output, .allowed = "text or json" },
 		{ 0 },
 	};
 	const struct command_line line = { "disk list", disk_help, options, 0, INT_MAX, NULL };
-	const struct blkdev_seen loaded = { .path = disk_device.path, .header = &disk_seen.h };
+	const struct blkdev_seen loaded = { .path = dev->path, .header = &dev->seen.h };
 	int exit_code = COMMAND_DONE;
 
 	ctl_parse(&line, &argc, &argv);
@@ -75,14 +77,14 @@ int disk_list_main(int argc, char **argv)
 	if (argc == 0)
 		blkdev_scan("", NULL, print_disk, &l);
 	for (int i = 0; i < argc; i++) {
-		int one = disk_load(argv[i]);
+		int one = disk_load(dev, argv[i]);
 
 		if (one != COMMAND_DONE) {
 			exit_code = one;
 			continue;
 		}
 		(void)print_disk(&l, &loaded);
-		if ((disk_seen.states & DISK_RUNNING) != 0 && !qarbd_runs_here())
+		if ((dev->seen.states & DISK_RUNNING) != 0 && !qarbd_runs_here())
 			command_warn("%s: its slots show running nodes, but no qarbd runs here. %s",
 				     loaded.path, disk_target_advice(loaded.path));
 	}

@@ -38,15 +38,16 @@ static struct config check_config;
 /* Read the timeout of sbd from the header of its disk, a big-endian number. */
 static bool check_ask_sbd(const char *device, uint32_t *seconds)
 {
+	static _Alignas(BLKDEV_ALIGN) uint8_t block[BLKDEV_ALIGN];
 	bool known;
 	int fd;
 
 	if (blkdev_open_reading(device, &fd) != RC_OK)
 		return false;
-	known = blkdev_read(fd, disk_now, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd();
+	known = blkdev_read(fd, block, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd(block);
 	blkdev_close(fd);
 	if (known)
-		*seconds = __builtin_bswap32(bytes_load_u32(disk_now + 16));
+		*seconds = __builtin_bswap32(bytes_load_u32(block + 16));
 	return known;
 }
 

@@ -290,6 +290,7 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 
 static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
 {
+	static struct disk_device dev;
 	static uint8_t block[SLOTWIRE_SIZE];
 	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
 	struct disk_header h;
@@ -297,21 +298,21 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 	(void)state;
 	make_disk();
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
-	assert_int_equal(disk_load(path), 0);
-	h = disk_seen.h;
+	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
+	h = dev.seen.h;
 	used.value.map = h.facts.map;
 	slotwire_encode(&used, h.facts.uuid, 0, 0, block);
 	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET));
 	refused(prepare(DISK_CHECK_NEW), 4,
 		"or of another cluster named 'demo' ('qarbctl disk init");
 	assert_int_equal(prepare(DISK_CHECK_OWN), 0);
-	assert_int_equal(disk_load(path), 0);
-	assert_memory_equal(h.facts.uuid, disk_seen.h.facts.uuid, UUID_SIZE);
+	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
+	assert_memory_equal(h.facts.uuid, dev.seen.h.facts.uuid, UUID_SIZE);
 
 	assert_int_equal(prepare(DISK_RESET_OWN), 0);
-	assert_int_equal(disk_load(path), 0);
-	assert_memory_not_equal(h.facts.uuid, disk_seen.h.facts.uuid, UUID_SIZE);
-	assert_string_equal(disk_seen.h.label, "unit");
+	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
+	assert_memory_not_equal(h.facts.uuid, dev.seen.h.facts.uuid, UUID_SIZE);
+	assert_string_equal(dev.seen.h.label, "unit");
 	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
 
 	/* The superblock of some formats lies behind the header. */
