@@ -5,18 +5,19 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/mutant.h"
 #include "cli/command.h"
 #include "sys/clock.h"
-#include "config/config.h"
 #include "sys/smallfile.h"
-#include "config/confile.h"
 #include "qarbd/worker/worker.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/shared/proc.h"
@@ -80,32 +81,29 @@ static int main_options(int argc, char **argv, struct options *o)
 	return COMMAND_GO_ON;
 }
 
+/* Run `qarbctl check`, which is installed beside this program. So there is only one checker, and
+ * the daemon does not carry it.  in: path, NULL for the default. */
 static int main_check_config(const char *path)
 {
-	struct config_items *items = calloc(1, sizeof(*items));
-	struct config_problems problems;
-	struct config config;
-	char error[CONFIG_LINE_SIZE];
+	char self[PATH_MAX] = "", program[PATH_MAX];
+	int status;
+	pid_t pid;
 
-	if (items == NULL)
-		return EXIT_FAILURE;
-	if (confile_read(path, items, error, sizeof(error)) != RC_OK)
-		return command_refuse(COMMAND_FAILED, "%s", error);
-	if (config_parse(items, &config, &problems) == RC_OK &&
-	    sbdfile_spares(NULL, &config.policy, &problems) &&
-	    sbdfile_allows(NULL, &config.policy, &problems)) {
-		(void)printf("%s: good: %u nodes, %u arbiters, dead_ms %u\n", path,
-			     config.nodes.count, config.policy.arbiter_count,
-			     config.policy.dead_ms);
-		config_warn(items, &config, &problems);
-		config_warn_local(&config, &problems);
-		(void)!sbdfile_warn(NULL, NULL, &config.policy, &problems);
-		nowayout_warn(NULL, &config, &problems);
-		confile_show(stdout, "warning: ", &problems);
-		return EXIT_SUCCESS;
+	if (readlink("/proc/self/exe", self, sizeof(self) - 1) < 0)
+		return command_refuse(COMMAND_FAILED, "/proc/self/exe: %s", strerror(errno));
+	(void)snprintf(program, sizeof(program), "%s/qarbctl", dirname(self));
+	pid = fork();
+	if (pid == 0) {
+		if (path != NULL)
+			(void)execl(program, "qarbctl", "check", "--config", path, (char *)NULL);
+		else
+			(void)execl(program, "qarbctl", "check", (char *)NULL);
+		_exit(command_refuse(COMMAND_FAILED, "%s: %s", program, strerror(errno)));
 	}
-	confile_show(stderr, "", &problems);
-	return EXIT_FAILURE;
+	if (pid < 0 || waitpid(pid, &status, 0) != pid)
+		return command_refuse(COMMAND_FAILED, "%s: %s", program, strerror(errno));
+	/* qarbctl has more exit codes than qarbd. */
+	return status == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
 /* Fork into the background. The parent waits until the child writes to ready_fd.
@@ -159,8 +157,7 @@ int main(int argc, char **argv)
 	if (status != COMMAND_GO_ON)
 		return status;
 	if (o.test)
-		return main_check_config(o.config != NULL ? o.config
-							  : "/etc/corosync/corosync.conf");
+		return main_check_config(o.config);
 	(void)mkdir(RUN_DIR, 0755);
 	(void)mkdir(STATE_DIR, 0750);
 	/* Take the lock before forking, so that Ctrl-C can interrupt the wait. The child inherits
