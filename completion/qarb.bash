@@ -12,9 +12,10 @@ _qarb_offers()
 	awk -v path="$1" -v want="$2" '
 	function has(list, word) { return index("|" list "|", "|" word "|") != 0 }
 
-	# text is "--name", "--name=VALUE" or "--name VALUE".  returns: the name.
+	# text is "--name", "--name=VALUE", "--name VALUE" or "--name[=VALUE]".  returns: the name.
 	function learn(text,  name, value)
 	{
+		sub(/\[=.*/, "", text)
 		name = text
 		sub(/[= ].*/, "", name)
 		value = substr(text, length(name) + 2)

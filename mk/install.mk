@@ -41,7 +41,7 @@ only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service)
 UNITS   := $(wildcard systemd/*.service)
 MANUALS := $(filter-out doc/qarb-cts.8,$(wildcard doc/*.8))
 SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.json \
-	$(foreach c,status why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
+	$(foreach c,status health why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
 
 # The files of each part. $1 is "put" or "remove", with these arguments:
 #   DIRECTORY,MODE,SOURCES[,SED SCRIPT[,INSTALLED NAME]]

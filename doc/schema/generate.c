@@ -232,6 +232,8 @@ int main(int argc, char **argv)
 	a->disk[0].decision.before = a->disk[0].decision.view[0].set = 1;
 	if (strstr(file, "qarbctl-status.") != NULL)
 		status_emit(sample_health(r), form);
+	else if (strstr(file, "qarbctl-health.") != NULL)
+		health_emit_without_status(sample_health(r), form);
 	else if (strstr(file, "qarbctl-why.") != NULL)
 		why_emit(r, form);
 	else if (strstr(file, "qarbctl-heuristics.") != NULL)

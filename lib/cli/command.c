@@ -64,12 +64,14 @@ static int command_version(void)
 /* returns: COMMAND_GO_ON, or the exit code if the value is invalid. */
 static int command_set_value(const struct command_option *o, const char *value)
 {
-	static const char *const forms[] = { "text", "json", "xml", "prometheus", NULL };
+	static const char *const forms[] = { "text", "json", "xml", "prometheus", "env", NULL };
 	const char *const *words = o->words != NULL ? o->words : forms;
 
-	if (o->flag != NULL) {
+	if (o->flag != NULL)
 		*o->flag = true;
-	} else if (o->text != NULL) {
+	if (value == NULL)
+		return COMMAND_GO_ON;
+	if (o->text != NULL) {
 		*o->text = value;
 	} else if (o->list != NULL) {
 		if (o->list->count == o->most)
@@ -107,6 +109,8 @@ static void command_describe(const struct command_option *o, struct option *long
 		int valued = o->flag == NULL ? required_argument : no_argument;
 
 		CHECK(i < COMMAND_OPTIONS_MAX);
+		if (o->flag != NULL && o->number != NULL)
+			valued = optional_argument;
 		*longs++ = (struct option){ o->name, valued, NULL, COMMAND_FIRST + i };
 		if (o->letter != 0)
 			*letters++ = o->letter;

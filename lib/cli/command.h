@@ -25,7 +25,7 @@ enum {
 /* Not an exit code: the command line is valid, so continue. */
 enum { COMMAND_GO_ON = -1 };
 
-enum command_form { FORM_TEXT = 0, FORM_JSON, FORM_XML, FORM_PROMETHEUS };
+enum command_form { FORM_TEXT = 0, FORM_JSON, FORM_XML, FORM_PROMETHEUS, FORM_ENV };
 
 enum { COMMAND_OPTIONS_MAX = 12, COMMAND_LIST_MAX = 64 };
 
@@ -38,7 +38,8 @@ struct command_list {
 struct command_option {
 	const char *name; /* without its dashes; NULL ends a table */
 	char letter;	  /* the short option, or 0 */
-	/* Exactly one of these pointers is set, and receives the value. */
+	/* One of these pointers is set, and receives the value. If flag is set in addition to
+	 * number, the value may be left out. Such an option has no letter. */
 	bool *flag; /* set to true: the option has no value */
 	const char **text;
 	struct command_list *list; /* up to `most` values */

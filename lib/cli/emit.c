@@ -48,8 +48,49 @@ static void emit_json_key(struct emit *e, const char *key)
 	}
 }
 
+/* Write the name of a variable, up to the innermost object or list. */
+static void emit_env_path(const struct emit *e)
+{
+	(void)fputs("qarb", e->f);
+	for (uint32_t i = 1; i < e->depth; i++) {
+		if (e->list[i - 1])
+			(void)fprintf(e->f, "_%u", e->items[i - 1] - 1);
+		else
+			(void)fprintf(e->f, "_%s", e->name[i]);
+	}
+}
+
+/* A value stays on one line, and nothing in it has a meaning to the shell. */
+static void emit_env_value(struct emit *e, const char *key, const char *text, bool quoted)
+{
+	const char *quote = quoted ? "'" : "";
+
+	CHECK(e->depth != 0);
+	emit_env_path(e);
+	if (e->list[e->depth - 1])
+		(void)fprintf(e->f, "_%u=%s", e->items[e->depth - 1]++, quote);
+	else
+		(void)fprintf(e->f, "_%s=%s", key, quote);
+	while (*text != 0) {
+		size_t length = utf8_length(text);
+
+		if (length == 0 || (unsigned char)*text < 0x20 || *text == 0x7f)
+			(void)fputc('?', e->f);
+		else if (*text == '\'')
+			(void)fputs("'\\''", e->f);
+		else
+			(void)fwrite(text, 1, length, e->f);
+		text += length != 0 ? length : 1;
+	}
+	(void)fprintf(e->f, "%s\n", quote);
+}
+
 static void emit_value(struct emit *e, const char *key, const char *text, bool quoted)
 {
+	if (e->env) {
+		emit_env_value(e, key, text, quoted);
+		return;
+	}
 	if (e->xml) {
 		CHECK(e->fresh);
 		(void)fprintf(e->f, " %s=", key);
@@ -65,7 +106,11 @@ static void emit_value(struct emit *e, const char *key, const char *text, bool q
 static void emit_open(struct emit *e, const char *name, bool list)
 {
 	CHECK(e->depth < EMIT_DEPTH_MAX);
-	if (e->xml) {
+	if (e->env) {
+		if (e->depth != 0)
+			e->items[e->depth - 1]++;
+		e->items[e->depth] = 0;
+	} else if (e->xml) {
 		(void)fprintf(e->f, "%s%*s<%s", e->fresh ? ">\n" : "", 2 * (int)e->depth, "", name);
 	} else {
 		emit_json_key(e, name);
@@ -79,7 +124,7 @@ static void emit_open(struct emit *e, const char *name, bool list)
 
 void emit_begin(struct emit *e, enum command_form form, FILE *f, const char *command)
 {
-	*e = (struct emit){ .f = f, .xml = form == FORM_XML };
+	*e = (struct emit){ .f = f, .xml = form == FORM_XML, .env = form == FORM_ENV };
 	if (command == NULL)
 		return;
 	if (e->xml)
@@ -93,7 +138,7 @@ void emit_end(struct emit *e)
 {
 	while (e->depth != 0)
 		emit_close(e);
-	if (!e->xml)
+	if (!e->xml && !e->env)
 		(void)fputc('\n', e->f);
 }
 
@@ -110,7 +155,13 @@ void emit_list(struct emit *e, const char *name)
 void emit_close(struct emit *e)
 {
 	CHECK(e->depth != 0);
+	if (e->env && e->list[e->depth - 1]) {
+		emit_env_path(e);
+		(void)fprintf(e->f, "_count=%u\n", e->items[e->depth - 1]);
+	}
 	e->depth--;
+	if (e->env)
+		return;
 	if (e->xml && e->fresh)
 		(void)fputs("/>\n", e->f);
 	else if (e->xml)
@@ -146,7 +197,7 @@ void emit_optional(struct emit *e, const char *key, uint64_t number, bool known)
 	if (known)
 		emit_number(e, key, number);
 	else if (!e->xml)
-		emit_value(e, key, "null", false);
+		emit_value(e, key, e->env ? "" : "null", false);
 }
 
 void emit_digits(struct emit *e, const char *key, uint64_t id)

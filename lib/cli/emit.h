@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Writes JSON (RFC 8259) or XML from the same calls, so that the two formats cannot differ.
+ * Writes JSON (RFC 8259), XML or shell variables from the same calls, so that they cannot differ.
  *
  * The plain values of an object become JSON members or XML attributes. They must come before the
  * nested objects and lists. A list becomes a JSON array, or an XML element with one child per item.
  * An unknown value is null in JSON and is left out of XML. Each byte of invalid UTF-8 becomes
  * U+FFFD.
+ *
+ * FORM_ENV writes each plain value as an assignment for a shell. The variable is named by the path
+ * of the value: qarb_arbiters_0_name='w1'. A list ends with its length: qarb_arbiters_count=1.
  */
 #ifndef QARB_CLI_EMIT_H
 #define QARB_CLI_EMIT_H
@@ -17,15 +20,17 @@ enum { EMIT_API_VERSION = 1, EMIT_DEPTH_MAX = 16 };
 struct emit {
 	FILE *f;
 	bool xml;
+	bool env;
 	/* The innermost object or list is still empty, so XML attributes can be added. */
 	bool fresh;
 	uint32_t depth;
 	const char *name[EMIT_DEPTH_MAX]; /* of the open objects and lists; not copied */
 	bool list[EMIT_DEPTH_MAX];
+	uint32_t items[EMIT_DEPTH_MAX]; /* that a list has so far; only counted for FORM_ENV */
 };
 
-/* form is FORM_JSON or FORM_XML. With a command, this opens the top-level object and writes
- * api_version and the command. With NULL, the caller opens the top level. */
+/* form is FORM_JSON, FORM_XML or FORM_ENV. With a command, this opens the top-level object and
+ * writes api_version and the command. With NULL, the caller opens the top level. */
 void emit_begin(struct emit *e, enum command_form form, FILE *f, const char *command);
 /* Close all open objects and lists. */
 void emit_end(struct emit *e);

@@ -83,7 +83,7 @@ enum field_group { FIELD_OBJECT, FIELD_OPTIONAL, FIELD_LIST };
 void field_open(struct emit *e, enum field_group group, const char *key, const char *about);
 void field_close(struct emit *e);
 
-/* Begin and end the output of a command on stdout. form is FORM_JSON or FORM_XML. */
+/* Begin and end the output of a command on stdout. form is as for emit_begin(). */
 void field_begin(struct emit *e, enum command_form form, const char *command);
 void field_end(struct emit *e);
 

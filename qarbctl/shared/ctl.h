@@ -41,6 +41,15 @@ uint32_t ctl_find_node(const struct config *c, const char *word, const char *bef
 /* returns: YYYY-MM-DD HH:MM:SS, as status_text(). */
 const char *ctl_local_time(time_t at);
 
+struct ctl_reply {
+	int exit_code;
+	bool other_version;		 /* the daemon and this program have no version in common */
+	bool waits;			 /* the daemon runs, but has nothing to report yet */
+	char message[IPCWIRE_TEXT_SIZE]; /* unless exit_code is COMMAND_DONE */
+};
+
+/* Like ctl_ask(), but prints nothing. */
+struct ctl_reply ctl_try(const struct ipc_request *q, struct ipc_response *r);
 /* Send a request to the daemon.
  * out: r, valid only with COMMAND_DONE.
  * returns: COMMAND_DONE, or the exit code; the reason was printed. */

@@ -218,3 +218,15 @@ const struct health *health_examine(const struct ipc_response *r)
 		slow_detectors[i](h);
 	return conclude();
 }
+
+const struct health *health_without_status(const struct ctl_reply *reply)
+{
+	static struct ipc_response nothing;
+
+	*h = (struct health){ .r = &nothing, .s = &nothing.status, .exposed = true };
+	detect_no_status(h, reply);
+	(void)conclude();
+	/* Whether this node has quorum is not known. */
+	h->verdict = HEALTH_UNPROTECTED;
+	return h;
+}

@@ -49,6 +49,10 @@ struct health {
 const struct health *health_judge(const struct ipc_response *r);
 /* Like health_judge(), with the detectors that may take long. */
 const struct health *health_examine(const struct ipc_response *r);
+/* The health of a node whose qarbd has given no status. It knows no node and no arbiter. */
+const struct health *health_without_status(const struct ctl_reply *reply);
+/* Print that health. form is not FORM_TEXT. */
+void health_emit_without_status(const struct health *h, enum command_form form);
 /* returns: the verdict that this problem alone would give to a node with quorum. */
 enum health_verdict health_verdict_of(const struct health *h, const struct problem *p);
 bool health_has(const struct health *h, enum problem_id id);

@@ -7,17 +7,24 @@
 
 #include "qarbctl/explain/explain.h"
 #include "qarbctl/shared/ctl.h"
+#include "sys/clock.h"
 
 enum { NAMES_WIDTH = 100, PROBLEMS_SHOWN = 4, OTHER_ROWS = 18, LEAST_ROWS = 24 };
+enum { WAIT_POLL_MS = 500, WAIT_SECONDS_MAX = 86400 };
+/* The verdict is added to this, so that no exit status of a failure is taken for a verdict. */
+enum { EXIT_VERDICTS = 10 };
 /* The numbers of ECMA-48. */
 enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
 
 static const char health_help[] =
-	"Usage: qarbctl health [--output-as=text|xml|json]\n"
+	"Usage: qarbctl health [OPTION]...\n"
 	"Show the verdict for the whole cluster, what it would survive right now, which node\n"
 	"reaches which arbiter, and what to do.\n"
 	"\n"
-	"  -o, --output-as=FORM  text (default), xml or json\n";
+	"      --check           exit with 0 only if HEALTHY: 11 AT RISK, 12 UNPROTECTED,\n"
+	"                        13 NO QUORUM\n"
+	"      --wait[=SECONDS]  like --check, but first wait for HEALTHY; default: no limit\n"
+	"  -o, --output-as=FORM  text (default), xml, json or env\n";
 
 static const char monitor_help[] =
 	"Usage: qarbctl monitor [--once]\n"
@@ -207,29 +214,74 @@ void health_print(const struct health *h, uint32_t rows)
 	status_print_release(h->r);
 }
 
-static int show(enum command_form form, uint32_t rows)
+/* returns: the health, or NULL if this user may not ask. */
+static const struct health *look(struct ctl_reply *reply)
 {
 	static struct ipc_response r;
-	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 
-	if (exit_code == COMMAND_DONE && form == FORM_TEXT)
-		health_print(health_examine(&r), rows);
-	else if (exit_code == COMMAND_DONE)
-		status_emit(health_examine(&r), form);
-	else if (exit_code != COMMAND_NOT_PERMITTED && form == FORM_TEXT)
-		(void)printf("problem: without a working qarbd this node has no vote, and may lose "
-			     "quorum if another node fails\ndo:      %s\n",
-			     exit_code != COMMAND_NOT_RUNNING
-				     ? "see 'journalctl -u qarbd'"
-				     : "run 'systemctl start qarbd' (masked: repeat the change "
-				       "that is unfinished; no arbiter: 'qarbctl setup')");
-	return exit_code;
+	*reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+	if (reply->exit_code == COMMAND_DONE)
+		return health_examine(&r);
+	return reply->exit_code != COMMAND_NOT_PERMITTED ? health_without_status(reply) : NULL;
+}
+
+static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
+		uint32_t rows)
+{
+	if (reply->exit_code == COMMAND_DONE) {
+		if (form == FORM_TEXT)
+			health_print(h, rows);
+		else
+			status_emit(h, form);
+		return COMMAND_DONE;
+	}
+	(void)command_refuse(reply->exit_code, "%s", reply->message);
+	if (h != NULL && form == FORM_TEXT)
+		print_problems(h);
+	else if (h != NULL)
+		health_emit_without_status(h, form);
+	return reply->exit_code;
+}
+
+static int show_frame(uint32_t rows)
+{
+	struct ctl_reply reply;
+	const struct health *h = look(&reply);
+
+	return show(h, &reply, FORM_TEXT, rows);
 }
 
 int health_main(int argc, char **argv)
 {
-	return show(status_parse("health", health_help, "text, xml or json", argc, argv),
-		    NODES_MAX);
+	enum command_form form = FORM_TEXT;
+	bool check = false, wait = false;
+	uint64_t seconds = UINT32_MAX, end_ms;
+	const struct command_option options[] = {
+		{ "check", 0, .flag = &check },
+		{ "wait", 0, .flag = &wait, .number = &seconds, .most = WAIT_SECONDS_MAX },
+		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or env" },
+		{ 0 },
+	};
+	const struct command_line line = { "health", health_help, options, 0, 0, NULL };
+	struct ctl_reply reply;
+	size_t mark = status_text_mark();
+	const struct health *h;
+	int exit_code;
+
+	ctl_parse(&line, &argc, &argv);
+	end_ms = wait ? clock_now_ms() + 1000 * seconds : 0;
+	h = look(&reply);
+	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
+		status_text_release(mark);
+		clock_sleep_ms(WAIT_POLL_MS);
+		h = look(&reply);
+	}
+	exit_code = show(h, &reply, form, NODES_MAX);
+	if (h == NULL || exit_code != COMMAND_DONE)
+		return exit_code;
+	if ((check || wait) && h->verdict != HEALTH_HEALTHY)
+		return EXIT_VERDICTS + (int)h->verdict;
+	return COMMAND_DONE;
 }
 
 int monitor_main(int argc, char **argv)
@@ -249,10 +301,10 @@ int monitor_main(int argc, char **argv)
 		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
 		(void)fflush(stdout);
 		if (once)
-			return show(FORM_TEXT, NODES_MAX);
+			return show_frame(NODES_MAX);
 		/* More rows would push the verdict out of sight. */
 		(void)ioctl(STDOUT_FILENO, TIOCGWINSZ, &w);
-		(void)show(FORM_TEXT, max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
+		(void)show_frame(max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
 		status_text_release(mark);
 	}
 	return COMMAND_FAILED;

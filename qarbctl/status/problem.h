@@ -65,6 +65,7 @@ struct problem_type {
 extern const struct remedy_type remedy_types[REMEDY_COUNT];
 extern const struct problem_type problem_types[PROBLEM_COUNT];
 
+struct ctl_reply;
 struct health;
 struct health_node;
 
@@ -114,5 +115,7 @@ void detect_settings(struct health *h);
 void detect_facts(struct health *h);
 /* These may take long, and find h->verdict as the others have left it. */
 void detect_paths(struct health *h);
+/* This one replaces all others if qarbd has given no status. */
+void detect_no_status(struct health *h, const struct ctl_reply *reply);
 
 #endif

@@ -7,11 +7,11 @@
 #include "qarbctl/status/health.h"
 
 static const char status_help[] =
-	"Usage: qarbctl status [--output-as=text|xml|json|prometheus]\n"
+	"Usage: qarbctl status [--output-as=text|xml|json|env|prometheus]\n"
 	"Show whether this node has the vote, which arbiters grant it and for how long, which\n"
 	"nodes are live, the last decision, the timings and the latencies.\n"
 	"\n"
-	"  -o, --output-as=FORM  text (default), xml, json or prometheus\n";
+	"  -o, --output-as=FORM  text (default), xml, json, env or prometheus\n";
 
 static void print_vote(const struct ipc_status *s)
 {
@@ -260,13 +260,16 @@ int status_main(int argc, char **argv)
 {
 	static struct ipc_response r;
 	enum command_form form = status_parse("status", status_help,
-					      "text, xml, json or prometheus", argc, argv);
-	int exit_code = ctl_ask(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+					      "text, xml, json, env or prometheus", argc, argv);
+	const struct ctl_reply reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+	int exit_code = reply.exit_code;
 
 	if (form == FORM_PROMETHEUS)
 		status_prometheus_up(exit_code != COMMAND_NOT_RUNNING);
+	if (form == FORM_ENV && exit_code != COMMAND_DONE && exit_code != COMMAND_NOT_PERMITTED)
+		health_emit_without_status(health_without_status(&reply), form);
 	if (exit_code != COMMAND_DONE)
-		return exit_code;
+		return command_refuse(exit_code, "%s", reply.message);
 	if (form == FORM_TEXT)
 		status_print(&r);
 	else if (form == FORM_PROMETHEUS)

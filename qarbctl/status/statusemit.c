@@ -262,15 +262,30 @@ static void emit_survived(struct emit *e, const struct health *h, uint64_t nodes
 	field_close(e);
 }
 
+static void emit_verdict(struct emit *e, const struct health *h)
+{
+	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
+	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
+	FIELD(e, "next", h->next, "What is about to happen as free text, or empty.");
+	FIELD(e, "advice", h->advice, "What to do as free text, or empty.");
+}
+
+void health_emit_without_status(const struct health *h, enum command_form form)
+{
+	struct emit e[1];
+
+	field_begin(e, form, "health");
+	emit_verdict(e, h);
+	emit_problems(e, h);
+	field_end(e);
+}
+
 static void emit_health(struct emit *e, const struct health *h)
 {
 	bool quorate = h->verdict != HEALTH_NO_QUORUM;
 	const struct health_node *winner = health_winner(h);
 
-	FIELD(e, "health", FIELD_WORD(health_words, h->verdict), "Verdict for the whole cluster.");
-	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
-	FIELD(e, "next", h->next, "What is about to happen as free text, or empty.");
-	FIELD(e, "advice", h->advice, "What to do as free text, or empty.");
+	emit_verdict(e, h);
 	field_open(e, FIELD_OBJECT, "survives", "The failures that the cluster would survive now.");
 	FIELD(e, "node_loss", (bool)(quorate && h->fatal_nodes == 0), "The loss of any one node.");
 	FIELD(e, "arbiter_loss", (bool)(quorate && h->fatal_arbiters == 0),

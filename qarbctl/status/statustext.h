@@ -36,7 +36,7 @@ const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 
 struct health;
 
-/* form is FORM_JSON or FORM_XML. */
+/* form is FORM_JSON, FORM_XML or FORM_ENV. */
 void status_emit(const struct health *h, enum command_form form);
 void heuristics_emit(const struct ipc_checks *all, enum command_form form);
 void status_emit_fitness(struct emit *e, const struct fitness *fitness);

@@ -46,6 +46,8 @@ static inline int show(int argc, char **argv)
 {
 	enum command_form form = argc > 1 && strcmp(argv[1], "xml") == 0 ? FORM_XML : FORM_JSON;
 
+	if (argc > 1 && strcmp(argv[1], "env") == 0)
+		form = FORM_ENV;
 	if (argc > 1 && strcmp(argv[1], "prometheus") == 0)
 		status_prometheus(&shown);
 	else if (argc == 1 && shown.type == IPC_WHY)

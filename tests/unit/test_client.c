@@ -5,7 +5,13 @@
 #include "tests/unit/fixture_firstd.h"
 #include "base/util.h"
 #include "client/ipc.h"
+#include "config/confile.h"
+#include "model/timing.h"
+#include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
+#include "sys/clock.h"
+
+enum { VERSION_OFFSET = 4 }; /* in a message, after its magic number */
 
 /* The test of a daemon that hangs need not wait for the whole time limit. */
 static int wait_divisor = 1;
@@ -17,6 +23,28 @@ enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_i
 {
 	assert_in_range(wait_ms, 1, 5000);
 	return __real_ipc_connect(size, wait_ms / wait_divisor, c);
+}
+
+/* What `health` finds on this machine if qarbd gives no status. NULL: there is no file. */
+static const char *corosync_conf;
+static bool corosync_runs = true;
+
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
+
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
+{
+	assert_string_equal(path, CTL_CONFIG);
+	if (corosync_conf == NULL)
+		return RC_NOTFOUND;
+	return confile_parse(corosync_conf, strlen(corosync_conf), items, error, size);
+}
+
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
+{
+	(void)node_id;
+	*ring = (struct disk_ring){ .runs = corosync_runs };
+	return RC_GONE;
 }
 
 static struct ipc_response response;
@@ -172,6 +200,38 @@ static void a_monitor_needs_a_terminal_or_shows_one_frame(void **state)
 	assert_non_null(strstr(out, "NO QUORUM\nproblem: corosync is not running"));
 }
 
+static void serve_later_version(void)
+{
+	static struct {
+		struct qb_ipc_response_header head;
+		uint8_t data[IPCWIRE_RESPONSE_SIZE];
+	} m;
+
+	response = (struct ipc_response){ .type = IPC_STATUS, .rc = RC_AGAIN };
+	m.head.size = (int32_t)(sizeof(m.head) +
+				ipcwire_encode_response(&response, m.data, sizeof(m.data)));
+	m.data[VERSION_OFFSET] = 200;
+	mock_server_answer = &m;
+	mock_server_answer_size = (size_t)m.head.size;
+	mock_server_serve();
+}
+
+static void assert_matches_schema(const char *form)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	fixture_path("out", file);
+	assert_int_equal(system(status_text("tests/schema-validate %s health '%s'", form, file)),
+			 0);
+}
+
+static void assert_problem(int exit_code, const char *code)
+{
+	assert_int_equal(call(status_main, "status", "-o", "env", NULL), exit_code);
+	if (strstr(out, status_text("\nqarb_problems_0_code='%s'\n", code)) == NULL)
+		fail_msg("no %s in:\n%s", code, out);
+}
+
 static void health_without_a_daemon_says_what_to_do(void **state)
 {
 	pid_t pid;
@@ -181,12 +241,139 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	assert_string_equal(err, "qarbctl: qarbd is not running on this node\n");
 	assert_non_null(strstr(out, "this node has no vote"));
 	assert_non_null(strstr(out, "'systemctl start qarbd'"));
-	refused(call(health_main, "health", "-o", "json", NULL), COMMAND_NOT_RUNNING,
-		"not running");
+	assert_int_equal(call(health_main, "health", "--check", "-o", "json", NULL),
+			 COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(out, "\"code\": \"no-qarbd\""));
+	assert_matches_schema("json");
+	assert_int_equal(call(health_main, "health", "-o", "xml", NULL), COMMAND_NOT_RUNNING);
+	assert_matches_schema("xml");
+	corosync_runs = false;
+	assert_problem(COMMAND_NOT_RUNNING, "no-corosync");
+	corosync_runs = true;
+	corosync_conf = "quorum {\n device {\n  model: net\n }\n}\n";
+	assert_problem(COMMAND_NOT_RUNNING, "no-arbiter");
 	pid = mock_server_start(serve_refusal);
+	assert_problem(COMMAND_FAILED, "no-arbiter");
+	corosync_conf = "quorum {\n device {\n  model: qarb\n  timeout: x\n }\n}\n";
+	assert_problem(COMMAND_FAILED, "configuration-invalid");
+	corosync_conf = NULL;
+	assert_problem(COMMAND_FAILED, "no-status");
 	assert_int_equal(call(health_main, "health", NULL), COMMAND_FAILED);
 	mock_server_end(pid);
 	assert_non_null(strstr(out, "'journalctl -u qarbd'"));
+	pid = mock_server_start(serve_later_version);
+	assert_problem(COMMAND_FAILED, "other-version");
+	mock_server_end(pid);
+}
+
+/* One node that has the vote of one arbiter. */
+static void make_healthy(void)
+{
+	struct ipc_status *s = &response.status;
+
+	memset(&response, 0, sizeof(response));
+	response.type = IPC_STATUS;
+	s->node_count = s->node[0].node_id = s->node[0].votes = 1;
+	s->arb = (struct arb_status){ .node_id = 1,
+				      .host_life = 1,
+				      .registered = true,
+				      .quorate = true,
+				      .arbiter_count = 1 };
+	s->arb.view.members = (struct members){ 1, { 1 } };
+	s->arb.publication = (struct publication){ .answer = ANSWER_YES, .until_ms = 1000 };
+	s->arb.disk[0].phase = DISK_BEATING;
+	s->arb.disk[0].shared = s->arb.disk[0].leading = true;
+	s->arb.policy = (struct policy){ .timeout_ms = 1125,
+					 .sync_timeout_ms = 2250,
+					 .token_ms = 3000,
+					 .consensus_ms = 3600,
+					 .arbiter_count = 1 };
+	timing_derive(&s->arb.policy);
+}
+
+static void serve_healthy(void)
+{
+	make_healthy();
+	serve_response();
+}
+
+static void serve_at_risk(void)
+{
+	make_healthy();
+	response.status.config_refused = true;
+	serve_response();
+}
+
+static void serve_unprotected(void)
+{
+	make_healthy();
+	response.status.arb.evict.poisoned = true;
+	serve_response();
+}
+
+static void only_check_and_wait_let_the_verdict_decide_the_exit_status(void **state)
+{
+	static const struct {
+		void (*serve)(void);
+		int exit_code;
+	} rows[] = { { serve_healthy, 0 },
+		     { serve_at_risk, 11 },
+		     { serve_unprotected, 12 },
+		     { serve_nameless, 13 } };
+
+	(void)state;
+	refused(call(health_main, "health", "--wait=soon", NULL), COMMAND_USAGE,
+		"--wait=soon: must be from 0 to 86400");
+	refused(call(health_main, "health", "--wait", "5", NULL), COMMAND_USAGE,
+		"unexpected argument '5'");
+	refused(call(why_main, "why", "-o", "env", NULL), COMMAND_USAGE, "must be text");
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		pid_t pid = mock_server_start(rows[i].serve);
+
+		assert_int_equal(call(health_main, "health", NULL), COMMAND_DONE);
+		assert_int_equal(call(health_main, "health", "--check", NULL), rows[i].exit_code);
+		assert_int_equal(call(health_main, "health", "--wait=0", NULL), rows[i].exit_code);
+		mock_server_end(pid);
+	}
+}
+
+/* During each pause of --wait, the next of these daemons replaces the one before. */
+static void (*const *successors)(void);
+static pid_t successor;
+
+void __real_clock_sleep_ms(uint64_t ms);
+void __wrap_clock_sleep_ms(uint64_t ms);
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	if (successors == NULL) {
+		__real_clock_sleep_ms(ms);
+		return;
+	}
+	assert_non_null(*successors);
+	if (successor != 0)
+		mock_server_end(successor);
+	successor = mock_server_start(*successors++);
+}
+
+static void wait_outlasts_the_start_of_qarbd_and_ends_at_its_limit(void **state)
+{
+	static void (*const start[])(void) = { serve_refusal, serve_nameless, serve_at_risk,
+					       serve_healthy, NULL };
+	uint64_t begin_ms = clock_now_ms();
+
+	(void)state;
+	assert_int_equal(call(health_main, "health", "--wait=1", NULL), COMMAND_NOT_RUNNING);
+	assert_in_range(clock_now_ms() - begin_ms, 1000, 10000);
+	assert_string_equal(err, "qarbctl: qarbd is not running on this node\n");
+	successors = start;
+	assert_int_equal(call(health_main, "health", "--wait", NULL), COMMAND_DONE);
+	assert_null(*successors);
+	successors = NULL;
+	mock_server_end(successor);
+	assert_string_equal(err, "");
+	assert_non_null(strstr(out, ": HEALTHY\n"));
+	assert_null(strstr(out, "problem"));
 }
 
 static void a_terminal_shows_the_state_again_and_again(void **state)
@@ -298,6 +485,8 @@ int main(void)
 		cmocka_unit_test(a_monitor_needs_a_terminal_or_shows_one_frame),
 		cmocka_unit_test(a_terminal_shows_the_state_again_and_again),
 		cmocka_unit_test(health_without_a_daemon_says_what_to_do),
+		cmocka_unit_test(only_check_and_wait_let_the_verdict_decide_the_exit_status),
+		cmocka_unit_test(wait_outlasts_the_start_of_qarbd_and_ends_at_its_limit),
 		cmocka_unit_test(only_a_terminal_gets_colour),
 		cmocka_unit_test(the_daemon_of_the_first_release_is_asked_in_its_version),
 	};

@@ -7,10 +7,11 @@ static const char *shown;
 
 static int show(int argc, char **argv)
 {
+	enum command_form form = argv[1][0] == 'x' ? FORM_XML : FORM_JSON;
 	struct emit e;
 
 	(void)argc;
-	emit_begin(&e, argv[1][0] == 'x' ? FORM_XML : FORM_JSON, stdout, "test");
+	emit_begin(&e, argv[1][0] == 'e' ? FORM_ENV : form, stdout, "test");
 	emit_text(&e, "text", shown);
 	emit_number(&e, "most", UINT64_MAX);
 	FIELD(&e, "id", field_id(0xfedcba9876543210u), "");
@@ -89,9 +90,29 @@ static void text_of_any_bytes_is_well_formed(void **state)
 	}
 }
 
+static void a_shell_gets_the_same_values(void **state)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	shown = "it's $(exit 1) `exit 1` \\ \"a\"\n\xff\xc3\xa4";
+	assert_int_equal(call(show, "show", "env", NULL), 0);
+	assert_string_equal(strstr(out, "\nqarb_most"),
+			    "\nqarb_most=18446744073709551615\nqarb_id='0xfedcba9876543210'\n"
+			    "qarb_yes=true\nqarb_unknown=\nqarb_known=5\nqarb_none_count=0\n"
+			    "qarb_nodes_0=1\nqarb_nodes_1=2\nqarb_nodes_count=2\nqarb_inside_n=1\n"
+			    "qarb_inside_items_0_n=2\nqarb_inside_items_count=1\n");
+	fixture_path("out", file);
+	assert_int_equal(setenv("ANSWER", file, 1), 0);
+	assert_int_equal(setenv("WANTED", "it's $(exit 1) `exit 1` \\ \"a\"??\xc3\xa4", 1), 0);
+	assert_int_equal(system("eval \"$(cat \"$ANSWER\")\" && [ \"$qarb_text\" = \"$WANTED\" ]"),
+			 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_shell_gets_the_same_values),
 		cmocka_unit_test(what_is_described_once_comes_out_in_both_forms),
 		cmocka_unit_test(text_of_any_bytes_is_well_formed),
 	};

@@ -67,10 +67,21 @@ static void every_released_field_is_still_there(void **state)
 	assert_int_equal(WEXITSTATUS(status), 1);
 }
 
+/* A variable joins the names of a path, so two paths could give the same variable. */
+static void no_two_fields_have_the_same_shell_variable(void **state)
+{
+	(void)state;
+	assert_int_equal(system("tests/schema-validate fields status | cut -d' ' -f1 | sort -u | "
+				"sed 's/?//g; s/\\[]/.0/g' | tr . _ | sort | uniq -c | "
+				"awk '$1 != 1 { exit 1 } END { if (NR < 100) exit 1 }'"),
+			 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_schema_refuses_what_it_does_not_know),
+		cmocka_unit_test(no_two_fields_have_the_same_shell_variable),
 		cmocka_unit_test(every_released_field_is_still_there),
 		cmocka_unit_test(all_answers_match_their_schemas),
 	};
