@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 
 #include "fixture_cluster.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/shared/ctl.h"
 
 static char plugin_output[4096];
 
@@ -26,9 +26,10 @@ static int check_answer(int code, const char *words)
 	f = fopen(mock, "we");
 	assert_non_null(f);
 	(void)fprintf(f,
-		      "#!/bin/sh\n[ \"$*\" = 'status --output-as=json' ] || exit 99\ncat "
+		      "#!/bin/sh\n[ \"$*\" = 'health --check --output-as=env' ] || exit 99\n"
+		      "cat "
 		      "'%s'%s\nexit %d\n",
-		      file, code == 0 ? "" : " >&2", code);
+		      file, code != COMMAND_NOT_PERMITTED ? "" : " >&2", code);
 	assert_int_equal(fclose(f), 0);
 	assert_int_equal(chmod(mock, 0700), 0);
 	assert_int_equal(setenv("MOCK", mock, 1), 0);
@@ -50,12 +51,19 @@ static void expect(int got, int want, const char *phrase)
 			 plugin_output);
 }
 
+static int check_shown(void)
+{
+	int verdict = (int)health_judge(&shown)->verdict;
+
+	assert_int_equal(call(show, "show", "env", NULL), 0);
+	return check_answer(verdict == HEALTH_HEALTHY ? 0 : 10 + verdict, "");
+}
+
 /* in: i, the node that is asked.  returns: the plugin's exit status. */
 static int check_node(struct lab *l, uint32_t i)
 {
 	ask(l, i, IPC_STATUS);
-	assert_int_equal(call(show, "show", "json", NULL), 0);
-	return check_answer(0, "");
+	return check_shown();
 }
 
 static void a_healthy_node_is_ok(void **state)
@@ -73,7 +81,7 @@ static void a_healthy_node_is_ok(void **state)
 	free(l);
 }
 
-static void what_asks_for_attention_decides_the_state(void **state)
+static void the_verdict_decides_the_state(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
 
@@ -82,16 +90,14 @@ static void what_asks_for_attention_decides_the_state(void **state)
 	lab_run(l, 3000);
 	expect(check_node(l, 0), 2, "QARB CRITICAL - UNPROTECTED: n2 does not reach san1 (for ");
 	expect(2, 2, "; n2 will be fenced in ");
-	expect(2, 2,
-	       "\ndo: on n2, repair the storage path to san1\nsan1: node 2 (n2) is a member ");
-	expect(check_node(l, 1), 2, "\nthis node does not hold the vote: ");
+	expect(2, 2, "\ndo: on n2, repair the storage path to san1\n");
+	expect(check_node(l, 1), 2, " | vote=0;;;0;1 quorate=1;");
 	paths[1][0].cut = false;
 	lab_run(l, 3000);
 	expect(check_node(l, 0), 0, "QARB OK - ");
 	ask(l, 0, IPC_STATUS);
 	shown.status.config_refused = true;
-	assert_int_equal(call(show, "show", "json", NULL), 0);
-	expect(check_answer(0, ""), 1, "QARB WARNING - AT RISK: the last reload of corosync.conf");
+	expect(check_shown(), 1, "QARB WARNING - AT RISK: the last reload of corosync.conf");
 	expect(1, 1, "\ndo: correct what 'qarbctl check'");
 	free(l);
 }
@@ -105,6 +111,10 @@ static void trouble_on_another_node_is_not_ok(void **state)
 	cluster_cut(1, 1, NULL);
 	lab_run(l, 4000);
 	expect(check_node(l, 0), 1, "QARB WARNING - AT RISK: n2 does not reach san2");
+	/* An error of `status` is no second verdict. */
+	expect(check_node(l, 1), 1, "QARB WARNING - AT RISK: n2 does not reach san2");
+	shown.status.config_refused = true;
+	expect(check_shown(), 1, "san2\nthe last reload of corosync.conf was refused");
 	l->node[1].up = false;
 	cluster_ring(l, 1);
 	lab_run(l, 14000);
@@ -121,20 +131,29 @@ static void names_stay_text(void **state)
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a|b' \"c\\%%s");
 	shown.status.arb.disk[0].shared = false;
-	assert_int_equal(call(show, "show", "json", NULL), 0);
-	expect(check_answer(0, ""), 2, "\na/b' \"c\\%s: the arbiter is not shared");
+	expect(check_shown(), 2, "arbiter a/b' \"c\\%s is not shared");
 	expect(2, 2, " a_b___c__s_beat_age=");
 	assert_ptr_equal(strchr(plugin_output, '|'), strrchr(plugin_output, '|'));
 	free(l);
 }
 
+static int show_no_status(int argc, char **argv)
+{
+	const struct ctl_reply reply = { COMMAND_FAILED, .message = "qarbd does not answer" };
+
+	(void)argc;
+	(void)argv;
+	health_emit_without_status(health_without_status(&reply), FORM_ENV);
+	return 0;
+}
+
 static void without_an_answer_the_reason_is_shown(void **state)
 {
 	(void)state;
-	(void)snprintf(out, sizeof(out), "qarbctl: qarbd is not running on this node\n");
-	expect(check_answer(3, ""), 2, "QARB CRITICAL - qarbd is not running on this node\n");
-	(void)snprintf(out, sizeof(out), "qarbctl: waiting: corosync is not there\n");
-	expect(check_answer(1, ""), 2, "QARB CRITICAL - waiting: corosync is not there\n");
+	assert_int_equal(call(show_no_status, "show", NULL), 0);
+	expect(check_answer(3, ""), 2, "QARB CRITICAL - ");
+	expect(check_answer(1, ""), 2,
+	       "QARB CRITICAL - qarbd gives no status: qarbd does not answer\ndo: ");
 	(void)snprintf(out, sizeof(out),
 		       "qarbctl: not permitted: only root and group haclient may ask qarbd\n");
 	expect(check_answer(5, ""), 3, "QARB UNKNOWN - qarbctl: not permitted: ");
@@ -199,7 +218,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_node_is_ok),
-		cmocka_unit_test(what_asks_for_attention_decides_the_state),
+		cmocka_unit_test(the_verdict_decides_the_state),
 		cmocka_unit_test(trouble_on_another_node_is_not_ok),
 		cmocka_unit_test(names_stay_text),
 		cmocka_unit_test(without_an_answer_the_reason_is_shown),

@@ -17,8 +17,7 @@ echo false >"$tmp/maintenance"
 cat >"$tmp/bin/qarbctl" <<-END
 	#!/bin/sh
 	echo "\$*" >>"$tmp/calls"
-	[ "\$1" != status ] || cat "$tmp/status"
-	[ ! -e "$tmp/complaint" ] || cat "$tmp/complaint" >&2
+	[ "\$*" != "status --output-as=env" ] || cat "$tmp/status"
 	exit "\$(cat "$tmp/code")"
 END
 cat >"$tmp/bin/attrd_updater" <<-END
@@ -36,14 +35,12 @@ cat >"$tmp/bin/crm_attribute" <<-END
 	*"--lifetime reboot --name maintenance"*) cat "$tmp/until-reboot" ;;
 	esac
 END
-# A file system that is full, a machine without memory.
-for tool in mv awk; do
-	cat >"$tmp/bin/$tool" <<-END
-		#!/bin/sh
-		[ ! -e "$tmp/no-$tool" ] || exit 1
-		exec $(command -v "$tool") "\$@"
-	END
-done
+# A file system that is full.
+cat >"$tmp/bin/mv" <<-END
+	#!/bin/sh
+	[ ! -e "$tmp/no-mv" ] || exit 1
+	exec $(command -v mv) "\$@"
+END
 cp "$tmp/bin/crm_attribute" "$tmp/bin/crm_resource"
 cp "$tmp/bin/crm_attribute" "$tmp/bin/crm_node"
 chmod +x "$tmp/bin"/*
@@ -90,24 +87,21 @@ called() {
 
 says() { assert "$1: does not say '$2'" grep -qF -- "$2" "$tmp/errors"; }
 
-# status VOTE ARBITER...: as qarbctl prints it; an arbiter is PHASE:SHARED:AGE:LEADER.
+# status VOTE ARBITER...: as qarbctl prints it; an arbiter is PHASE:SHARED:AGE:LEADER[:LEASE].
 status() {
-	printf '{\n  "warning": "",\n  "cluster": "a,\\"vote\\":false",\n  "vote": %s,\n  "arbiters": [' "$1"
+	printf 'qarb_%s\n' "command='status'" "warning=''" "cluster='a; exit'" "vote=$1"
 	shift
-	comma=
+	i=0
 	for a in "$@"; do
-		IFS=: read -r phase shared age leader <<-END
+		IFS=: read -r phase shared age leader lease <<-END
 			$a
 		END
-		printf '%s\n    {\n      "name": "san",\n      "phase": "%s",\n      "shared": %s,\n' \
-			"$comma" "$phase" "$shared"
-		printf '      "beat_age_ms": %s,\n      "leader": %s,\n      "nodes": [\n' "$age" "$leader"
-		printf '        {\n          "node_id": %s,\n          "name": "node%s",\n          "slot": 0\n        }%s\n' \
-			1 1 , 2 2 ''
-		printf '      ]\n    }'
-		comma=,
+		printf "qarb_arbiters_${i}_%s\n" "phase='$phase'" "shared=$shared" "beat_age_ms=${age#null}" \
+			"hold_in_use_ms=${lease:-450}" "leader=${leader#null}" nodes_0_node_id=1 "nodes_0_name='node1'" \
+			nodes_0_score=9 nodes_1_node_id=2 "nodes_1_name='node2'" nodes_count=2
+		i=$((i + 1))
 	done
-	printf '\n  ],\n  "timings": {\n    "dead_ms": 900,\n    "hold_ms": 450\n  }\n}\n'
+	printf 'qarb_%s\n' "arbiters_count=$i" heuristics_score=0 heuristics_outdone=false timings_hold_ms=450
 }
 
 # look NAME COLOUR VOTE ARBITERS LEADER [VARIABLE=VALUE]: what one look reports.
