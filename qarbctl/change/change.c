@@ -42,6 +42,16 @@ bool change_is_unfinished(void)
 	return found;
 }
 
+const char *change_unfinished_goal(void)
+{
+	struct unfinished unfinished = change_find_unfinished();
+	const char *goal = unfinished.new != NULL ? status_text("%s", unfinished.new) : NULL;
+
+	free(unfinished.old);
+	free(unfinished.new);
+	return goal;
+}
+
 void change_begin(struct conf *f)
 {
 	struct unfinished unfinished;
@@ -80,12 +90,13 @@ static bool change_is_empty(const struct change *change)
 static int change_define(struct change *change, const struct conf *f)
 {
 	const struct change_options *o = change->options;
-	const char *unfinished = change_find_unfinished().new;
+	const char *unfinished = change_unfinished_goal();
 	struct job *job = &change->job;
 
 	node_parse(&job->before, f->origin);
 	job->flags.resumed = unfinished != NULL;
 	job->flags.back = o->undo;
+	job->flags.reverts = o->reverts;
 	if (o->undo) {
 		if (unfinished == NULL)
 			return change_nothing_to_do();
@@ -95,10 +106,11 @@ static int change_define(struct change *change, const struct conf *f)
 	node_parse(&job->after, node_raise_version(f->text, f->origin));
 	if (change_is_empty(change) && !o->repair)
 		return change_nothing_to_do();
-	if (unfinished != NULL && !node_same(f->text, unfinished))
+	if (unfinished != NULL && !o->reverts && !node_same(f->text, unfinished))
 		return command_refuse(COMMAND_UNSAFE, "another change is unfinished: run its "
 						      "command again, or 'qarbctl setup --undo'");
-	ctl_validate(&f->items, &job->after.config);
+	if (!job_leaves(job))
+		ctl_validate(&f->items, &job->after.config);
 	return COMMAND_GO_ON;
 }
 
@@ -182,12 +194,21 @@ static int change_report_undone(const struct change *change)
 			      change->interrupted ? "interrupted" : "failed");
 }
 
+static const char *change_result(const struct job *job)
+{
+	if (job->after.device == NODE_QDEVICE)
+		return "qarb is removed: corosync-qdevice votes on all nodes";
+	if (job->after.device == NODE_NO_DEVICE)
+		return "qarb is removed: all nodes have quorum without a device";
+	return "vote: YES on all nodes";
+}
+
 /* Print the last line.  returns: the exit code. */
 static int change_report(const struct change *change, enum course_end end)
 {
 	switch (end) {
 	case COURSE_DONE:
-		(void)puts("vote: YES on all nodes");
+		(void)puts(change_result(&change->job));
 		return COMMAND_DONE;
 	case COURSE_UNDONE:
 		return change_report_undone(change);

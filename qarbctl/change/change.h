@@ -6,6 +6,7 @@
  * A change is a list of steps. A step is a list of tasks, and a task is done by a node. Each file
  * calls only files that are further down:
  *
+ *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
  *   change.c        the checks, the question and the last line
  *   plan.c          which steps a change needs, and what the plan shows
  *   cost.c          what the cluster gives up with the new file
@@ -27,6 +28,9 @@
 /* Whether this node has a change that can be finished or undone. It prints nothing, and is false
  * if the files cannot be read. */
 bool change_is_unfinished(void);
+
+/* returns: the new file of that change, or NULL if there is none. */
+const char *change_unfinished_goal(void);
 
 /* Load the file to edit: corosync.conf, or after an unfinished change the file that was in force
  * before it. So the same command computes the same result again. */

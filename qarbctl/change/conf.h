@@ -28,6 +28,8 @@ void conf_set(struct conf *f, const char *key, const char *value);
 void conf_set_number(struct conf *f, const char *key, uint32_t value);
 /* Remove a key, or a section with all that is in it. */
 void conf_remove(struct conf *f, const char *path);
+/* The same, and remove each section within the section qarb that is empty then. */
+void conf_unset(struct conf *f, const char *path);
 
 /* Whether qarb is the quorum device. */
 bool conf_has_qarb(const struct conf *f);
@@ -35,6 +37,8 @@ bool conf_has_qarb(const struct conf *f);
  * that conflict with it. The settings of corosync-qdevice are converted. If the device already is
  * qarb, its settings stay.  in: pacemaker, whether it is installed. */
 void conf_use_qarb(struct conf *f, bool pacemaker);
+/* Give the device the votes that an algorithm needs with this node list. */
+void conf_fit_votes(struct conf *f, enum algorithm algorithm);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
 /* returns: the path of `word` in the section of this node, as status_text(). */

@@ -21,6 +21,47 @@ void conf_set_times(struct conf *f, const struct policy *p)
 	conf_set_number(f, QARB "dead_ms", p->dead_ms);
 }
 
+void conf_fit_votes(struct conf *f, enum algorithm algorithm)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	uint32_t total;
+
+	config_totem(&f->items, &c, &ignored);
+	total = config_total_votes(&c);
+	conf_remove(f, "quorum.expected_votes");
+	if (algorithm == ALGORITHM_FFSPLIT)
+		conf_set(f, DEVICE "votes", "1");
+	else if (total != c.nodes.count)
+		conf_set_number(f, DEVICE "votes", total - 1);
+	else
+		conf_remove(f, DEVICE "votes"); /* corosync derives them */
+}
+
+static bool conf_has_key_in(const struct conf *f, const char *section)
+{
+	size_t length = strlen(section);
+
+	for (uint32_t i = 0; i < f->items.count; i++)
+		if (strncmp(f->items.item[i].key, section, length) == 0 &&
+		    f->items.item[i].key[length] == '.')
+			return true;
+	return false;
+}
+
+void conf_unset(struct conf *f, const char *path)
+{
+	char *section = status_text("%s", path);
+
+	conf_remove(f, path);
+	while (strncmp(section, QARB, strlen(QARB)) == 0 &&
+	       strchr(section + strlen(QARB), '.') != NULL) {
+		*strrchr(section, '.') = 0;
+		if (!conf_has_key_in(f, section))
+			conf_remove(f, section);
+	}
+}
+
 /* Set a key unless the administrator has done so, and give the reason. */
 static void conf_choose(struct conf *f, const char *key, const char *value, const char *why)
 {

@@ -41,10 +41,25 @@ static void cost_print_alternative(const struct node_file *new)
 			     quorum, quorum - 1);
 }
 
+static void cost_print_no_device(const struct node_file *old, const struct node_file *new)
+{
+	if (2 * new->quorum <= config_total_votes(&new->cluster))
+		(void)puts(
+			"cost: with two_node, both sides of a split have quorum, and only fencing "
+			"decides.");
+	else
+		(void)printf("cost: quorum needs %s (now %u, with the arbiter).\n",
+			     cost_share(new, new->quorum), cost_votes_with_device(old));
+}
+
 static void cost_print_quorum(const struct job *job)
 {
 	const struct node_file *old = &job->before, *new = &job->after;
 
+	if (new->device == NODE_NO_DEVICE) {
+		cost_print_no_device(old, new);
+		return;
+	}
 	if (old->quorum == new->quorum && old->device_votes == new->device_votes)
 		return;
 	(void)printf(

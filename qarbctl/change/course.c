@@ -15,6 +15,9 @@
  * back. The functions below name the exceptions. If the only command dies, no node does anything
  * more: each stays as its last task has left it, until the command is run again.
  *
+ * If the new file lowers the quorum, a masked node can have quorum with it. Such a change is
+ * one-way: the others go on from PHASE_SWITCH on.
+ *
  * A change without a pause keeps its arbiters, so its two files cannot conflict. It takes the same
  * course, but without the steps that stop and start the device.
  */
@@ -146,13 +149,15 @@ static enum course_end course_turn(struct change *change, const struct change_st
 enum course_end course_run(struct change *change)
 {
 	for (const struct change_step *step = steps; step->phase != PHASE_KEEP; step++) {
-		if (step->phase == PHASE_SWITCH && change->job.flags.one_way)
-			return course_commit(change, PHASE_SWITCH);
+		bool commits = step->phase == PHASE_SWITCH && change->job.flags.one_way;
+
 		/* Up to here a split makes a side go back, and from here on it makes a side go on.
 		 * One side can be a meeting ahead of the other. So one more meeting lies between,
 		 * and a side for which it fails does neither: its device stays stopped. */
-		if (step == steps_first(PHASE_TRY) && !team_is_in_step(change))
+		if ((commits || step == steps_first(PHASE_TRY)) && !team_is_in_step(change))
 			return COURSE_NODE_MISSING;
+		if (commits)
+			return course_commit(change, PHASE_SWITCH);
 		if (course_take(change, step) != TEAM_DONE || change->interrupted)
 			return course_turn(change, step);
 	}

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/history.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* returns: a path that has the time in UTC, and that no other text has. */
 static const char *history_dated_path(const char *text)
@@ -19,12 +21,59 @@ static const char *history_dated_path(const char *text)
 	return path;
 }
 
+static const char *history_directory(enum history_kind kind)
+{
+	return kind == HISTORY_LAST ? HISTORY "/last" : HISTORY "/setup";
+}
+
+static const char *history_path(enum history_kind kind, const char *name)
+{
+	return status_text("%s/%s", history_directory(kind), name);
+}
+
+struct history_change history_find(enum history_kind kind)
+{
+	static char *before[2], *after[2];
+
+	if (access(HISTORY, X_OK) != 0 && geteuid() != 0)
+		COMMAND_FAIL(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
+	free(before[kind]);
+	free(after[kind]);
+	before[kind] = node_load_conf(history_path(kind, "before.conf"));
+	after[kind] = node_load_conf(history_path(kind, "after.conf"));
+	if (before[kind] == NULL || after[kind] == NULL)
+		return (struct history_change){ NULL, NULL };
+	return (struct history_change){ before[kind], after[kind] };
+}
+
+bool history_forget(enum history_kind kind)
+{
+	return CHANGE_RUN("rm", "-rf", history_directory(kind));
+}
+
+/* An interruption must not leave the files of two changes together. */
+static bool history_keep(enum history_kind kind, const struct job *job)
+{
+	return history_forget(kind) && CHANGE_RUN("mkdir", history_directory(kind)) &&
+	       change_write(history_path(kind, "before.conf"), job->before.text, 0600) &&
+	       change_write(history_path(kind, "after.conf"), job->after.text, 0600);
+}
+
 bool history_add(const struct job *job)
 {
 	const char *old = job->before.text;
 
 	if (node_same(old, job->after.text))
 		return true;
-	return CHANGE_RUN("mkdir", "-p", "-m", "700", HISTORY) &&
-	       change_write(history_dated_path(old), old, 0600);
+	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", HISTORY) ||
+	    !change_write(history_dated_path(old), old, 0600))
+		return false;
+	if (job->before.device != NODE_QARB && !history_keep(HISTORY_SETUP, job))
+		return false;
+	if (job_leaves(job) && !history_forget(HISTORY_SETUP))
+		return false;
+	/* A second undo must not make the change again. */
+	if (job->flags.reverts)
+		return history_forget(HISTORY_LAST);
+	return history_keep(HISTORY_LAST, job);
 }

@@ -7,7 +7,21 @@
 
 #define HISTORY "/var/lib/qarb/history"
 
-/* Keep a dated copy of the old file.  returns: whether it was written; the reason was printed. */
+enum history_kind {
+	HISTORY_LAST,  /* the last change, unless that was an undo */
+	HISTORY_SETUP, /* the change that made qarb the device, for as long as it is */
+};
+
+/* corosync.conf before and after a change. Both are NULL if the node knows of no such change. */
+struct history_change {
+	const char *before, *after;
+};
+
+/* The texts are valid until the next call for this kind. */
+struct history_change history_find(enum history_kind kind);
+/* These return whether they succeeded; the reason was printed. Both can be repeated. */
+bool history_forget(enum history_kind kind);
+/* Remember a change that is made, and keep a dated copy of the old file. */
 bool history_add(const struct job *job);
 
 #endif

@@ -10,7 +10,7 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, pause),	 offsetof(struct job_flags, initialise),
 	offsetof(struct job_flags, maintenance), offsetof(struct job_flags, one_way),
 	offsetof(struct job_flags, resumed),	 offsetof(struct job_flags, back),
-	offsetof(struct job_flags, node_lost),
+	offsetof(struct job_flags, node_lost),	 offsetof(struct job_flags, reverts),
 };
 
 _Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
@@ -25,6 +25,17 @@ const struct node_file *job_source(const struct job *job)
 const struct node_file *job_goal(const struct job *job)
 {
 	return job->flags.back ? &job->before : &job->after;
+}
+
+bool job_leaves(const struct job *job)
+{
+	return job->before.device == NODE_QARB && job->after.device != NODE_QARB;
+}
+
+bool job_lowers_quorum(const struct job *job)
+{
+	return job->after.quorum < job->before.quorum &&
+	       config_total_votes(&job->after.cluster) == config_total_votes(&job->before.cluster);
 }
 
 uint32_t job_pack_flags(const struct job_flags *flags)

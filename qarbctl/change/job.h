@@ -11,7 +11,8 @@ struct job_flags {
 	bool pause;	  /* the quorum device stops during the change */
 	bool initialise;  /* the arbiters are initialised */
 	bool maintenance; /* maintenance mode is switched on and off */
-	bool one_way;	  /* once the switch has begun, the old file cannot give a vote again */
+	bool one_way;	  /* once the switch has begun, the old file must not be used again */
+	bool reverts;	  /* it takes back another change */
 	/* How it goes. */
 	bool resumed;	/* an earlier run may have done any of the steps */
 	bool back;	/* the goal is the old file */
@@ -28,6 +29,12 @@ struct job {
 /* The file that the nodes are leaving, and the one that they are going to. */
 const struct node_file *job_source(const struct job *job);
 const struct node_file *job_goal(const struct job *job);
+
+/* Whether the old file has qarb, and the new one does not. */
+bool job_leaves(const struct job *job);
+/* Whether fewer nodes have quorum without a device in the new file. A node that drops out may have
+ * loaded it. So the others cannot go back, where the device could give them quorum, too. */
+bool job_lowers_quorum(const struct job *job);
 
 /* The flags as one number, which uses at most the lowest JOB_FLAG_BITS bits. */
 enum { JOB_FLAG_BITS = 24 };

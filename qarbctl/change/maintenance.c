@@ -15,6 +15,12 @@ static bool maintenance_value_is_true(const char *value)
 	return strpbrk(value, "tTyY1") != NULL || strcasecmp(value, "on") == 0;
 }
 
+bool maintenance_has_agents(void)
+{
+	return CHANGE_ASK("cibadmin", "--query", "--xpath",
+			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
+}
+
 bool maintenance_is_ours(void)
 {
 	if (CHANGE_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK))

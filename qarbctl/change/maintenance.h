@@ -5,6 +5,8 @@
 
 #include <stdbool.h>
 
+/* Whether Pacemaker runs, and has resources of ocf:qarb or fence_qarb. They fail without qarbd. */
+bool maintenance_has_agents(void);
 /* Whether Pacemaker runs, and maintenance mode is off or was switched on by a change. */
 bool maintenance_is_ours(void);
 /* returns: whether it was switched; the reason was printed. */

@@ -9,6 +9,8 @@
 #define NODE_SAVED "/var/lib/qarb/change"
 #define NODE_SAVED_OLD NODE_SAVED "/old.conf"
 #define NODE_SAVED_NEW NODE_SAVED "/new.conf"
+/* It exists if that change is the work of `qarbctl undo`. */
+#define NODE_SAVED_REVERTS NODE_SAVED "/reverts"
 /* The usual corosync.conf, while `qarbctl alone` is in force. */
 #define CHANGE_ALONE "/var/lib/qarb/alone.conf"
 /* Proxmox VE copies this file to corosync.conf on all nodes, if its version is higher. */

@@ -12,6 +12,7 @@ struct change_options {
 	bool initialise; /* initialise the arbiters even if they stay the same */
 	bool repair;	 /* do that if the file stays the same, and a node has no vote */
 	bool undo;	 /* take back an unfinished change */
+	bool reverts;	 /* the new file takes back the last change, which may be unfinished */
 	/* If set, it replaces the new file unless the routers answer on all nodes. */
 	const struct conf *without_routers;
 };

@@ -38,6 +38,8 @@ static bool plan_needs_initialise(const struct change *change)
 	/* A change that leaves the file as it is can only be a repair. */
 	bool repair = node_same(job->before.text, job->after.text);
 
+	if (job_leaves(job))
+		return false;
 	return change->options->initialise || repair || !plan_keeps_arbiters(job);
 }
 
@@ -47,6 +49,9 @@ static bool plan_needs_restart(const struct job *job)
 	static struct config_problems ignored;
 	const struct config *old = &job->before.config, *new = &job->after.config;
 
+	/* Two nodes must not vote while they count in different ways. */
+	if (job_leaves(job) || job->before.device_votes != job->after.device_votes)
+		return true;
 	if (config_reload_check(old, new, &ignored) != RC_OK)
 		return true;
 	return new->watchdog[0] != 0 && config_watchdog_ms(new) > config_watchdog_ms(old);
@@ -55,10 +60,7 @@ static bool plan_needs_restart(const struct job *job)
 /* Without qarbd these agents fail, and Pacemaker would move services. */
 bool plan_needs_maintenance(const struct job *job)
 {
-	if (!job->flags.pause || !maintenance_is_ours())
-		return false;
-	return CHANGE_ASK("cibadmin", "--query", "--xpath",
-			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
+	return job->flags.pause && maintenance_is_ours() && maintenance_has_agents();
 }
 
 static bool plan_is_one_way(const struct job *job)
@@ -86,7 +88,7 @@ void plan_choose(struct change *change)
 	job->flags.initialise = plan_needs_initialise(change);
 	job->flags.pause = job->flags.initialise || plan_needs_restart(job);
 	job->flags.maintenance = plan_needs_maintenance(job);
-	job->flags.one_way = plan_is_one_way(job);
+	job->flags.one_way = plan_is_one_way(job) || (job->flags.pause && job_lowers_quorum(job));
 }
 
 static void plan_print_steps(const struct change *change)
@@ -136,7 +138,12 @@ static void plan_print_node_warnings(const struct change *change, const struct c
 
 static void plan_print_risks(const struct job *job)
 {
-	if (job->flags.one_way)
+	if (job->flags.one_way && job_lowers_quorum(job))
+		(void)printf(
+			"note: from step %u on, the change is finished even if a node fails or "
+			"you interrupt it.\n",
+			steps_number(job, steps_first(PHASE_SWITCH)));
+	else if (job->flags.one_way)
 		(void)printf(
 			"note: the old setup is broken: there is no way back from step %u on.\n",
 			steps_number(job, steps_first(PHASE_SWITCH)));
@@ -170,9 +177,11 @@ void plan_print(const struct change *change, const struct conf *f)
 	}
 	plan_print_steps(change);
 	confile_show(stdout, "note: ", &f->notes);
-	plan_print_file_warnings(&change->job.after.config, f);
-	for (uint32_t n = 0; n < change->node_count; n++)
-		plan_print_node_warnings(change, &change->node[n]);
+	if (!job_leaves(&change->job)) {
+		plan_print_file_warnings(&change->job.after.config, f);
+		for (uint32_t n = 0; n < change->node_count; n++)
+			plan_print_node_warnings(change, &change->node[n]);
+	}
 	cost_print(&change->job);
 	plan_print_risks(&change->job);
 }

@@ -5,6 +5,7 @@
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/gateway.h"
+#include "qarbctl/change/undo.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =
@@ -44,23 +45,23 @@ int setup_main(int argc, char **argv)
 	struct change_options o = { 0 };
 	struct timing_view times = { .suggest = true };
 	const char *profile = NULL;
-	bool is_new;
+	bool is_new, undo = false;
 	const struct command_option options[] = {
 		{ "profile", 0, .text = &profile },
 		CHANGE_OPTIONS(o),
-		{ "undo", 0, .flag = &o.undo },
+		{ "undo", 0, .flag = &undo },
 		{ 0 },
 	};
 	const struct command_line line = { "setup", setup_help, options, 0, ARBITERS_MAX, NULL };
 
 	ctl_parse(&line, &argc, &argv);
 	times.profile = timing_profile(profile);
-	if (o.undo ? argc != 0 || profile != NULL : argc == 0)
+	if (undo ? argc != 0 || profile != NULL : argc == 0)
 		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
 						     "'qarbctl setup --help')");
 	change_begin(&f);
-	if (o.undo)
-		return change_apply(&o, &f);
+	if (undo)
+		return undo_unfinished(&o, &f);
 	for (size_t i = 0; i < ARRAY_SIZE(fixed); i++) {
 		const char *value = config_find(&f.items, fixed[i]);
 

@@ -22,6 +22,26 @@ static bool if_initialise(const struct job *job)
 	return job->flags.initialise;
 }
 
+static bool if_qarb_stays(const struct job *job)
+{
+	return !job_leaves(job);
+}
+
+static bool if_qarbd_starts(const struct job *job)
+{
+	return job->flags.pause && !job_leaves(job);
+}
+
+static bool if_qdevice_starts(const struct job *job)
+{
+	return job->after.device == NODE_QDEVICE;
+}
+
+static bool if_no_device(const struct job *job)
+{
+	return job->after.device == NODE_NO_DEVICE;
+}
+
 static void print_new_arbiters(const struct job *job)
 {
 	const struct config *c = &job->after.config;
@@ -79,20 +99,39 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_TRY,
 		.sentence = "Start qarbd on all nodes",
-		.is_needed = if_pause,
+		.is_needed = if_qarbd_starts,
 		.tasks = { { TASK_START, ON_ALL_NODES } },
 		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
 	},
 	{
 		.phase = PHASE_TRY,
 		.sentence = "Wait for the vote on all nodes",
-		.is_needed = always,
+		.is_needed = if_qarb_stays,
 		.tasks = { { TASK_AWAIT_VOTE, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_TRY,
+		.sentence = "Start corosync-qdevice on all nodes, and wait for its vote",
+		.is_needed = if_qdevice_starts,
+		.tasks = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_QUORUM, ON_ALL_NODES } },
+		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
+	},
+	{
+		.phase = PHASE_TRY,
+		.sentence = "Wait for quorum on all nodes",
+		.is_needed = if_no_device,
+		.tasks = { { TASK_AWAIT_QUORUM, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Disable qarbd, and empty its arbiters",
+		.is_needed = job_leaves,
+		.tasks = { { TASK_DISABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
 	},
 	{
 		.phase = PHASE_KEEP,
 		.sentence = "Let qarbd start with corosync from now on",
-		.is_needed = if_pause,
+		.is_needed = if_qarbd_starts,
 		.tasks = { { TASK_ENABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
 	},
 	{

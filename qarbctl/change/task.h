@@ -45,6 +45,9 @@ struct task_reply task_run_here(const struct task_call *call);
 /* Do a task on another node.  in: name and host, as for change_ssh(). */
 struct task_reply task_run_by_ssh(const struct task_call *call, const char *name, const char *host);
 
+/* The part of task_check() for a new file without qarb. */
+bool task_check_leaving(const struct job *job);
+
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 

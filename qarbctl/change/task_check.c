@@ -161,6 +161,8 @@ static bool passes_qarbctl_check(const char *text)
 bool task_check(const struct job *job)
 {
 	refuse_foreign_file(job);
+	if (job_leaves(job))
+		return task_check_leaving(job);
 	refuse_unfit_daemon(job);
 	refuse_conflict_with_sbd(job);
 	if (job->after.config.policy.end_consensus)

@@ -53,6 +53,8 @@ static bool install_standin(void)
 
 static bool remove_standin(void)
 {
+	if (access(STANDIN, F_OK) != 0 || !has_standin())
+		return true;
 	return CHANGE_RUN("systemctl", "disable", "--now", QDEVICE) &&
 	       CHANGE_RUN("rm", "-f", STANDIN) && CHANGE_RUN("systemctl", "daemon-reload");
 }
@@ -89,22 +91,44 @@ bool task_enable(const struct job *job)
  * in: device, the one that the node returns to. */
 static bool undo_enable(enum node_device device)
 {
-	bool standin = access(STANDIN, F_OK) == 0 && has_standin();
-
-	if (standin && !remove_standin())
+	if (!remove_standin())
 		return false;
 	if (device == NODE_QDEVICE && (!pcs_manages_cluster() || is_enabled("corosync")))
 		(void)CHANGE_ASK("systemctl", "enable", QDEVICE);
 	return CHANGE_RUN("systemctl", "disable", "qarbd");
 }
 
+bool task_disable(const struct job *job)
+{
+	if (!CHANGE_RUN("systemctl", "unmask", "qarbd") || !undo_enable(job->after.device))
+		return false;
+	/* That is the stand-in of the package qarb-qdevice. */
+	if (has_standin() && !CHANGE_RUN("systemctl", "disable", "--now", QDEVICE))
+		return false;
+	(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge"); /* It may not be installed. */
+	return true;
+}
+
 /* The mask keeps a node that drops out now from voting with a file that the others do not have. */
 bool task_stop(const struct job *job)
 {
-	if (job->before.device == NODE_QDEVICE && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
+	bool has_qdevice = job->before.device == NODE_QDEVICE || job->after.device == NODE_QDEVICE;
+
+	/* An earlier run may have come as far as task_disable(). */
+	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !has_standin())
+		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
+	if (has_qdevice && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
 	    !CHANGE_RUN("systemctl", "stop", QDEVICE))
 		return false;
 	return CHANGE_RUN("systemctl", "stop", "qarbd") && CHANGE_RUN("systemctl", "mask", "qarbd");
+}
+
+/* For a change that takes qarb out.  in: device, that of the goal. */
+static bool start_for_leaving(const struct job *job, enum node_device device)
+{
+	if (device == NODE_QARB)
+		return CHANGE_RUN("systemctl", "start", "qarbd") && task_enable(job);
+	return remove_standin() && CHANGE_RUN("systemctl", "start", QDEVICE);
 }
 
 bool task_start(const struct job *job)
@@ -113,6 +137,8 @@ bool task_start(const struct job *job)
 
 	if (!CHANGE_RUN("systemctl", "unmask", "qarbd"))
 		return false;
+	if (job_leaves(job))
+		return start_for_leaving(job, device);
 	if (device == NODE_QARB)
 		return CHANGE_RUN("systemctl", "start", "qarbd");
 	/* Only an earlier run can have come as far as task_enable(). */

@@ -74,8 +74,11 @@ bool task_save(const struct job *job)
 {
 	if (!job->flags.resumed && !task_forget(job))
 		return false;
-	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED) ||
-	    !change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
+	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED))
+		return false;
+	if (job->flags.reverts && !change_write(NODE_SAVED_REVERTS, "", 0600))
+		return false;
+	if (!change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
 	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))
 		return false;
 	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++)

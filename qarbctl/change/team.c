@@ -87,7 +87,9 @@ bool team_is_in_step(struct change *change)
 /* A signal cuts short only the wait for the vote, and only if the change can then be undone. */
 static bool team_may_interrupt(const struct change *change, enum task task)
 {
-	return task == TASK_AWAIT_VOTE && !change->job.flags.back && !change->committed;
+	bool waits = task == TASK_AWAIT_VOTE || task == TASK_AWAIT_QUORUM;
+
+	return waits && !change->job.flags.back && !change->committed;
 }
 
 bool team_ask(const struct change *change, const struct change_node *node, enum task task,

@@ -137,6 +137,11 @@ static enum check_place check_ask_corosync(const char *path)
 	return CHECK_ELSEWHERE;
 }
 
+void check_require_corosync(const char *path)
+{
+	(void)check_ask_corosync(path);
+}
+
 enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 			   struct config_problems *warnings)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The part of `qarbctl check` that the plan of a change shows for each node. */
+/* The parts of `qarbctl check` that a change uses on each node. */
 #ifndef QARBCTL_MANAGE_CHECK_H
 #define QARBCTL_MANAGE_CHECK_H
 
@@ -10,5 +10,8 @@
  * returns: as sbdfile_warn(). */
 RC_MUST_CHECK enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 					 struct config_problems *warnings);
+
+/* End the program if corosync would not start with this file on this node. */
+void check_require_corosync(const char *path);
 
 #endif

@@ -22,13 +22,15 @@
 #include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/change/qnetd.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "config/paths.h"
 #include "sys/child.h"
 
 #define MOCK_SECRET "00112233445566778899aabbccddeeff"
 #define MOCK_PVE "/etc/pve/corosync.conf"
 
-enum { MOCK_FILES = 24, MOCK_TEXT_SIZE = 1024 };
+enum { MOCK_FILES = 32, MOCK_TEXT_SIZE = 1024 };
 
 enum mock_fault { FAULT_NONE, FAULT_FAIL, FAULT_SIGNAL, FAULT_KILL, FAULT_NODE_LOST };
 
@@ -43,6 +45,7 @@ struct mock_node {
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool router_answers;
+	struct quorumstate started_with; /* the options that a reload does not change */
 };
 
 static struct mock {
@@ -52,6 +55,7 @@ static struct mock {
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
+	bool no_qnetd, qnetd_refuses;
 	bool one_path, no_force_gather; /* of node2 */
 	const char *cib;		/* the configuration, or NULL */
 	bool older_release;		/* node2 has 0.3.0 */
@@ -91,6 +95,8 @@ bool __wrap_credentials_load(struct credentials *c, const char *dir, const char 
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
 struct paths __wrap_paths_compare(const struct config_items *items, const struct config *c);
 enum rc __wrap_totem_ask_force_gather(void);
+struct quorumstate __wrap_quorumstate_ask(void);
+const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
 
 static inline char *mock_text(int node, const char *path)
 {
@@ -270,6 +276,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
 		{ "cibadmin --query --scope", mock->cib != NULL,
 		  mock->cib != NULL ? mock->cib : "" },
+		{ "corosync -t", true, "" },
 		{ "cibadmin", mock->agents, "" },
 		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
 		  "0 of 1 answer\n" },
@@ -425,6 +432,24 @@ enum rc __wrap_totem_ask_force_gather(void)
 	return mock_here == 1 && mock->no_force_gather ? RC_NOTFOUND : RC_OK;
 }
 
+struct quorumstate __wrap_quorumstate_ask(void)
+{
+	const struct mock_node *n = &mock->node[mock_here];
+	struct quorumstate state = n->started_with;
+
+	state.quorate = true;
+	state.device_votes = mock_votes(mock_here) || (n->qdevice && !mock->qnetd_refuses);
+	state.two_node = strstr(n->loaded, "two_node") != NULL;
+	state.wait_for_all |= state.two_node;
+	return state;
+}
+
+const char *__wrap_qnetd_why_unreachable(const char *host, const char *port)
+{
+	(void)host, (void)port;
+	return mock->no_qnetd ? "Connection refused" : NULL;
+}
+
 /* A witness opens if the node has its key. */
 static inline bool mock_has_key(const char *host)
 {
@@ -481,6 +506,7 @@ static inline void mock_reset(const char *text)
 	memset(mock, 0, sizeof(*mock));
 	for (int n = 0; n < 2; n++) {
 		mock_put(n, CTL_CONFIG, text);
+		mock_put(n, "/usr/sbin/corosync-qdevice", "");
 		mock_put(n, "/usr/share/qarb/corosync-qdevice.service", "qarbd");
 		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);
 		mock->node[n].qdevice = strstr(text, "model: net") != NULL;

@@ -5,7 +5,7 @@
 
 #include "fixture_change.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/history.h"
+#include "qarbctl/change/revert.h"
 #include "sys/smallfile.h"
 
 #define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"
@@ -34,6 +34,8 @@
 static const char two_node[] = FILE_OF(PAIR, TWO_NODE);
 static const char qdevice[] = FILE_OF(PAIR, QDEVICE);
 static const char one_witness[] = FILE_OF(PAIR, QARB_WITH("   witness: w1\n"));
+
+static int stride = 7; /* 1 for a fault at every change */
 
 static void put_everywhere(const char *path, const char *text)
 {
@@ -134,14 +136,283 @@ static void a_file_keeps_its_links_owner_and_group(void **state)
 	assert_int_equal(after.st_mode, before.st_mode);
 }
 
-int main(void)
+#define STANDIN "/etc/systemd/system/corosync-qdevice.service"
+
+/* Whether both nodes run with this file, whatever its version, and with nothing else. */
+static bool cluster_has(const char *text)
+{
+	bool qarb = strstr(text, "model: qarb") != NULL;
+
+	for (int i = 0; i < 2; i++) {
+		const struct mock_node *n = &mock->node[i];
+
+		if (!node_same(mock_text(i, CTL_CONFIG), text) || !node_same(n->loaded, text) ||
+		    n->masked || n->qarbd != qarb || n->enabled != qarb ||
+		    n->qdevice != (strstr(text, "model: net") != NULL) ||
+		    mock_text(i, NODE_SAVED_OLD) != NULL ||
+		    (!qarb && mock_text(i, STANDIN) != NULL))
+			return false;
+	}
+	return !mock->maintenance;
+}
+
+static bool loaded(const char *text)
+{
+	return strstr(mock->node[0].loaded, text) != NULL &&
+	       strstr(mock->node[1].loaded, text) != NULL;
+}
+
+/* An administrator replaces the first `old` in the file of both nodes, and reloads it. */
+static void edit(const char *old, const char *new)
+{
+	const char *text = mock_text(0, CTL_CONFIG), *at = strstr(text, old);
+
+	assert_non_null(at);
+	text = status_text("%.*s%s%s", (int)(at - text), text, new, at + strlen(old));
+	put_everywhere(CTL_CONFIG, text);
+	for (int n = 0; n < 2; n++)
+		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);
+}
+
+static void begin_with_setup(const char *text)
+{
+	begin(text);
+	put_everywhere("/var/lib/pcsd/known-hosts", "");
+	demand(run(setup, "--yes", "witness:w1") == 0);
+	mock->log[0] = 0;
+	mock->changes = 0;
+}
+
+static void set_refuses_bad_input(void **state)
+{
+	static const char *const words[] = { "", "=1", "evict", ".a=1", "a.=1", "a..b=1", "a b=1" };
+
+	(void)state;
+	begin(one_witness);
+	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
+		demand(run(set, "--yes", words[i]) == COMMAND_USAGE && said("must be KEY=VALUE"));
+	demand(run(set, "--yes", "colt_start=all") == 1 && said("unknown key"));
+	demand(run(set, "--yes", "cold_start=some") == 1 && said("cold_start = some"));
+	demand(run(set, "--yes", "cold_start=all\n}") == 1 && said("a line end"));
+	demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE && said("no arbiter"));
+	demand(run(set, "--yes", "gateway=") == 0 && said("gateway is not set"));
+	put_everywhere(MOCK_PVE, one_witness);
+	demand(run(set, "--yes", "on_arbiter=/bin/a b") == COMMAND_USAGE && said("Proxmox"));
+	demand(mock->changes == 0);
+	begin(qdevice);
+	demand(run(set, "--yes", "evict=off") == 1 && said("first run 'qarbctl setup'"));
+}
+
+static void set_writes_and_removes_keys_with_a_reload(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "cold_start=all", "heuristics.a.program=/bin/echo $x='1'") == 0);
+	demand(loaded("   cold_start: all\n") && loaded("     program: /bin/echo $x='1'\n"));
+	demand(run(set, "--yes", "cold_start=all") == 0 && said("Nothing to do"));
+	demand(run(set, "--yes", "cold_start=", "heuristics.a.program=") == 0);
+	demand(cluster_has(one_witness) && strstr(mock->log, "systemctl") == NULL);
+}
+
+static void the_votes_follow_the_algorithm(void **state)
+{
+	static struct conf f;
+
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "algorithm=ffsplit") == 0 && loaded("  votes: 1\n"));
+	demand(run(set, "--yes", "algorithm=") == 0 && cluster_has(one_witness));
+	conf_begin(&f, FILE_OF(PAIR " node {\n  nodeid: 3\n  quorum_votes: 3\n }\n", QDEVICE));
+	conf_fit_votes(&f, ALGORITHM_LMS);
+	assert_string_equal(config_find(&f.items, "quorum.device.votes"), "4");
+}
+
+static void undo_takes_back_the_last_change_once(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(undo, "--yes") == 0 && said("Nothing to do"));
+	demand(run(arbiter, "replace", "--yes", "witness", "witness:w3") == 0 && loaded("w3"));
+	mock_here = 1;
+	demand(run(undo, "--yes") == 0 && said("\n+   witness: w1\n"));
+	mock_here = 0;
+	demand(cluster_has(one_witness) && mock_version(mock->node[0].loaded) == 9);
+	demand(run(undo, "--yes") == 0 && said("Nothing to do"));
+	demand(run(set, "--yes", "evict=off") == 0);
+	demand(run(setup, "--undo", "--yes") == 0 && said("Nothing to do") && loaded("evict: off"));
+}
+
+static void undo_keeps_what_others_have_changed(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "evict=off", "cold_start=all", "heuristics.a.program=/bin/a") ==
+	       0);
+	edit("cold_start: all", "cold_start: last");
+	edit("# ours", "# theirs");
+	demand(run(undo, "--yes") == 0 && said("cold_start stays as it is: it was edited since"));
+	demand(loaded("# theirs") && loaded("cold_start: last") && !loaded("evict"));
+	demand(!loaded("heuristics"));
+	put_everywhere(CTL_CONFIG, qdevice);
+	put_everywhere(HISTORY "/last/before.conf", one_witness);
+	put_everywhere(HISTORY "/last/after.conf", one_witness);
+	demand(run(undo, "--yes") == 1 && said("another quorum device"));
+}
+
+static void remove_gives_the_old_file_and_the_old_device(void **state)
+{
+	const char *const texts[] = { two_node, qdevice };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		begin_with_setup(texts[i]);
+		demand(run(undo, "--yes") == 0 && cluster_has(texts[i]));
+		begin_with_setup(texts[i]);
+		demand(run(set, "--yes", "evict=off") == 0);
+		demand(run(arbiter, "add", "--yes", "witness:w2", "witness:w3") == 0);
+		demand(run(remove, "--yes") == 0 && said("qarb is removed") &&
+		       cluster_has(texts[i]));
+		demand(mock_version(mock->node[1].loaded) == 11);
+		demand(run(remove, "--yes") == 0 && said("Nothing to do"));
+		mock->log[0] = 0;
+		demand(run(undo, "--yes") == 0 && loaded("evict: off") && mock_votes(1));
+		demand(run(remove, "--yes") == 0 && cluster_has(texts[i]));
+	}
+}
+
+static void remove_keeps_what_others_have_changed(void **state)
+{
+	(void)state;
+	begin_with_setup(qdevice);
+	edit("}\nnodelist", " # slow\n token: 3001\n}\nnodelist");
+	demand(run(remove, "--yes") == 0 && loaded(" # slow\n token: 3001\n"));
+	edit(" # slow\n token: 3001\n", "");
+	demand(cluster_has(qdevice));
+}
+
+static void remove_follows_a_new_node_list(void **state)
+{
+	static struct conf f;
+	struct history_change setup = {
+		FILE_OF(PAIR, " expected_votes: 2\n" TWO_NODE),
+		FILE_OF(NODE(1) " node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n  name: b\n }\n",
+			QARB_WITH("")),
+	};
+
+	(void)state;
+	conf_begin(&f, "totem {\n\tcluster_name: lab\n}\nnodelist {\n"
+		       "\tnode {\n\t\tnodeid: 2\n\t\tname: b\n\t}\n"
+		       "\tnode {\n\t\tnodeid: 3\n\t\tname: c\n\t}\n" NODE(1) "}\n"
+									     "quorum {\n" QARB_WITH(
+										     "") "}\n");
+	revert_setup(&f, setup, false);
+	assert_string_equal(f.text,
+			    "totem {\n\tcluster_name: lab\n}\nnodelist {\n"
+			    "\tnode {\n\t\tnodeid: 2\n\t}\n"
+			    "\tnode {\n\t\tnodeid: 3\n\t\tname: c\n\t}\n" NODE(1) "}\n"
+										  "quorum {\n}\n");
+}
+
+static void remove_without_a_history_leaves_no_device(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(timing, "--apply", "--yes", "--profile=fast-patient") == 0 &&
+	       loaded("consensus"));
+	demand(run(remove, "--yes") == 0 && said("gets no device") && said("only fencing decides"));
+	demand(loaded("two_node: 1") && !loaded("device") && !loaded("consensus"));
+}
+
+static void remove_refuses_what_cannot_work(void **state)
+{
+	(void)state;
+	begin_with_setup(qdevice);
+	mock->agents = true;
+	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("remove them first"));
+	mock->agents = false;
+	mock->no_qnetd = true;
+	demand(run(remove, "--yes") == 1 && said("on qnetd, port 5403: Connection refused"));
+	demand(mock->changes == 0);
+	mock->no_qnetd = false;
+	mock->qnetd_refuses = true;
+	demand(run(remove, "--yes") == 1 && said("does not vote") && said("as it was before"));
+	demand(mock_votes(0) && mock_votes(1) && mock_text(1, STANDIN) != NULL);
+	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") && !loaded("net"));
+}
+
+/* The mock fails a test as soon as both sides of a split could have quorum.
+ * in: back, whether an unfinished change is then taken back instead of finished. */
+static void try_faults(int (*command)(int, char **), const char *text, enum mock_fault fault,
+		       bool back)
+{
+	static const char *const argv[] = { "command", "--yes", NULL };
+	static struct mock start;
+	int changes;
+
+	begin_with_setup(text);
+	start = *mock;
+	demand(mock_run(command, argv) == 0);
+	changes = mock->changes;
+	for (int at = 1 + ((int)fault + back) % stride; at <= changes; at += stride) {
+		*mock = start;
+		mock->fault = fault;
+		mock->fault_at = at;
+		(void)mock_run(command, argv);
+		mock->lost = false;
+		if (back && change_is_unfinished())
+			demand(run(setup, "--undo", "--yes") == 0 &&
+			       cluster_has(start.node[0].loaded));
+		else
+			demand(mock_run(command, argv) == 0 && cluster_has(text));
+	}
+}
+
+static void remove_and_undo_survive_a_fault_at_any_point(void **state)
+{
+	(void)state;
+	for (enum mock_fault fault = FAULT_FAIL; fault <= FAULT_NODE_LOST; fault++) {
+		for (int back = 0; back < 2; back++) {
+			try_faults(remove_main, two_node, fault, back);
+			try_faults(remove_main, qdevice, fault, back);
+		}
+		try_faults(undo_main, qdevice, fault, false);
+	}
+}
+
+static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "evict=off") == 0);
+	mock->fault = FAULT_KILL;
+	mock->fault_at = mock->changes + 12;
+	demand(run(set, "--yes", "cold_start=all") == 128 + SIGKILL && change_is_unfinished());
+	demand(run(undo, "--yes") == 0 && loaded("evict: off") && !loaded("cold_start"));
+	demand(run(undo, "--yes") == 0 && cluster_has(one_witness));
+}
+
+int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_plan_shows_the_diff_and_the_cost),
 		cmocka_unit_test(each_change_that_is_made_leaves_a_dated_copy),
 		cmocka_unit_test(a_file_that_differs_is_refused_with_its_line),
 		cmocka_unit_test(a_file_keeps_its_links_owner_and_group),
+		cmocka_unit_test(set_refuses_bad_input),
+		cmocka_unit_test(set_writes_and_removes_keys_with_a_reload),
+		cmocka_unit_test(the_votes_follow_the_algorithm),
+		cmocka_unit_test(undo_takes_back_the_last_change_once),
+		cmocka_unit_test(undo_keeps_what_others_have_changed),
+		cmocka_unit_test(remove_gives_the_old_file_and_the_old_device),
+		cmocka_unit_test(remove_keeps_what_others_have_changed),
+		cmocka_unit_test(remove_follows_a_new_node_list),
+		cmocka_unit_test(remove_without_a_history_leaves_no_device),
+		cmocka_unit_test(remove_refuses_what_cannot_work),
+		cmocka_unit_test(remove_and_undo_survive_a_fault_at_any_point),
+		cmocka_unit_test(undo_takes_back_an_unfinished_change_before_a_finished_one),
 	};
 
+	if (argc > 1 && strcmp(argv[1], "--all") == 0)
+		stride = 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* qarbctl remove: gives the cluster the quorum device that it had before qarb, or none. */
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/revert.h"
+
+static const char remove_help[] =
+	"Usage: qarbctl remove [OPTION]...\n"
+	"Take qarb out of this running cluster.  The cluster gets the quorum device that it had\n"
+	"before 'qarbctl setup', or none.  Run it on one node.\n"
+	"\n"
+	"      --no-device       do not return to corosync-qdevice\n" CHANGE_HELP;
+
+/* An earlier run may have forgotten the setup already.  returns: its new file, or NULL. */
+static const char *remove_unfinished_goal(bool no_device)
+{
+	static struct node_file goal;
+	const char *text = change_unfinished_goal();
+
+	if (text == NULL)
+		return NULL;
+	node_parse(&goal, text);
+	if (goal.device == NODE_QARB || (no_device && goal.device != NODE_NO_DEVICE))
+		return NULL;
+	return text;
+}
+
+int remove_main(int argc, char **argv)
+{
+	static struct conf f;
+	struct change_options o = { 0 };
+	bool no_device = false;
+	const struct command_option options[] = {
+		{ "no-device", 0, .flag = &no_device },
+		CHANGE_OPTIONS(o),
+		{ 0 },
+	};
+	const struct command_line line = { "remove", remove_help, options, 0, 0, NULL };
+	const char *goal;
+
+	ctl_parse(&line, &argc, &argv);
+	change_begin(&f);
+	goal = remove_unfinished_goal(no_device);
+	if (goal != NULL)
+		conf_begin(&f, goal);
+	else if (conf_has_qarb(&f))
+		revert_setup(&f, history_find(HISTORY_SETUP), no_device);
+	return change_apply(&o, &f);
+}

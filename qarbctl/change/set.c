@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* qarbctl set: changes keys of the section qarb on all nodes. */
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#include "model/config_key.h"
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/node.h"
+
+enum { SET_WORDS_MAX = 100 };
+
+static const char set_help[] =
+	"Usage: qarbctl set [OPTION]... KEY=VALUE...\n"
+	"Change keys of the section qarb in corosync.conf on all nodes; qarb.conf(5) lists them.\n"
+	"KEY= removes a key or a section.  A key in a section has dots: heuristics.NAME.program.\n"
+	"\n" CHANGE_HELP;
+
+static void set_require_syntax(const char *word)
+{
+	size_t length = strspn(word, LETTERS_AND_DIGITS "._-");
+
+	if (length == 0 || word[length] != '=' || word[0] == '.' || word[length - 1] == '.' ||
+	    memmem(word, length, "..", 2) != NULL)
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "'%s': must be KEY=VALUE or KEY=, with a key of qarb.conf(5)", word);
+	if (strpbrk(word, " \t") != NULL && access(NODE_PVE_CONFIG, F_OK) == 0)
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "'%s': Proxmox VE cannot read a value with blanks: use commas in a "
+			     "list, and a script for a command",
+			     word);
+}
+
+static void set_one(struct conf *f, const char *word)
+{
+	const char *value = strchr(word, '=') + 1;
+	int key_length = (int)(value - 1 - word);
+	const char *key = status_text(QARB "%.*s", key_length, word);
+	uint32_t keys_before = f->items.count;
+
+	if (value[0] != 0) {
+		conf_set(f, key, value);
+	} else {
+		conf_unset(f, key);
+		if (f->items.count == keys_before)
+			command_warn("%.*s is not set", key_length, word);
+	}
+	if (strcmp(key, QARB "algorithm") == 0)
+		conf_fit_votes(f, strcasecmp(value, "ffsplit") == 0 ? ALGORITHM_FFSPLIT
+								    : ALGORITHM_LMS);
+}
+
+int set_main(int argc, char **argv)
+{
+	static struct config config;
+	static struct conf f;
+	struct change_options o = { 0 };
+	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
+	const struct command_line line = {
+		"set", set_help, options, 1, SET_WORDS_MAX, "KEY=VALUE"
+	};
+
+	ctl_parse(&line, &argc, &argv);
+	for (int i = 0; i < argc; i++)
+		set_require_syntax(argv[i]);
+	change_begin(&f);
+	if (!conf_has_qarb(&f))
+		return command_refuse(COMMAND_FAILED,
+				      "qarb is not the quorum device: first run 'qarbctl setup'");
+	for (int i = 0; i < argc; i++)
+		set_one(&f, argv[i]);
+	ctl_validate(&f.items, &config);
+	if (config.policy.arbiter_count == 0)
+		return command_refuse(COMMAND_UNSAFE,
+				      "no arbiter would be left: see 'qarbctl remove --help'");
+	return change_apply(&o, &f);
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The check and the wait of a change whose new file does not have qarb. */
+#include <unistd.h>
+
+#include "base/number.h"
+#include "model/config_key.h"
+#include "qarbctl/change/maintenance.h"
+#include "qarbctl/change/qnetd.h"
+#include "qarbctl/change/task.h"
+#include "qarbctl/manage/check.h"
+#include "qarbctl/shared/quorumstate.h"
+#include "sys/clock.h"
+
+#define LEAVE_OR_NO_DEVICE ", or run 'qarbctl remove --no-device'"
+
+enum { LEAVE_WAIT_MS = 60000 };
+
+static const char *leave_value(const struct conf *f, const char *key, const char *fallback)
+{
+	const char *value = config_find(&f->items, key);
+
+	return value != NULL ? value : fallback;
+}
+
+static void refuse_missing_qdevice(const struct conf *f)
+{
+	const char *host = leave_value(f, DEVICE "net.host", "");
+	const char *port = leave_value(f, DEVICE "net.port", "5403");
+	const char *why;
+
+	if (access("/usr/sbin/corosync-qdevice", X_OK) != 0 &&
+	    access("/usr/local/sbin/corosync-qdevice", X_OK) != 0)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "corosync-qdevice is not installed: install it" LEAVE_OR_NO_DEVICE);
+	why = qnetd_why_unreachable(host, port);
+	if (why != NULL)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "corosync-qnetd on %s, port %s: %s: start it" LEAVE_OR_NO_DEVICE, host,
+			     port, why);
+}
+
+/* sbd follows the sync_timeout of any device. */
+static void refuse_qdevice_with_sbd(const struct job *job, const struct conf *f)
+{
+	static struct config_problems problems;
+	struct policy p = job->after.cluster.policy;
+	uint64_t ms;
+
+	if (!number_read(leave_value(f, DEVICE "sync_timeout", ""), UINT32_MAX, &ms))
+		ms = config_keys[KEY_sync_timeout_ms].fallback;
+	p.sync_timeout_ms = (uint32_t)ms;
+	if (!sbdfile_spares(NULL, &p, &problems) || !sbdfile_is_in_force(&p, &problems))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
+}
+
+bool task_check_leaving(const struct job *job)
+{
+	static struct conf f;
+	const char *watchdog = job->before.config.watchdog;
+
+	if (watchdog[0] != 0 && nowayout_is(NULL, watchdog))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
+			     watchdog);
+	if (maintenance_has_agents())
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "the resources of ocf:qarb and fence_qarb fail without "
+			     "qarbd: remove them first");
+	if (job->after.device == NODE_QDEVICE) {
+		conf_begin(&f, job->after.text);
+		refuse_missing_qdevice(&f);
+		refuse_qdevice_with_sbd(job, &f);
+	}
+	check_require_corosync(ctl_memory_file(job->after.text));
+	return true;
+}
+
+bool task_await_quorum(const struct job *job)
+{
+	bool needs_vote = job->after.device == NODE_QDEVICE;
+
+	for (uint32_t ms = 0; ms < LEAVE_WAIT_MS; ms += TASK_POLL_MS) {
+		struct quorumstate state = quorumstate_ask();
+
+		if (state.quorate && state.device_votes == needs_vote)
+			return true;
+		clock_sleep_ms(TASK_POLL_MS);
+	}
+	if (needs_vote)
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			"corosync-qdevice does not vote (see 'journalctl -u corosync-qdevice')");
+	COMMAND_FAIL(COMMAND_FAILED, "no quorum (see 'corosync-quorumtool -s')");
+}

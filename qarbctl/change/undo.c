@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * qarbctl undo: takes back the last change. The steps of an unfinished one are undone. A finished
+ * one is taken out of the file, and that file is the goal of a new change, with all its checks.
+ */
+#include "qarbctl/change/undo.h"
+
+#include <unistd.h>
+
+#include "qarbctl/change/revert.h"
+
+static const char undo_help[] =
+	"Usage: qarbctl undo [OPTION]...\n"
+	"Take back the last change that qarbctl has made to the cluster, finished or not.\n"
+	"What others have changed in corosync.conf since then stays.\n"
+	"\n" CHANGE_HELP;
+
+int undo_unfinished(struct change_options *o, struct conf *f)
+{
+	static struct job job;
+	const char *goal = change_unfinished_goal();
+
+	if (goal != NULL) {
+		node_parse(&job.before, f->origin);
+		node_parse(&job.after, goal);
+	}
+	/* Such a change has no way back: see job_lowers_quorum(). The opposite change is safe from
+	 * any state between the two files, because it goes to the lower quorum if a node is lost.
+	 */
+	if (goal != NULL && job_lowers_quorum(&job)) {
+		f->origin = goal;
+		o->reverts = true;
+	} else {
+		o->undo = true;
+	}
+	return change_apply(o, f);
+}
+
+static int undo_finished(struct change_options *o, struct conf *f)
+{
+	static struct node_file before, after, present;
+	struct history_change last = history_find(HISTORY_LAST);
+
+	if (last.before == NULL) {
+		(void)puts("Nothing to do: this node knows of no change that can be taken back.");
+		return COMMAND_DONE;
+	}
+	node_parse(&before, last.before);
+	node_parse(&after, last.after);
+	node_parse(&present, f->text);
+	if (present.device != after.device)
+		return command_refuse(COMMAND_FAILED,
+				      "the cluster has got another quorum device since the last "
+				      "change: the earlier files are in " HISTORY);
+	if (before.device != NODE_QARB)
+		revert_setup(f, last, false);
+	else
+		revert_change(f, last);
+	o->reverts = true;
+	return change_apply(o, f);
+}
+
+int undo_main(int argc, char **argv)
+{
+	static struct conf f;
+	struct change_options o = { 0 };
+	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
+	const struct command_line line = { "undo", undo_help, options, 0, 0, NULL };
+	const char *goal;
+
+	ctl_parse(&line, &argc, &argv);
+	change_begin(&f);
+	goal = change_unfinished_goal();
+	if (goal == NULL)
+		return undo_finished(&o, &f);
+	if (access(NODE_SAVED_REVERTS, F_OK) != 0)
+		return undo_unfinished(&o, &f);
+	/* As with every command, a second run finishes the work of the first. */
+	conf_begin(&f, goal);
+	o.reverts = true;
+	return change_apply(&o, &f);
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/shared/quorumstate.h"
+
+#include <corosync/corotypes.h>
+#include <corosync/votequorum.h>
+#include <stddef.h>
+
+#include "sys/clock.h"
+
+/* corosync answers no request while it synchronises a new membership. */
+enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
+
+static unsigned int quorumstate_flags(void)
+{
+	struct votequorum_info info;
+	votequorum_handle_t handle;
+	cs_error_t error = CS_ERR_TRY_AGAIN;
+
+	if (votequorum_initialize(&handle, NULL) != CS_OK)
+		return 0;
+	for (int i = 0; i < QUORUMSTATE_TRIES && error == CS_ERR_TRY_AGAIN; i++) {
+		if (i > 0)
+			clock_sleep_ms(QUORUMSTATE_PAUSE_MS);
+		error = votequorum_getinfo(handle, 0, &info); /* 0 is this node */
+	}
+	(void)votequorum_finalize(handle);
+	return error == CS_OK ? info.flags : 0;
+}
+
+struct quorumstate quorumstate_ask(void)
+{
+	const unsigned int voting = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
+				    VOTEQUORUM_INFO_QDEVICE_ALIVE |
+				    VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
+	unsigned int flags = quorumstate_flags();
+
+	return (struct quorumstate){
+		.quorate = (flags & VOTEQUORUM_INFO_QUORATE) != 0,
+		.device_votes = (flags & voting) == voting,
+		.two_node = (flags & VOTEQUORUM_INFO_TWONODE) != 0,
+		.wait_for_all = (flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0,
+		.auto_tie_breaker = (flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0,
+		.last_man_standing = (flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0,
+		.allow_downscale = (flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE) != 0,
+	};
+}

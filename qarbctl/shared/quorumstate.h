@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the running votequorum says. A reload does not change most of its options. */
+#ifndef QARBCTL_SHARED_QUORUMSTATE_H
+#define QARBCTL_SHARED_QUORUMSTATE_H
+
+#include <stdbool.h>
+
+struct quorumstate {
+	bool quorate;
+	bool device_votes; /* a quorum device votes for this node */
+	bool two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale;
+};
+
+/* returns: all false if corosync does not answer. */
+struct quorumstate quorumstate_ask(void);
+
+#endif
