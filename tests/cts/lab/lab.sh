@@ -325,7 +325,7 @@ lab_create()
 	ln -s "$LAB_BIN" "$LAB_DIR/bin"
 	[[ ! -x $LAB_FENCE_AGENT ]] || ln -s "$LAB_FENCE_AGENT" "$LAB_DIR/fence_qarb"
 	ln -s "${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-check" "$LAB_DIR/qarb-check"
-	[[ $LAB_FENCE_IPMI != "$LAB_BUILD"/* ]] || ln -s "$LAB_FENCE_IPMI" "$LAB_DIR/fence_ipmilan"
+	[[ $LAB_FENCE_IPMI != "$LAB_BUILD"/* && $LAB_FENCE_IPMI != "$LAB_TOP"/* ]] || ln -s "$LAB_FENCE_IPMI" "$LAB_DIR"
 	# Keep the disks and the nodes' files in memory. Otherwise a slow fsync of a busy machine would look
 	# like a quorum disk that is slow by some hundred milliseconds.
 	LAB_RAM=$LAB_DIR/ram

@@ -65,7 +65,7 @@ class Admin:
 
     def await_calm(self) -> Health:
         health, since, end = self.ask(), time.monotonic(), time.monotonic() + PATIENCE_SECONDS
-        while not health.healthy and time.monotonic() < min(since + CALM_SECONDS, end):
+        while time.monotonic() < min(since + CALM_SECONDS, end):
             time.sleep(1)
             health, earlier = self.ask(), health
             if gist(health) != gist(earlier):

@@ -80,6 +80,16 @@ def copy_database(c: Cluster, primary: int, node: int) -> None:
         put_database(c, node, copy.stdout)
 
 
+def recover_database(c: Cluster, node: int) -> None:
+    """PAF fails to stop a database that has crashed if the node has no quorum yet. So it is first stopped cleanly."""
+    programs = postgres_programs()
+    c.run(node, *AS_POSTGRES, "env", f"PGDATA={DATA}", "sh", "-c", f"""cd /
+        {programs}/pg_controldata | grep -q 'state: *shut down' && exit
+        rm -f {DATA}/postmaster.pid
+        [ -e {DATA}/standby.signal ] || exec {programs}/postgres --single postgres
+        {programs}/pg_ctl -w -l /dev/null start && {programs}/pg_ctl -w stop""")
+
+
 def section(name: str, *lines: str) -> str:
     body = "\n".join(line for line in lines if line).replace("\n", "\n    ")
     return f"{name} {{\n    {body}\n}}"
@@ -116,7 +126,7 @@ def add_pairs(parent: ET.Element, tag: str, owner: str, pairs: dict[str, str]) -
 
 
 def cib(c: Cluster) -> bytes:
-    """The lab's CIB with its fence devices, and the template `database` in place of the lab's service."""
+    """The lab's CIB, with one fence device and the template `database` in place of its resources."""
     story = c.story
     root = ET.parse(c.dir / "cib.xml").getroot()
     template = (TOP / "crm-snippets/templates/database.xml").read_text().replace("192.0.2.100", ADDRESS)
@@ -124,7 +134,9 @@ def cib(c: Cluster) -> bytes:
     resources, constraints, properties = (root.findall(f".//{tag}")[0]
                                           for tag in ("resources", "constraints", "cluster_property_set"))
     for part in (resources, constraints):
-        part[:] = [e for e in part if not e.attrib["id"].startswith("service")] + database.findall(f"{part.tag}/*")
+        part[:] = database.findall(f"{part.tag}/*")
+    power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type="fence_ipmitool")
+    add_pairs(power, "instance_attributes", "power", {"pcmk_host_list": " ".join(f"node{n}" for n in story.nodes)})
     for i, node in enumerate(story.small):
         ET.SubElement(resources, "primitive", {"class": "ocf"}, id=f"small{i}", provider="pacemaker", type="Dummy")
         ET.SubElement(constraints, "rsc_location", id=f"small{i}-at", rsc=f"small{i}", node=f"node{node}", score="50")
@@ -198,10 +210,8 @@ def is_ready(c: Cluster, users: Users) -> bool:
         return False
     state = ET.fromstring(said)
     scores = [state.find(f"node_attributes/node[@name='node{n}']/attribute[@name='master-pg']") for n in replicas]
-    stopped = [r for r in state.findall("resources/resource") if r.get("role") != "Started"]
-    # The only other node does not run the primary's fence device while it is in standby.
     return (all(s is not None and int(s.attrib["value"]) > 0 for s in scores)
-            and len(stopped) <= (story.count == 2 and story.standby != 0))
+            and all(r.get("role") == "Started" for r in state.findall("resources/resource")))
 
 
 def install(c: Cluster, users: Users) -> str:

@@ -6,9 +6,17 @@
 LAB_DEVICE=absent
 LAB_START_NODES=none
 LAB_SAMPLER=no
+LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
 
 scenario()
 {
+	local pid
+	# A real disk does not become slow when the nodes are busy.
+	while read -r pid; do
+		if lab_owns_pid "$pid" && grep -qxE 'nbdkit|nbdfuse|labdelay' "/proc/$pid/comm"; then
+			chrt --all-tasks --rr --pid 5 "$pid"
+		fi
+	done <"$LAB_DIR/pids"
 	echo "$LAB_DIR"
 	read -r || :
 }

@@ -10,7 +10,7 @@ from typing import Callable, Iterable
 
 from client import Users
 from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, id_of
-from install import WITNESS_STATE, copy_database, start_arbiter, take_snapshot
+from install import WITNESS_STATE, copy_database, recover_database, start_arbiter, take_snapshot
 from story import Event
 
 NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
@@ -146,11 +146,14 @@ class World:
             self.c.lab("lab_power_off_all", *powered)
 
     def make_ready(self, node: int) -> None:
-        """What comes before the start of Pacemaker: a node that is off boots, and it gets the primary's data."""
+        """What comes before the start of Pacemaker: a node that is off boots, and its data is made usable."""
         self.c.lab("lab_power_on", node)
         primary = self.users.serving()
-        if primary not in (0, node) and not self.c.runs(node, "pacemaker"):
-            copy_database(self.c, primary, node)
+        if primary != node and not self.c.runs(node, "pacemaker"):
+            if primary:
+                copy_database(self.c, primary, node)
+            else:
+                recover_database(self.c, node)
         self.downs.append((time.monotonic(), node, False))
 
     def start(self, *nodes: int) -> None:
