@@ -74,6 +74,8 @@ void config_totem(const struct config_items *items, struct config *c,
 		  struct config_problems *problems);
 /* Read only the cluster's name and the valid arbiters. The rest may be invalid. out: c. */
 void config_arbiters(const struct config_items *items, struct config *c);
+/* returns: the hash of the settings that must be the same on all nodes. */
+uint64_t config_hash(const struct config *c);
 /* returns: the sum of the votes of all nodes. */
 uint32_t config_total_votes(const struct config *c);
 /* Add a problem if a time is unsafe or impossible.  in: y, completed by timing_derive(). */

@@ -43,7 +43,5 @@ void config_take_totem(struct config_parser *p);
 void config_take_arbiters(struct config_parser *p);
 void config_take_fitness(struct config_parser *p);
 void config_check_votequorum(struct config_parser *p);
-/* returns: the hash of everything that must be the same on all nodes. */
-uint64_t config_hash(const struct config *c);
 
 #endif

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "config/confile.h"
+#include "qarbctl/change/change.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/health.h"
@@ -48,6 +49,8 @@ void detect_no_status(struct health *h, const struct ctl_reply *reply)
 
 	if (reply->other_version)
 		PROBLEM_RAISE(h, OTHER_VERSION, 0);
+	else if (change_is_unfinished() && corosync_runs())
+		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
 	else if ((stopped || reply->waits) && check_file(h))
 		return;
 	else if ((stopped || reply->waits) && !corosync_runs())

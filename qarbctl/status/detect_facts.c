@@ -22,6 +22,9 @@ static bool is_explained(const struct health *h, enum problem_id id, const struc
 
 		if (id == PROBLEM_NO_VOTE && p->id == PROBLEM_NOT_FIT && p->node == f->node)
 			return true;
+		if (id == PROBLEM_CONFIG_DIFFERS &&
+		    (p->id == PROBLEM_ALONE || p->id == PROBLEM_DEVICE_WITHOUT_VOTES))
+			return true;
 		if (problem_types[p->id].severity < BY_SURVIVAL && p->id != id)
 			continue;
 		if (id == PROBLEM_NO_VOTE || id == PROBLEM_NO_CONTENDER)

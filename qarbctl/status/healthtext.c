@@ -155,7 +155,7 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 /* Whether this node cannot go on by itself, and `qarbctl alone` would be accepted. */
 static bool needs_last_resort(const struct health *h)
 {
-	if (h->members != h->self || h->missing == 0)
+	if (h->members != h->self || h->missing == 0 || health_has(h, PROBLEM_ALONE))
 		return false;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if (&h->node[i] != h->this_node && h->node[i].reached != 0)

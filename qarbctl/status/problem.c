@@ -148,11 +148,22 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 
 static bool is_ready(const struct health *h, const struct problem *p)
 {
+	bool all_nodes = h->missing == 0 && !health_has(h, PROBLEM_ALONE);
+	bool no_change = !health_has(h, PROBLEM_CHANGE_UNFINISHED);
+
 	switch (p->remedy.type->needs) {
 	case NEEDS_NOTHING:
 		break;
+	case NEEDS_NO_CHANGE:
+		return no_change;
+	case NEEDS_ALL_NODES:
+		return all_nodes;
 	case NEEDS_WHOLE_CLUSTER:
-		return h->missing == 0;
+		return all_nodes && no_change;
+	case NEEDS_USUAL_QUORUM:
+		if (p->node == NULL || !members_contain(&h->s->arb.view.members, p->node->node_id))
+			return false;
+		return h->missing == 0 || (status_has_vote(h->s) && status_current(h->s));
 	}
 	return true;
 }

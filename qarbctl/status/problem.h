@@ -28,7 +28,10 @@ enum remedy_place {
 
 enum remedy_needs {
 	NEEDS_NOTHING,
-	NEEDS_WHOLE_CLUSTER, /* all nodes are members, as a change of the cluster demands */
+	NEEDS_NO_CHANGE,     /* an unfinished change may have masked qarbd */
+	NEEDS_ALL_NODES,     /* all nodes are members, and `alone` is not in force */
+	NEEDS_WHOLE_CLUSTER, /* both of these, as a new change of the cluster demands */
+	NEEDS_USUAL_QUORUM,  /* the members would have quorum without `alone` */
 };
 
 enum remedy_id {
@@ -110,6 +113,7 @@ void problem_sort(struct health *h);
 /* The detectors, in the order in which health.c calls them. */
 void detect_nodes(struct health *h);
 void detect_arbiters(struct health *h);
+void detect_change(struct health *h);
 void detect_fencing(struct health *h);
 void detect_settings(struct health *h);
 void detect_facts(struct health *h);

@@ -47,6 +47,15 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	return RC_GONE;
 }
 
+static bool unfinished;
+
+bool __wrap_change_is_unfinished(void);
+
+bool __wrap_change_is_unfinished(void)
+{
+	return unfinished;
+}
+
 static struct ipc_response response;
 
 static int ask_served_by(void (*other)(void))
@@ -247,6 +256,9 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	assert_matches_schema("json");
 	assert_int_equal(call(health_main, "health", "-o", "xml", NULL), COMMAND_NOT_RUNNING);
 	assert_matches_schema("xml");
+	unfinished = true;
+	assert_problem(COMMAND_NOT_RUNNING, "change-unfinished");
+	unfinished = false;
 	corosync_runs = false;
 	assert_problem(COMMAND_NOT_RUNNING, "no-corosync");
 	corosync_runs = true;

@@ -3,12 +3,48 @@
  * `qarbctl health` in the states of tests/golden/health, and what `status` and `explain` show in
  * them. With UPDATE_GOLDEN=1 in the environment, the test writes those files.
  */
+#include <errno.h>
+
+#include "config/confile.h"
 #include "fixture_cluster.h"
+#include "qarbctl/change/node.h"
 #include "qarbctl/explain/explain.h"
 
 #define NO_ANSWER "no answer: check host and port"
 #define ANOTHER                                                                                    \
 	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
+
+/* The files of the node that is asked. */
+static struct {
+	const char *corosync_conf;
+	bool alone, unfinished;
+} files;
+
+int __real_access(const char *path, int mode);
+int __wrap_access(const char *path, int mode);
+bool __wrap_change_is_unfinished(void);
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
+
+int __wrap_access(const char *path, int mode)
+{
+	if (strcmp(path, CHANGE_ALONE) != 0)
+		return __real_access(path, mode);
+	errno = ENOENT;
+	return files.alone ? 0 : -1;
+}
+
+bool __wrap_change_is_unfinished(void)
+{
+	return files.unfinished;
+}
+
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
+{
+	(void)path;
+	if (files.corosync_conf == NULL)
+		return RC_NOTFOUND;
+	return confile_parse(files.corosync_conf, strlen(files.corosync_conf), items, error, size);
+}
 
 static int show_health(int argc, char **argv)
 {
@@ -434,6 +470,124 @@ static void fast_patient_is_for_a_pair(void **state)
 	free(l);
 }
 
+#define PAIR(device, qarb, node1)                                                                  \
+	"totem {\n cluster_name: web\n}\nquorum {\n provider: corosync_votequorum\n device {\n"    \
+	"  model: qarb\n" device "  qarb {\n   witness: w1\n" qarb "  }\n }\n}\nnodelist {\n"      \
+	" node {\n  nodeid: 1\n" node1 " }\n node {\n  nodeid: 2\n }\n}\n"
+
+static uint64_t hash_of(const char *text)
+{
+	static struct config_problems problems;
+	static struct config_items items;
+	static struct config c;
+	char error[CONFIG_LINE_SIZE];
+
+	assert_int_equal(confile_parse(text, strlen(text), &items, error, sizeof(error)), RC_OK);
+	if (config_parse(&items, &c, &problems) != RC_OK)
+		fail_msg("%s", problems.line[0]);
+	return c.policy.hash;
+}
+
+/* Ask node index i, while node1 runs with the first file and node2 with the second. */
+static void ask_with_files(struct lab *l, uint32_t i, const char *const file[2])
+{
+	cluster_ask(l, i, 0);
+	files.corosync_conf = file[i];
+	shown.status.arb.policy.hash = hash_of(file[i]);
+	for (uint32_t k = 0; k < 2; k++)
+		shown.status.arb.disk[0].peer[k].config_hash = hash_of(file[k]);
+	if (strstr(file[i], "quorum_votes: 2") != NULL)
+		shown.status.node[0].votes = 2;
+}
+
+static void after_alone_every_node_asks_for_the_undo(void **state)
+{
+	const char *usual = PAIR("  votes: 1\n", "   cold_start: last\n", "");
+	const char *alone = PAIR("  votes: 0\n", "   cold_start: any\n", "  quorum_votes: 2\n");
+	const char *other = PAIR("  votes: 1\n", "   cold_start: all\n", "");
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	for (uint32_t i = 0; i < 2; i++) {
+		files.alone = i == 0;
+		ask_with_files(l, i, (const char *[]){ alone, usual });
+		assert_first("alone", "qarbctl alone --undo");
+		assert_no_failover_is_promised();
+		assert_printed("\ndo:      on node1, run 'qarbctl alone --undo'\n\n");
+	}
+	/* The undo would say "Nothing to do" about a copy of that file. */
+	ask_with_files(l, 1, (const char *[]){ usual, alone });
+	assert_first("device-without-votes", "");
+	ask_with_files(l, 1, (const char *[]){ other, usual });
+	assert_first("configuration-differs", "");
+	assert_null(health_winner(health_judge(&shown)));
+	/* The undo would be refused, and `alone` is not offered again. */
+	power_off(l, 1);
+	cluster_cut(0, 0, NO_ANSWER);
+	lab_run(l, 40000);
+	files.alone = true;
+	ask_with_files(l, 0, (const char *[]){ alone, usual });
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed("\nalso:    'qarbctl alone' is in force on node1");
+	assert_not_printed("run 'qarbctl alone");
+	memset(&files, 0, sizeof(files));
+	free(l);
+}
+
+static void an_unfinished_change_is_not_healthy(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	files.unfinished = true;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("change-unfinished", "qarbctl setup --undo");
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("node-down", "");
+	files.unfinished = false;
+	free(l);
+}
+
+/* Give two nodes random weights, paths and states, ask either of them, and split them. */
+static void the_winner_that_it_names_wins(void **state)
+{
+	unsigned seed = 52, wins[3] = { 0 };
+
+	(void)state;
+	for (uint32_t run = 0; run < 48; run++) {
+		struct lab *l = cluster_new((struct shape){ .nodes = 2 + run / 4 % 2,
+							    .arbiters = 1 + 2 * (run / 2 % 2),
+							    .algorithm = run % 2 });
+		const struct health_node *named;
+		uint32_t index;
+
+		if (shape.nodes == 3)
+			power_off(l, 2);
+		for (uint32_t i = 0; i < 2; i++) {
+			feed_weight(&l->node[i].feed, (uint32_t)rand_r(&seed) % 3);
+			if (rand_r(&seed) % 4 == 0)
+				cluster_bridge(l, i, UNABLE_STANDBY);
+			if (rand_r(&seed) % 3 == 0)
+				cluster_cut(i, (uint32_t)rand_r(&seed) % shape.arbiters, NULL);
+		}
+		lab_run(l, 8000);
+		cluster_ask(l, (uint32_t)rand_r(&seed) % 2, 0);
+		named = health_winner(health_judge(&shown));
+		index = named != NULL ? named->node_id - 1 : 2;
+		cluster_ring(l, 1);
+		cluster_ring(l, 2);
+		lab_run(l, 12000);
+		if (index < 2 && (!l->node[index].arb.quorate || l->node[1 - index].arb.quorate))
+			fail_msg("run %u: node%u was named, and has not won", run, index + 1);
+		wins[index]++;
+		free(l);
+	}
+	assert_true(wins[0] >= 8 && wins[1] >= 8 && wins[2] >= 4);
+}
+
 /* It knows less, and must not claim more than it knows. */
 static void a_daemon_of_release_0_2_0(void **state)
 {
@@ -524,6 +678,7 @@ static void votes_and_self_fencing_count(void **state)
 	assert_int_equal(health_judge(&shown)->fatal_nodes, 0);
 	assert_int_equal(health_judge(&shown)->fatal_arbiters, 0);
 	shown.status.node[2].votes = 4;
+	shown.status.device_votes = 1;
 	assert_int_equal(health_judge(&shown)->fatal_nodes, 4);
 	shown.status.arb.policy.on_loss = SELF_REBOOT;
 	assert_int_equal(health_judge(&shown)->fatal_arbiters, 1);
@@ -602,6 +757,9 @@ int main(void)
 		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
 		cmocka_unit_test(all_nodes_in_standby_are_not_healthy),
 		cmocka_unit_test(fast_patient_is_for_a_pair),
+		cmocka_unit_test(after_alone_every_node_asks_for_the_undo),
+		cmocka_unit_test(an_unfinished_change_is_not_healthy),
+		cmocka_unit_test(the_winner_that_it_names_wins),
 		cmocka_unit_test(a_daemon_of_release_0_2_0),
 		cmocka_unit_test(what_it_says_it_survives_it_survives),
 		cmocka_unit_test(votes_and_self_fencing_count),

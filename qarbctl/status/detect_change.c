@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds what the commands of qarbctl have left behind: `alone`, and an unfinished change. */
+#include <errno.h>
+#include <unistd.h>
+
+#include "config/confile.h"
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/node.h"
+#include "qarbctl/status/health.h"
+
+/* returns: the node that has the votes of the device in this node's configuration, or NULL.
+ * Corosync derives the device's votes only if each node has one, so with unequal votes 0 is really
+ * 0. */
+static const struct health_node *holder_of_votes(const struct health *h)
+{
+	const struct ipc_status *s = h->s;
+	uint32_t total = 0;
+
+	if (s->device_votes != 0 || s->node_count < 2)
+		return NULL;
+	for (uint32_t i = 0; i < s->node_count; i++)
+		total += s->node[i].votes;
+	for (uint32_t i = 0; i < s->node_count; i++)
+		if (2 * s->node[i].votes > total)
+			return &h->node[i];
+	return NULL;
+}
+
+static bool read_config(struct config *c)
+{
+	static struct config_problems ignored;
+	static struct config_items items;
+	char error[CONFIG_LINE_SIZE];
+
+	ignored.count = ignored.votes = 0;
+	return confile_read(CTL_CONFIG, &items, error, sizeof(error)) == RC_OK &&
+	       config_parse(&items, c, &ignored) == RC_OK;
+}
+
+/* Another node publishes only the hash of its settings. So make the edit of `qarbctl alone` on this
+ * node's settings, and compare. */
+static bool runs_alone(const struct health *h, const struct health_node *n)
+{
+	static struct config c;
+	uint32_t total;
+
+	if (!n->peer->live || n->peer->config_hash == h->s->arb.policy.hash || !read_config(&c))
+		return false;
+	total = config_total_votes(&c);
+	for (uint32_t i = 0; i < c.nodes.count; i++)
+		if (c.nodes.node_id[i] == n->node_id)
+			c.nodes.votes[i] = total + (c.nodes.votes[i] == 0);
+	c.device_votes = 0;
+	c.policy.cold_start = COLD_START_ANY;
+	return config_hash(&c) == n->peer->config_hash;
+}
+
+static void check_alone(struct health *h)
+{
+	const struct health_node *holder = holder_of_votes(h);
+	bool saved = access(CHANGE_ALONE, F_OK) == 0;
+	/* Only root may look for the saved file. */
+	bool hidden = !saved && errno == EACCES;
+
+	if (saved || (hidden && holder != NULL && holder == h->this_node))
+		PROBLEM_RAISE(h, ALONE, .node = h->this_node);
+	else if (holder != NULL)
+		PROBLEM_RAISE(h, DEVICE_WITHOUT_VOTES, .node = h->this_node);
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (&h->node[i] != h->this_node && runs_alone(h, &h->node[i]))
+			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+}
+
+void detect_change(struct health *h)
+{
+	check_alone(h);
+	if (change_is_unfinished())
+		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
+}
