@@ -114,12 +114,12 @@ static int change_define(struct change *change, const struct conf *f)
 	return COMMAND_GO_ON;
 }
 
-static void change_find_keys(struct job *job)
+static void change_find_keys(struct job *job, const char *ssh_user)
 {
 	if (!job->flags.initialise || job->flags.back)
 		return;
 	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++)
-		job->key[i] = keys_find(&job->after.config, i);
+		job->key[i] = keys_find(&job->after.config, i, ssh_user);
 }
 
 /* Afterwards all commands have the same flags.  returns: whether all nodes are still there. */
@@ -127,7 +127,7 @@ static bool change_reach_nodes(struct change *change)
 {
 	bool runs_elsewhere = team_gather(change);
 
-	change_find_keys(&change->job);
+	change_find_keys(&change->job, change->options->ssh_user);
 	team_connect(change, !runs_elsewhere && !change->options->no_ssh);
 	return team_meet(change, false) == TEAM_DONE;
 }
@@ -263,6 +263,7 @@ int change_apply(const struct change_options *o, const struct conf *f)
 
 	memset(&change, 0, sizeof(change));
 	change.options = o;
+	ssh_check_user(o->ssh_user);
 	code = change_define(&change, f);
 	if (code != COMMAND_GO_ON)
 		return code;

@@ -8,8 +8,8 @@
 struct change_node {
 	uint32_t id;
 	const char *name;
-	const char *address; /* ring0_addr, or empty */
-	const char *host;    /* under which ssh reaches it */
+	const char *address;	/* ring0_addr, or empty */
+	struct ssh_login login; /* by which ssh has reached it */
 	/* It has dropped out: it gets no more tasks, even if it returns. It may be dead, or it may
 	 * be cut off and go on with what it had. */
 	bool lost;

@@ -6,7 +6,8 @@
 #include "config/config.h"
 
 /* Take this node's key for an arbiter, or fetch it from the witness, or end the program.
+ * in: ssh_user, as for ssh_login_to().
  * returns: a line of a key file; NULL if the arbiter needs no key, or none is known. */
-const char *keys_find(const struct config *c, uint32_t arbiter);
+const char *keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user);
 
 #endif

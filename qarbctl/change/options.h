@@ -9,24 +9,33 @@ struct change_options {
 	bool yes;
 	bool dry_run;
 	bool no_ssh;
-	bool initialise; /* initialise the arbiters even if they stay the same */
-	bool repair;	 /* do that if the file stays the same, and a node has no vote */
-	bool undo;	 /* take back an unfinished change */
-	bool reverts;	 /* the new file takes back the last change, which may be unfinished */
+	const char *ssh_user; /* NULL: as ssh_config says */
+	bool initialise;      /* initialise the arbiters even if they stay the same */
+	bool repair;	      /* do that if the file stays the same, and a node has no vote */
+	bool undo;	      /* take back an unfinished change */
+	bool reverts;	      /* the new file takes back the last change, which may be unfinished */
 	/* If set, it replaces the new file unless the routers answer on all nodes. */
 	const struct conf *without_routers;
 };
+
+/* Whether one of the following options was given. */
+static inline bool change_options_given(const struct change_options *o)
+{
+	return o->yes || o->dry_run || o->no_ssh || o->ssh_user != NULL;
+}
 
 /* The rows of a command's option table, and their help. */
 /* clang-format off */
 #define CHANGE_OPTIONS(o)                                                                          \
 	{ "yes", 'y', .flag = &(o).yes },                                                          \
 	{ "dry-run", 'n', .flag = &(o).dry_run },                                                  \
+	{ "ssh-user", 0, .text = &(o).ssh_user },                                                  \
 	{ "no-ssh", 0, .flag = &(o).no_ssh }
 /* clang-format on */
 #define CHANGE_HELP                                                                                \
 	"  -y, --yes             do not ask before the change\n"                                   \
 	"  -n, --dry-run         check and show the plan, but change nothing\n"                    \
+	"      --ssh-user=NAME   log in to the other machines as this user, and use sudo\n"        \
 	"      --no-ssh          wait until the same command runs on every other node\n"
 
 #endif

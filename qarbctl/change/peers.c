@@ -15,6 +15,8 @@
 #include "sys/clock.h"
 
 #define PEERS_GROUP "qarbctl-change"
+/* A command that works by ssh is also a member of this group. */
+#define PEERS_CLAIM "qarbctl-claim"
 
 enum { PEERS_POLL_MS = 20, PEERS_AWAIT_MS = 600000 };
 
@@ -24,6 +26,8 @@ static uint64_t self_bit, members, arrived; /* a bit for each index of a node */
 static uint32_t meeting;		    /* a digest of the change, plus 1 for each meeting */
 static uint32_t gathered;
 static bool started; /* from now on, a node that leaves the group cannot return */
+/* Set from peers_await() until the first meeting has shown that all commands take part. */
+static const struct config *awaited;
 
 static uint64_t bit_of(uint32_t node_id)
 {
@@ -73,7 +77,28 @@ static void require(cs_error_t error)
 	if (error == CS_ERR_TRY_AGAIN)
 		clock_sleep_ms(PEERS_POLL_MS);
 	else if (error != CS_OK)
-		COMMAND_FAIL(COMMAND_FAILED, "corosync does not answer (error %d)", error);
+		COMMAND_FAIL(
+			COMMAND_FAILED, "corosync does not answer (error %d): %s", error,
+			started ? "if a step has begun, the change is unfinished: run the same "
+				  "command again when all nodes are up"
+				: "nothing was changed");
+}
+
+static void join(cpg_handle_t h, const struct cpg_name *group)
+{
+	cs_error_t error;
+
+	do
+		require(error = cpg_join(h, group));
+	while (error != CS_OK);
+}
+
+/* Handle one event of the group, or sleep for a moment. */
+static void dispatch(void)
+{
+	if (awaited != NULL)
+		peers_refuse_if_claimed(awaited);
+	require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
 }
 
 bool peers_join(const struct nodelist *nodes, uint32_t *self)
@@ -81,7 +106,6 @@ bool peers_join(const struct nodelist *nodes, uint32_t *self)
 	unsigned int id;
 	cpg_callbacks_t callbacks = { deliver, regroup };
 	const struct cpg_name group = { sizeof(PEERS_GROUP) - 1, PEERS_GROUP };
-	cs_error_t error;
 
 	nodelist = nodes;
 	require(cpg_initialize(&handle, &callbacks));
@@ -90,12 +114,48 @@ bool peers_join(const struct nodelist *nodes, uint32_t *self)
 	if (self_bit == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "this node, %u, is not in " CTL_CONFIG, id);
 	*self = (uint32_t)__builtin_ctzll(self_bit);
-	do
-		require(error = cpg_join(handle, &group));
-	while (error != CS_OK);
+	join(handle, &group);
 	while ((members & self_bit) == 0)
-		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+		dispatch();
 	return members != self_bit;
+}
+
+bool peers_another_joins(uint32_t wait_ms)
+{
+	uint64_t end_ms = clock_now_ms() + wait_ms;
+
+	while (members == self_bit && clock_now_ms() < end_ms)
+		dispatch();
+	return members != self_bit;
+}
+
+/* A handle can be in only one group. This one stays open until the program ends. */
+void peers_claim(void)
+{
+	const struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
+	cpg_callbacks_t callbacks = { NULL, NULL };
+	cpg_handle_t claim;
+	cs_error_t error;
+
+	do
+		require(error = cpg_initialize(&claim, &callbacks));
+	while (error != CS_OK);
+	join(claim, &group);
+}
+
+void peers_refuse_if_claimed(const struct config *c)
+{
+	struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
+	struct cpg_address member[CPG_MEMBERS_MAX];
+	int count = CPG_MEMBERS_MAX;
+
+	if (cpg_membership_get(handle, &group, member, &count) != CS_OK || count == 0)
+		return;
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if (c->nodes.node_id[i] == member[0].nodeid)
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "a change is under way (process %u on %s): wait until it ends",
+				     member[0].pid, c->node_name[i]);
 }
 
 void peers_await(const struct config *c, uint32_t digest)
@@ -103,13 +163,14 @@ void peers_await(const struct config *c, uint32_t digest)
 	uint64_t end_ms = clock_now_ms() + PEERS_AWAIT_MS;
 
 	meeting = digest;
+	awaited = c;
 	for (uint32_t i = 0; i < c->nodes.count; i++)
 		if ((members >> i & 1) == 0)
 			(void)printf("Waiting for the same command on: %s\n", c->node_name[i]);
 	while ((uint32_t)__builtin_popcountll(members) < c->nodes.count) {
 		if (clock_now_ms() > end_ms)
 			COMMAND_FAIL(COMMAND_FAILED, "gave up waiting: nothing was changed");
-		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+		dispatch();
 	}
 	started = true;
 }
@@ -125,8 +186,9 @@ uint32_t peers_meet(uint32_t flags, uint64_t *lost)
 		require(error = cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1));
 	while (error != CS_OK);
 	while ((members & ~arrived) != 0)
-		require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+		dispatch();
 	meeting++;
+	awaited = NULL;
 	*lost |= ~members & (UINT64_MAX >> (64 - nodelist->count));
 	return gathered;
 }

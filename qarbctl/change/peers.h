@@ -8,6 +8,12 @@
 /* Join the group of the running commands, or end the program. It also acts as a lock.
  * out: self, the index of this node.  returns: whether a command runs on another node. */
 bool peers_join(const struct nodelist *nodes, uint32_t *self);
+/* returns: whether a command runs on another node, or begins to within that time. */
+bool peers_another_joins(uint32_t wait_ms);
+/* Let commands on other nodes know that this one does the work alone, and will not meet them. */
+void peers_claim(void);
+/* End the program if a command on another node has done so. */
+void peers_refuse_if_claimed(const struct config *c);
 /* Wait until the command runs on all nodes, or end the program. */
 void peers_await(const struct config *c, uint32_t digest);
 /* Wait until all commands have come as far as this one.

@@ -3,20 +3,39 @@
  * `qarbctl step RELEASE TASK NODE-ID FLAGS` does one task of a change on this node. Standard input
  * has the texts of the job. So nothing that an administrator wrote passes through ssh's shell.
  *
+ * The shell that runs it may print anything, or run another program instead. So each line of the
+ * answer has a prefix, and its last line names the task, the node and the result:
+ *
+ *   qarbctl-step-says: qarbd is not running: start it first
+ *   qarbctl-step-ends: check 2 failed
+ *
  * Tasks and flags may mean something else in another release. Every release must refuse a call
  * from another one with COMMAND_USAGE. Release 0.3.0 sends no RELEASE, and refuses a fourth word.
  */
 #include "qarbctl/change/task.h"
 
+#include <errno.h>
 #include <stdio_ext.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/number.h"
-#include "qarbctl/change/ssh.h"
 #include "sys/child.h"
 
+#define TASK_SAYS "qarbctl-step-says: "
+#define TASK_ENDS "qarbctl-step-ends: "
+
 enum { TASK_WAIT_MS = 900000 };
+/* The words of the command line. */
+enum { WORD_STEP, WORD_RELEASE, WORD_TASK, WORD_NODE_ID, WORD_FLAGS, WORD_COUNT };
+
+static const char *const result_words[] = {
+	[TASK_SUCCEEDED] = "succeeded",
+	[TASK_FAILED] = "failed",
+	[TASK_REFUSED] = "refused",
+	[TASK_OTHER_RELEASE] = "not-understood",
+};
 
 static const struct {
 	const char *word;
@@ -34,19 +53,16 @@ static enum task task_find(const char *word)
 	return TASK_NONE;
 }
 
-int step_main(int argc, char **argv)
+/* The process that does a task. */
+static int task_main(int argc, char **argv)
 {
 	static struct job job;
+	enum task task = task_find(argv[WORD_TASK]);
 	uint64_t node_id, flags;
-	enum task task;
 
-	if (argc != 5 || strcmp(argv[1], QARB_VERSION) != 0)
-		return command_refuse(COMMAND_USAGE,
-				      "step is only for qarbctl of the same release, and this node "
-				      "has " QARB_VERSION);
-	task = task_find(argv[2]);
-	if (task == TASK_NONE || !number_read(argv[3], UINT32_MAX, &node_id) ||
-	    !number_read(argv[4], UINT32_MAX, &flags))
+	(void)argc;
+	if (task == TASK_NONE || !number_read(argv[WORD_NODE_ID], UINT32_MAX, &node_id) ||
+	    !number_read(argv[WORD_FLAGS], UINT32_MAX, &flags))
 		return command_refuse(COMMAND_USAGE,
 				      "step is only for qarbctl of the same release");
 	job.node_id = (uint32_t)node_id;
@@ -68,49 +84,124 @@ static enum task_result task_result_of(int exit_code)
 	return TASK_FAILED;
 }
 
-/* in: host, NULL for this node.  out: text.  returns: as child_run(). */
-static int task_run(const struct task_call *call, const char *name, const char *host, char **text)
+static const char *task_last_line(const char *const words[], enum task_result result)
 {
-	const char *const argv[] = { "qarbctl",
-				     "step",
-				     QARB_VERSION,
-				     tasks[call->task].word,
-				     status_text("%u", call->node_id),
-				     status_text("%u", job_pack_flags(&call->job->flags)),
-				     NULL };
-	struct child_options o = { .input_fd = job_write_texts(call->job),
-				   .drop_stdout = true,
-				   .timeout_ms = TASK_WAIT_MS,
-				   .interrupt = &change_signal,
-				   .grace_ms = call->interruptible ? 0 : TASK_WAIT_MS };
+	return status_text(TASK_ENDS "%s %s %s", words[WORD_TASK], words[WORD_NODE_ID],
+			   result_words[result]);
+}
+
+int step_main(int argc, char **argv)
+{
+	const struct child_options o = { .function = task_main,
+					 .drop_stdout = true,
+					 .timeout_ms = TASK_WAIT_MS };
+	const char *const *words = (const char *const *)argv;
+	char *text, *rest;
 	int code;
 
-	if (host == NULL) {
-		o.function = step_main;
-		code = child_run(argv + 1, &o, text);
-	} else {
-		code = child_run(change_ssh(name, host, argv), &o, text);
-	}
-	(void)close(o.input_fd);
-	return code;
+	if (argc != WORD_COUNT || strcmp(words[WORD_RELEASE], QARB_VERSION) != 0)
+		return command_refuse(COMMAND_USAGE,
+				      "step is only for qarbctl of the same release, and this node "
+				      "has " QARB_VERSION);
+	code = child_run(words, &o, &text);
+	rest = text;
+	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+		if (line[0] != 0)
+			(void)printf(TASK_SAYS "%s\n", line);
+	free(text);
+	(void)puts(task_last_line(words, task_result_of(code)));
+	return code >= COMMAND_DONE && code <= COMMAND_NOT_PERMITTED ? code : COMMAND_FAILED;
+}
+
+/* out: words, the command line from "step" on, ended by NULL. */
+static void task_make_words(const struct task_call *call, const char *words[WORD_COUNT + 1])
+{
+	words[WORD_STEP] = "step";
+	words[WORD_RELEASE] = QARB_VERSION;
+	words[WORD_TASK] = tasks[call->task].word;
+	words[WORD_NODE_ID] = status_text("%u", call->node_id);
+	words[WORD_FLAGS] = status_text("%u", job_pack_flags(&call->job->flags));
+	words[WORD_COUNT] = NULL;
+}
+
+/* The caller must close input_fd. */
+static struct child_options task_make_options(const struct task_call *call)
+{
+	return (struct child_options){ .input_fd = job_write_texts(call->job),
+				       .timeout_ms = TASK_WAIT_MS,
+				       .interrupt = &change_signal,
+				       .grace_ms = call->interruptible ? 0 : TASK_WAIT_MS };
 }
 
 struct task_reply task_run_here(const struct task_call *call)
 {
+	struct child_options o = task_make_options(call);
+	const char *words[WORD_COUNT + 1];
 	struct task_reply reply;
 
-	reply.result = task_result_of(task_run(call, NULL, NULL, &reply.text));
+	o.function = task_main;
+	o.drop_stdout = true;
+	task_make_words(call, words);
+	reply.result = task_result_of(child_run(words, &o, &reply.text));
+	(void)close(o.input_fd);
 	return reply;
 }
 
-struct task_reply task_run_by_ssh(const struct task_call *call, const char *name, const char *host)
+/* out: reply, only if the output has the last line of the answer.  returns: whether it has. */
+static bool task_find_answer(const char *output, const char *const words[],
+			     struct task_reply *reply)
 {
-	struct task_reply reply;
-	int code = task_run(call, name, host, &reply.text);
+	char *rest = status_text("%s", output);
+	const char *said = "";
 
-	if (code == SSH_FAILED || code == CHILD_TIMED_OUT || code == CHILD_NOT_RUN)
-		reply.result = TASK_UNANSWERED;
-	else
-		reply.result = task_result_of(code);
-	return reply;
+	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
+		if (strncmp(line, TASK_SAYS, strlen(TASK_SAYS)) == 0)
+			said = status_text("%s%s\n", said, line + strlen(TASK_SAYS));
+		for (enum task_result r = 0; r < ARRAY_SIZE(result_words); r++) {
+			if (strcmp(line, task_last_line(words, r)) == 0) {
+				*reply = (struct task_reply){ r, strdup(said) };
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+/* in: code and output, of a call of ssh that has brought no answer. */
+static enum task_result task_explain_silence(int code, const char *output)
+{
+	if (code == CHILD_INTERRUPTED)
+		return TASK_FAILED;
+	if (code == SSH_FAILED || code < 0)
+		return TASK_UNANSWERED;
+	/* Every release refuses with this code, and in a line that begins with its name. */
+	if (code == COMMAND_USAGE && strstr(output, "qarbctl: ") != NULL)
+		return TASK_OTHER_RELEASE;
+	return TASK_NOT_RUN;
+}
+
+struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh_login *login)
+{
+	const struct child_options o = task_make_options(call);
+	const char *command[1 + WORD_COUNT + 1] = { "qarbctl" };
+	const char **words = command + 1;
+	struct task_reply reply;
+	char *output;
+	int code;
+
+	task_make_words(call, words);
+	code = child_run(ssh_command(login, command), &o, &output);
+	if (output == NULL)
+		output = strdup(status_text("ssh: %s", strerror(errno)));
+	(void)close(o.input_fd);
+	if (output == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	if (task_find_answer(output, words, &reply)) {
+		free(output);
+		return reply;
+	}
+	/* The administrator has ended the task. What the shell has printed is of no interest. */
+	if (code == CHILD_INTERRUPTED)
+		output[0] = 0;
+	return (struct task_reply){ task_explain_silence(code, output), output };
 }

@@ -4,6 +4,7 @@
 #define QARBCTL_CHANGE_TASK_H
 
 #include "qarbctl/change/job.h"
+#include "qarbctl/change/ssh.h"
 
 /* clang-format off */
 enum task {
@@ -32,7 +33,8 @@ enum task_result {
 	TASK_FAILED,
 	TASK_REFUSED,	    /* it failed because the change is unsafe */
 	TASK_OTHER_RELEASE, /* the node did not understand the call */
-	TASK_UNANSWERED,    /* the node may have done any part of the task */
+	TASK_NOT_RUN,	    /* ssh has logged in, but no answer of qarbctl came back */
+	TASK_UNANSWERED,    /* ssh has failed; the node may have done any part of the task */
 };
 
 struct task_reply {
@@ -42,8 +44,9 @@ struct task_reply {
 
 /* Do a task in a child of this process. */
 struct task_reply task_run_here(const struct task_call *call);
-/* Do a task on another node.  in: name and host, as for change_ssh(). */
-struct task_reply task_run_by_ssh(const struct task_call *call, const char *name, const char *host);
+/* Do a task on another node. Only the answer of qarbctl there counts, never the exit code of ssh.
+ * Without an answer, the text has what ssh and the shell have printed. */
+struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh_login *login);
 
 /* The part of task_check() for a new file without qarb. */
 bool task_check_leaving(const struct job *job);

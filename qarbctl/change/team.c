@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/team.h"
 
+#include <unistd.h>
+
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/transport.h"
+
+enum { TEAM_MOMENT_MS = 3000 };
 
 bool team_gather(struct change *change)
 {
@@ -23,15 +27,31 @@ bool team_gather(struct change *change)
 	return peers_join(&change->cluster.nodes, &change->self);
 }
 
+/* ssh does not reach some node. Only an administrator who is watching can start the other commands.
+ * A script that has started them at the same time needs only a moment. */
+static void team_give_up_ssh(void)
+{
+	if (isatty(STDIN_FILENO))
+		(void)puts("Either press Ctrl-C and repair the login (see --ssh-user), or run the "
+			   "same command on every other node now.");
+	else if (!peers_another_joins(TEAM_MOMENT_MS))
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "nothing was changed: repair the login (see --ssh-user), or run this "
+			     "command with --no-ssh on all nodes at once");
+}
+
 void team_connect(struct change *change, bool try_ssh)
 {
-	if (try_ssh) {
-		change->transport = &transport_ssh;
-		if (change->transport->open(change))
-			return;
-	} else {
-		(void)puts("The same command must run on every node at the same time.");
+	change->transport = &transport_ssh;
+	if (try_ssh && change->transport->open(change)) {
+		peers_claim();
+		return;
 	}
+	peers_refuse_if_claimed(&change->cluster);
+	if (try_ssh)
+		team_give_up_ssh();
+	else
+		(void)puts("The same command must run on every node at the same time.");
 	change->transport = &transport_corosync;
 	(void)change->transport->open(change);
 }
@@ -131,7 +151,7 @@ enum team_result team_do(struct change *change, enum task task, enum team_scope 
 		transport_show_reply(node, &reply);
 		if (reply.result == TASK_SUCCEEDED)
 			continue;
-		if (reply.result == TASK_UNANSWERED) {
+		if (reply.result == TASK_UNANSWERED || reply.result == TASK_NOT_RUN) {
 			node->lost = true;
 		} else {
 			failed = true;

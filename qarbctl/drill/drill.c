@@ -24,6 +24,7 @@ static const char drill_help[] =
 	"  -y, --yes            do not ask before the fault\n"
 	"  -n, --dry-run        only say what would happen\n"
 	"      --cause=SECONDS  only cause the fault, on this node, for this long\n"
+	"      --ssh-user=NAME  log in to NODE as this user, and use sudo\n"
 	"  -h, --help           print this and exit\n"
 	"\n"
 	"split and hang get a node fenced, and its services start again elsewhere.\n";
@@ -50,6 +51,7 @@ struct drill {
 	enum fault fault;
 	uint32_t node_id; /* where the fault is caused */
 	uint32_t seconds;
+	const char *ssh_user;
 	struct members hit;   /* the nodes that lose */
 	char name[NAME_SIZE]; /* of those nodes */
 	bool loses;	      /* this node is to lose its quorum */
@@ -193,12 +195,27 @@ static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_stat
 			       [SIGN_VOTE] = status_has_vote(s) }[sign];
 }
 
+/* A shell on another node may print lines of its own. They are shown only if no fault begins. */
+static bool fault_begins(FILE *from)
+{
+	const char *others = "";
+	char line[256];
+
+	while (fgets(line, sizeof(line), from) != NULL) {
+		if (strcmp(line, FAULT_BEGUN) == 0)
+			return true;
+		if (strcmp(line, "\n") != 0)
+			others = status_text("%s%s", others, line);
+	}
+	(void)fputs(others, stderr);
+	return false;
+}
+
 /* Start a process that causes the fault. in: host, NULL for this node.
  * returns: a pipe from that process, or NULL if the fault did not begin. Closing it ends the fault.
  */
 static FILE *start_fault(const struct drill *d, const char *name, const char *host)
 {
-	char line[sizeof(FAULT_BEGUN)] = "";
 	const char *cause = status_text("--cause=%u", d->seconds);
 	const char *const words[] = { "qarbctl", "drill", "--yes", cause, fault_words[d->fault],
 				      NULL };
@@ -209,17 +226,20 @@ static FILE *start_fault(const struct drill *d, const char *name, const char *ho
 	if (pipe2(ends, O_CLOEXEC) != 0 || (from = fdopen(ends[0], "r")) == NULL)
 		return NULL;
 	if (fork() == 0) {
+		struct ssh_login login;
+
 		(void)dup2(ends[1], STDOUT_FILENO);
 		(void)close(ends[0]);
 		if (host == NULL)
 			_exit(fault_cause(d->fault, d->seconds));
 		/* ssh does not notice that its reader has gone. */
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		(void)execvp("ssh", (char **)(uintptr_t)change_ssh(name, host, words));
+		login = ssh_login_to(name, host, d->ssh_user);
+		(void)execvp("ssh", (char **)(uintptr_t)ssh_command(&login, words));
 		_exit(COMMAND_FAILED);
 	}
 	(void)close(ends[1]);
-	if (fgets(line, sizeof(line), from) != NULL && strcmp(line, FAULT_BEGUN) == 0)
+	if (fault_begins(from))
 		return from;
 	(void)fclose(from);
 	return NULL;
@@ -240,7 +260,7 @@ static FILE *start_on_node(const struct drill *d, const struct ipc_status *s)
 	}
 	if (fault == NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "no fault was caused%s",
-			     here ? "" : ": without root's ssh, use --cause on that node");
+			     here ? "" : ": without ssh, use --cause on that node");
 	return fault;
 }
 
@@ -283,6 +303,7 @@ int drill_main(int argc, char **argv)
 	const struct command_option options[] = {
 		{ "yes", 'y', .flag = &o.yes },
 		{ "dry-run", 'n', .flag = &o.dry_run },
+		{ "ssh-user", 0, .text = &d.ssh_user },
 		{ "cause", 0, .number = &cause, .least = 1, .most = DRILL_SECONDS_MAX },
 		{ 0 },
 	};
@@ -293,6 +314,7 @@ int drill_main(int argc, char **argv)
 	int code;
 
 	ctl_parse(&line, &argc, &argv);
+	ssh_check_user(d.ssh_user);
 	while (d.fault < FAULT_COUNT && strcmp(argv[0], fault_words[d.fault]) != 0)
 		d.fault++;
 	if (d.fault == FAULT_COUNT || (cause != 0 && argc > 1))

@@ -289,7 +289,7 @@ int timing_main(int argc, char **argv)
 	v.profile = timing_profile(profile);
 	v.suggest = v.suggest || apply || profile != NULL || v.token_ms != 0 ||
 		    v.round_trip_ms != 0;
-	if (apply ? config != NULL || form != FORM_TEXT : o.yes || o.dry_run || o.no_ssh)
+	if (apply ? config != NULL || form != FORM_TEXT : change_options_given(&o))
 		return command_refuse(COMMAND_USAGE, "--apply excludes --config and --output-as, "
 						     "and the options of a change need it");
 	if (apply) {

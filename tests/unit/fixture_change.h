@@ -18,6 +18,7 @@
 
 #include <cmocka.h>
 
+#include "disk/blknet.h"
 #include "disk/witness.h"
 #include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
@@ -60,6 +61,14 @@ static struct mock {
 	const char *cib;		/* the configuration, or NULL */
 	bool older_release;		/* node2 has 0.3.0 */
 	uint32_t digest;		/* of the last command without ssh */
+	/* ssh to node2 and to the witnesses */
+	const char *ssh_config_user; /* NULL: root */
+	const char *ssh_user;	     /* the only one that can log in; NULL: root */
+	const char *chatter;	     /* the shell prints it before and after each command */
+	const char *forced_output;   /* a forced command prints this instead */
+	int forced_code;
+	int ssh_calls, ssh_fails_from, ssh_fails_until; /* these calls to node2 fail */
+	bool terminal, peer_joins;
 	enum mock_fault fault;
 	int fault_at, changes;	/* the fault comes before the change with this number */
 	int split_at, meetings; /* without ssh, node2 is missing from this meeting on */
@@ -84,12 +93,16 @@ void __wrap_clock_sleep_ms(uint64_t ms);
 _Noreturn void __wrap_command_exit(int exit_code);
 int __wrap_check_main(int argc, char **argv);
 bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self);
+bool __wrap_peers_another_joins(uint32_t wait_ms);
+void __wrap_peers_claim(void);
+void __wrap_peers_refuse_if_claimed(const struct config *c);
+int __wrap_isatty(int fd);
 void __wrap_peers_await(const struct config *c, uint32_t digest);
 uint32_t __wrap_peers_meet(uint32_t flags, uint64_t *lost);
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 enum rc __wrap_blkdev_open_reading(const char *path, int *fd);
-const char *__wrap_blknet_why(void);
+enum arbiter_failure __wrap_blknet_failure(void);
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
 			     const struct witness_address *a, char *why);
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
@@ -210,52 +223,110 @@ static inline int mock_count(const char *const argv[])
 	return count;
 }
 
-/* Do an action without a process of its own, which would take most of the tests' time. */
-static inline int mock_step(const char *const argv[], int input_fd, char **output)
+/* Call a function as child_run() would. A process of its own would take most of the tests' time. */
+static inline int mock_call(const char *const argv[], const struct child_options *o, char **output)
 {
-	int errors = memfd_create("errors", 0), saved = dup(STDERR_FILENO);
-	jmp_buf here;
+	int printed = memfd_create("printed", 0);
+	int saved_out = dup(STDOUT_FILENO), saved_err = dup(STDERR_FILENO);
+	jmp_buf here, *outer = mock_exit;
 
-	(void)dup2(input_fd, STDIN_FILENO);
-	(void)dup2(errors, STDERR_FILENO);
+	(void)fflush(stdout);
+	(void)dup2(o->input_fd, STDIN_FILENO);
+	(void)dup2(printed, STDERR_FILENO);
+	if (!o->drop_stdout)
+		(void)dup2(printed, STDOUT_FILENO);
 	mock_exit = &here;
 	if (setjmp(here) == 0)
-		mock_code = step_main(mock_count(argv), (char **)(uintptr_t)argv);
-	mock_exit = NULL;
-	(void)dup2(saved, STDERR_FILENO);
-	*output = calloc(1, MOCK_TEXT_SIZE);
-	(void)!pread(errors, *output, MOCK_TEXT_SIZE - 1, 0);
-	(void)close(errors);
-	(void)close(saved);
+		mock_code = o->function(mock_count(argv), (char **)(uintptr_t)argv);
+	mock_exit = outer;
+	(void)fflush(stdout);
+	(void)dup2(saved_out, STDOUT_FILENO);
+	(void)dup2(saved_err, STDERR_FILENO);
+	*output = calloc(1, 4 * MOCK_TEXT_SIZE);
+	(void)!pread(printed, *output, 4 * MOCK_TEXT_SIZE - 1, 0);
+	(void)close(printed);
+	(void)close(saved_out);
+	(void)close(saved_err);
 	return mock_code;
 }
 
-/* ssh joins the words, and a shell splits them again. */
-static inline int mock_ssh(const char *const argv[], const struct child_options *o, char **output)
+static inline int mock_answer(char **output, const char *text, int code)
 {
+	*output = strdup(text);
+	return code;
+}
+
+/* Run a command as root on the other node, or on a witness. */
+static inline int mock_remote(const char *const argv[], int input_fd, char **output)
+{
+	const struct child_options o = { .function = step_main, .input_fd = input_fd };
 	int code;
 
-	while (strcmp(*argv++, "--") != 0)
-		continue;
-	for (int i = 1; argv[i] != NULL; i++)
+	for (int i = 0; argv[i] != NULL; i++)
 		if (argv[i][0] == 0 || argv[i][strspn(argv[i], LETTERS_AND_DIGITS "/._-")] != 0)
 			mock_violate("a word for ssh would need quotes");
-	if (strcmp(argv[1], "cat") == 0) {
-		*output = strdup("lab@1:" MOCK_SECRET "\n");
-		return mock->no_witness_ssh ? 255 : 0;
-	}
-	if (mock->lost) {
-		*output = strdup("ssh: No route to host\n");
-		return 255;
-	}
-	if (mock->older_release && mock_count(argv + 2) != 4) {
-		*output = strdup("qarbctl: step is only for qarbctl of the same release\n");
-		return COMMAND_USAGE;
-	}
+	if (strcmp(argv[0], "cat") == 0)
+		return mock_answer(output, "lab@1:" MOCK_SECRET "\n", 0);
+	if (mock->older_release && mock_count(argv + 1) != 4)
+		return mock_answer(output,
+				   "qarbctl: step is only for qarbctl of the same release\n",
+				   COMMAND_USAGE);
 	mock_here = 1 - mock_here;
-	code = mock_step(argv + 2, o->input_fd, output);
+	code = mock_call(argv + 1, &o, output);
 	mock_here = 1 - mock_here;
+	if (!mock->lost)
+		return code;
+	free(*output);
+	return mock_answer(output, "Timeout, server not responding.\n", 255);
+}
+
+/* ssh joins the words, and a shell splits them again. */
+static inline int mock_shell(const char *user, const char *const argv[], int input_fd,
+			     char **output)
+{
+	const char *chatter = mock->chatter != NULL ? mock->chatter : "";
+	bool echo = strcmp(argv[0], "echo") == 0 && strcmp(argv[1], ";") == 0;
+	char *printed;
+	bool sudo;
+	int code;
+
+	if (mock->forced_output != NULL)
+		return mock_answer(output, mock->forced_output, mock->forced_code);
+	argv += echo ? 2 : 0;
+	sudo = strcmp(argv[0], "sudo") == 0 && strcmp(argv[1], "-n") == 0;
+	if (sudo == (strcmp(user, "root") == 0))
+		mock_violate("root uses sudo, or another user does not");
+	code = mock_remote(sudo ? argv + 2 : argv, input_fd, &printed);
+	if (asprintf(output, "%s%s%s%s", chatter, echo ? "\n" : "", printed, chatter) < 0)
+		abort();
+	free(printed);
 	return code;
+}
+
+static inline bool mock_ssh_connects(const char *host)
+{
+	if (host[0] == 'w')
+		return !mock->no_witness_ssh;
+	mock->ssh_calls++;
+	if (mock->ssh_calls >= mock->ssh_fails_from && mock->ssh_calls <= mock->ssh_fails_until)
+		return false;
+	return !mock->lost;
+}
+
+static inline int mock_ssh(const char *const argv[], const struct child_options *o, char **output)
+{
+	const char *user = mock->ssh_config_user != NULL ? mock->ssh_config_user : "root";
+
+	if (strcmp(argv[1], "-G") == 0)
+		return mock_answer(output, status_text("host x\nuser %s\nport 22\n", user), 0);
+	for (; strcmp(*argv, "--") != 0; argv++)
+		if (strcmp(*argv, "-l") == 0)
+			user = argv[1];
+	if (!mock_ssh_connects(argv[1]))
+		return mock_answer(output, "ssh: No route to host\n", 255);
+	if (strcmp(user, mock->ssh_user != NULL ? mock->ssh_user : "root") != 0)
+		return mock_answer(output, "Permission denied (publickey).\n", 255);
+	return mock_shell(user, argv + 2, o->input_fd, output);
 }
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
@@ -287,7 +358,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	char line[512] = "";
 
 	if (o->function != NULL)
-		return mock_step(argv, o->input_fd, output);
+		return mock_call(argv, o, output);
 	if (strcmp(argv[0], "ssh") == 0)
 		return mock_ssh(argv, o, output);
 	for (int i = 0; argv[i] != NULL; i++)
@@ -374,6 +445,27 @@ bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self)
 	(void)nodes;
 	*self = (uint32_t)mock_here;
 	return false;
+}
+
+bool __wrap_peers_another_joins(uint32_t wait_ms)
+{
+	(void)wait_ms;
+	return mock->peer_joins;
+}
+
+void __wrap_peers_claim(void)
+{
+}
+
+void __wrap_peers_refuse_if_claimed(const struct config *c)
+{
+	(void)c;
+}
+
+int __wrap_isatty(int fd)
+{
+	(void)fd;
+	return mock != NULL && mock->terminal;
 }
 
 void __wrap_peers_await(const struct config *c, uint32_t digest)
@@ -468,9 +560,9 @@ enum rc __wrap_blkdev_open_reading(const char *path, int *fd)
 	return RC_OK;
 }
 
-const char *__wrap_blknet_why(void)
+enum arbiter_failure __wrap_blknet_failure(void)
 {
-	return "no keys";
+	return FAILURE_NO_KEY;
 }
 
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,

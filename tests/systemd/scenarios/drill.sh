@@ -5,6 +5,7 @@
 drill() { on "$1" qarbctl drill --yes "${@:2}"; }
 here=$(serving) there=$(idle)
 
+step "the shells of the nodes print something" both on sh -c 'echo "printf Welcome" >/root/.bashrc'
 step "$here loses its arbiter for a while" drill "$here" arbiter
 steady
 
@@ -22,3 +23,4 @@ for fault in hang split; do
 	step "node2 boots" power_on node2
 	recovers "node1 fences node2" "node2 goes down"
 done
+step "the shells are silent again" both on rm -f /root/.bashrc
