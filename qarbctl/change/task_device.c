@@ -30,6 +30,18 @@ static bool pcs_manages_cluster(void)
 	return access(TASK_PCS_HOSTS, F_OK) == 0;
 }
 
+/* pcs starts the local node even if it knows no hosts. */
+static bool pcs_may_start_cluster(void)
+{
+	static const char *const paths[] = { "/usr/sbin/pcs", "/usr/bin/pcs",
+					     "/usr/local/sbin/pcs" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(paths); i++)
+		if (access(paths[i], X_OK) == 0)
+			return true;
+	return pcs_manages_cluster();
+}
+
 static bool is_enabled(const char *unit)
 {
 	return CHANGE_ASK("systemctl", "is-enabled", unit);
@@ -80,7 +92,7 @@ bool task_enable(const struct job *job)
 	if (is_enabled("qarb-fence-bridge") &&
 	    !CHANGE_RUN("systemctl", "start", "qarb-fence-bridge"))
 		return false;
-	if (!pcs_manages_cluster())
+	if (!pcs_may_start_cluster())
 		return true;
 	if (!standin && !install_standin())
 		return false;

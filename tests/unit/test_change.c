@@ -213,6 +213,16 @@ static void a_second_run_changes_nothing(void **state)
 	demand(setup("--yes", "witness:w3") == 0 && said("Nothing to do") && mock->changes == 0);
 }
 
+static void the_standin_is_installed_wherever_pcs_is(void **state)
+{
+	(void)state;
+	begin(two_node);
+	mock_put(1, "/usr/sbin/pcs", "");
+	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	assert_null(mock_text(0, "/etc/systemd/system/corosync-qdevice.service"));
+	assert_non_null(mock_text(1, "/etc/systemd/system/corosync-qdevice.service"));
+}
+
 static void refusals_change_nothing(void **state)
 {
 	(void)state;
@@ -525,6 +535,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(the_same_command_finishes_after_a_kill),
 		cmocka_unit_test(a_lost_node_never_leaves_two_quorums),
 		cmocka_unit_test(a_second_run_changes_nothing),
+		cmocka_unit_test(the_standin_is_installed_wherever_pcs_is),
 		cmocka_unit_test(refusals_change_nothing),
 		cmocka_unit_test(a_key_on_one_node_reaches_the_others),
 		cmocka_unit_test(a_replaced_key_comes_back_with_the_undo),
