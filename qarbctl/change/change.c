@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/course.h"
+#include "qarbctl/change/ending.h"
 #include "qarbctl/change/keys.h"
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
@@ -171,29 +172,6 @@ static bool change_check_again(struct change *change, bool maintenance)
 	return change->job.flags.back || change_check(change);
 }
 
-static int change_refuse_after_check(const struct change *change)
-{
-	return command_refuse(change->unsafe ? COMMAND_UNSAFE : COMMAND_FAILED,
-			      "a check failed: nothing was changed");
-}
-
-/* in: when, the condition for going on. */
-static int change_report_unfinished(const char *when)
-{
-	return command_refuse(COMMAND_FAILED,
-			      "%s, run the same command again to finish the change, or go back "
-			      "with 'qarbctl setup --undo'",
-			      when);
-}
-
-static int change_report_undone(const struct change *change)
-{
-	if (change->options->undo)
-		return command_refuse(COMMAND_DONE, "undone: the cluster is as it was before");
-	return command_refuse(COMMAND_FAILED, "%s: the cluster is as it was before",
-			      change->interrupted ? "interrupted" : "failed");
-}
-
 static const char *change_result(const struct job *job)
 {
 	if (job->after.device == NODE_QDEVICE)
@@ -204,27 +182,23 @@ static const char *change_result(const struct job *job)
 }
 
 /* Print the last line.  returns: the exit code. */
-static int change_report(const struct change *change, enum course_end end)
+static int change_report(struct change *change, enum course_end end)
 {
 	switch (end) {
 	case COURSE_DONE:
 		(void)puts(change_result(&change->job));
 		return COMMAND_DONE;
 	case COURSE_UNDONE:
-		return change_report_undone(change);
+		return ending_undone(change);
 	case COURSE_NODE_MISSING:
-		return change_report_unfinished("when all nodes are up");
 	case COURSE_STEP_FAILED:
-		return change_report_unfinished("when the cause is removed");
 	case COURSE_UNDO_FAILED:
-		return change_report_unfinished("the undo has failed. When the cause is removed");
 	case COURSE_NOT_STOPPED:
-		return change_report_unfinished("when all nodes are up and can stop qarbd");
+	case COURSE_NOT_CLOSED:
 	case COURSE_NO_WAY_BACK:
 		break;
 	}
-	return command_refuse(COMMAND_FAILED,
-			      "there is no way back: run the change's command again");
+	return ending_unfinished(change, end);
 }
 
 static int change_make(struct change *change, const struct conf *f)
@@ -234,21 +208,21 @@ static int change_make(struct change *change, const struct conf *f)
 	plan_choose(change);
 	maintenance = change->job.flags.maintenance;
 	if (!change_reach_nodes(change))
-		return change_refuse_after_check(change);
+		return ending_refused(change);
 	if (change_is_empty(change) && change_all_pass(change, TASK_VOTING)) {
 		(void)change_nothing_to_do();
 		return change_report(change, COURSE_DONE);
 	}
 	f = change_ask_routers(change, f);
 	if (!change_check(change))
-		return change_refuse_after_check(change);
+		return ending_refused(change);
 
 	plan_print(change, f);
 	change_confirm(change->options);
 	if (team_meet(change, false) != TEAM_DONE)
-		return command_refuse(COMMAND_FAILED, "nothing was changed");
+		return ending_refused(change);
 	if (!change_check_again(change, maintenance))
-		return change_refuse_after_check(change);
+		return ending_refused(change);
 
 	change_catch_signals();
 	if (change->options->undo)

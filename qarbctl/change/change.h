@@ -8,6 +8,7 @@
  *
  *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
  *   change.c        the checks, the question and the last line
+ *   ending.c        the last line after a failure
  *   plan.c          which steps a change needs, and what the plan shows
  *   cost.c          what the cluster gives up with the new file
  *   course.c        the order of the steps, and what follows if one fails or a node dies

@@ -62,7 +62,7 @@ static enum course_end course_close(struct change *change, enum course_end end)
 	if (!team_is_complete(change))
 		return COURSE_NODE_MISSING;
 	if (team_do(change, TASK_FORGET, ON_ALL_NODES_THIS_ONE_LAST) != TEAM_DONE)
-		return COURSE_NODE_MISSING;
+		return COURSE_NOT_CLOSED;
 	return end;
 }
 

@@ -13,6 +13,7 @@ enum course_end {
 	COURSE_STEP_FAILED,  /* a step failed when the change could no longer be undone */
 	COURSE_UNDO_FAILED,  /* a step of the way back failed */
 	COURSE_NOT_STOPPED,  /* the new device may run on some node, so the undo has not begun */
+	COURSE_NOT_CLOSED,   /* all steps are done or undone, but a node still has saved files */
 	COURSE_NO_WAY_BACK,  /* the old file cannot give a vote, so the undo has not begun */
 };
 

@@ -13,6 +13,8 @@
  * unit of that name stands in for it, and starts qarbd. */
 #define STANDIN "/etc/systemd/system/" QDEVICE ".service"
 
+enum { RELOAD_MS = 3000 };
+
 bool task_maintenance_on(const struct job *job)
 {
 	(void)job;
@@ -185,6 +187,9 @@ static const char *why_no_vote(const struct job *job)
 
 bool task_voting(const struct job *job)
 {
+	/* qarbd needs a moment to notice a reload. */
+	for (uint32_t ms = 0; ms < RELOAD_MS && why_no_vote(job) != NULL; ms += TASK_POLL_MS)
+		clock_sleep_ms(TASK_POLL_MS);
 	return why_no_vote(job) == NULL;
 }
 

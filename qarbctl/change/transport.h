@@ -25,6 +25,8 @@ struct transport {
 	bool (*meet)(struct change *change, bool failed);
 	/* Whether a split can leave commands on both sides, with one side a meeting ahead. */
 	bool sides_can_differ;
+	/* For the last line: when a member that has dropped out can take part again. */
+	const char *when_reached;
 };
 
 extern const struct transport transport_ssh, transport_corosync;

@@ -75,4 +75,5 @@ const struct transport transport_corosync = {
 	.call = corosync_call,
 	.meet = corosync_meet,
 	.sides_can_differ = true,
+	.when_reached = "On all nodes at once",
 };

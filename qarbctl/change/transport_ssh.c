@@ -147,4 +147,5 @@ const struct transport transport_ssh = {
 	.call = ssh_call,
 	.meet = ssh_meet,
 	.sides_can_differ = false,
+	.when_reached = "When ssh reaches all nodes",
 };

@@ -140,6 +140,51 @@ static void a_member_is_not_given_up_after_one_failed_call(void **state)
 	}
 }
 
+static void the_last_line_tells_a_dead_node_from_a_failed_login(void **state)
+{
+	int calls = count_calls();
+
+	(void)state;
+	for (int at = 2; at <= calls; at++) {
+		begin();
+		mock->ssh_fails_from = at;
+		mock->ssh_fails_until = 1000;
+		demand(setup("witness:w1") == COMMAND_FAILED);
+		if (mock->changes == 0)
+			demand(ended_with("node2 has dropped out: nothing was changed"));
+		else
+			demand(ended_with("unfinished: node2 has dropped out. When ssh reaches"));
+	}
+	begin();
+	mock->fault = FAULT_NODE_LOST;
+	mock->fault_at = 12;
+	demand(setup("witness:w1") == COMMAND_FAILED && !said("trying again"));
+	demand(ended_with("unfinished: node2 has dropped out. When all nodes are members"));
+}
+
+static void the_last_line_blames_no_node_for_a_failed_step(void **state)
+{
+	int changes;
+
+	(void)state;
+	(void)count_calls();
+	changes = mock->changes;
+	begin();
+	mock->fault = FAULT_FAIL;
+	mock->fault_at = changes;
+	demand(setup("witness:w1") == COMMAND_FAILED);
+	demand(ended_with("unfinished: the saved files could not be put away. When the cause"));
+}
+
+static void the_last_line_of_an_undo_says_if_the_vote_is_missing(void **state)
+{
+	(void)state;
+	(void)count_calls();
+	mock->no_vote = true;
+	demand(setup("witness:w3") == COMMAND_FAILED && said("[undo 1/"));
+	demand(ended_with("failed: the settings are as they were before, but not all nodes"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -150,6 +195,9 @@ int main(void)
 		cmocka_unit_test(a_wrong_user_is_refused),
 		cmocka_unit_test(after_a_failed_login_it_waits_only_if_the_other_commands_can_come),
 		cmocka_unit_test(a_member_is_not_given_up_after_one_failed_call),
+		cmocka_unit_test(the_last_line_tells_a_dead_node_from_a_failed_login),
+		cmocka_unit_test(the_last_line_blames_no_node_for_a_failed_step),
+		cmocka_unit_test(the_last_line_of_an_undo_says_if_the_vote_is_missing),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
