@@ -12,6 +12,7 @@ static const char check_help[] =
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  --sbd=FILE        sbd's configuration (default /etc/default/sbd, /etc/sysconfig/sbd)\n"
 	"  --output-as=FORM  text (default), xml or json\n"
+	"  --brief           one line for each finding: severity, rule, reason and remedy\n"
 	"  --list            print the rules and exit\n"
 	"  -h, --help        print this and exit\n"
 	"\n"
@@ -31,12 +32,13 @@ int check_main(int argc, char **argv)
 {
 	const char *cib = NULL, *config = NULL, *sbd = NULL, *ids[CHECK_RULES + 1] = { NULL };
 	enum command_form form = FORM_TEXT;
-	bool list = false;
+	bool list = false, brief = false;
 	const struct command_option options[] = {
 		{ .name = "cib", .text = &cib },
 		{ .name = "config", .text = &config },
 		{ .name = "sbd", .text = &sbd },
 		{ .name = "output-as", .form = &form, .allowed = "text, xml or json" },
+		{ .name = "brief", .flag = &brief },
 		{ .name = "list", .flag = &list },
 		{ .name = NULL },
 	};
@@ -47,6 +49,8 @@ int check_main(int argc, char **argv)
 
 	if (code != COMMAND_GO_ON)
 		return code;
+	if (brief && form != FORM_TEXT)
+		crm_end(COMMAND_USAGE, "--brief: only with --output-as=text");
 	for (size_t i = 0; i < CHECK_RULES; i++)
 		ids[i] = check_rules[i].id;
 	for (int i = 0; i < argc; i++)
@@ -73,7 +77,10 @@ int check_main(int argc, char **argv)
 		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))
 			check_rules[i].check(cfg, &all);
 	}
-	findings_print(&all, form);
+	if (brief)
+		findings_print_brief(&all);
+	else
+		findings_print(&all, form);
 	if (finding_count(&all, SEVERITY_ERROR) != 0)
 		return CRM_FOUND_ERROR;
 	return finding_count(&all, SEVERITY_WARNING) != 0 ? CRM_FOUND_WARNING : COMMAND_DONE;

@@ -121,6 +121,8 @@ void finding_add_ids(struct findings *all, xmlNode *const *elements);
 const char *finding_ids(const struct finding *f);
 
 size_t finding_count(const struct findings *all, enum severity severity);
+/* One line for each finding, with tabs between its severity, rule, reason and remedy. */
+void findings_print_brief(const struct findings *all);
 void findings_print(const struct findings *all, enum command_form form);
 
 #endif

@@ -67,6 +67,25 @@ static void print_text(const struct findings *all)
 		     finding_count(all, SEVERITY_WARNING), finding_count(all, SEVERITY_INFO));
 }
 
+/* A text may quote the CIB, so a control character in it must not end the field or the line. */
+static void print_field(const char *text)
+{
+	(void)putchar('\t');
+	for (; *text != 0; text++)
+		(void)putchar(g_ascii_iscntrl(*text) ? ' ' : *text);
+}
+
+void findings_print_brief(const struct findings *all)
+{
+	for (ARRAY_EACH(f, all->finding)) {
+		(void)fputs(severity_words[f->severity], stdout);
+		print_field(f->rule);
+		print_field(f->reason);
+		print_field(f->remedy);
+		(void)putchar('\n');
+	}
+}
+
 static void print_json(const struct findings *all)
 {
 	struct emit e;

@@ -215,11 +215,25 @@ static void bridge_queue_fencing(struct bridge *b, const struct bridge_seen *s)
 	b->seen[b->seen_count++] = *s;
 }
 
+/* Fencings arrive in the order of their ends, so the last one of a node counts. */
+static void bridge_note_result(struct bridge *b, uint32_t node_id, const struct fencing_seen *f)
+{
+	if (f->action == FENCE_ON || f->result == FENCING_STARTED)
+		return;
+	for (uint32_t i = 0; i < b->answer.node_count; i++) {
+		if (b->answer.node[i].node_id != node_id)
+			continue;
+		b->failed[i].node_id = f->result == FENCING_FAILED ? node_id : 0;
+		b->failed[i].at_ms = f->at_ms;
+	}
+}
+
 void bridge_take_fencing(struct bridge *b, uint64_t now_ms, const struct bridge_seen *s)
 {
 	const struct fencing_seen *f = &s->fencing;
 	uint32_t node_id = bridge_id_of(b, s->name);
 
+	bridge_note_result(b, node_id, f);
 	if (pending_update(&b->pending, now_ms, node_id, bridge_id_of(b, s->origin), f,
 			   bridge_answer_ms(b)))
 		return;
@@ -370,6 +384,8 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 	bridge_expire_pending(b, now_ms);
 	if (b->fencer && b->qarbd && now_ms >= b->history_ms) {
 		b->history_ms = UINT64_MAX;
+		/* The administrator may have cleaned up the history. */
+		memset(b->failed, 0, sizeof(b->failed));
 		a.type = BRIDGE_ASK_HISTORY;
 		a.token = ++b->token;
 		return a;
@@ -426,10 +442,25 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 	}
 }
 
+static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_report *out)
+{
+	out->quorum_ignored = b->cib.known && b->cib.quorum_ignored;
+	for (uint32_t i = 0; i < b->answer.node_count && b->cib.known && b->fencer; i++) {
+		const struct evict_node *n = &b->answer.node[i];
+		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
+
+		if (f == NULL || b->failed[i].node_id != n->node_id)
+			continue;
+		out->failed[out->failed_count] = b->failed[i];
+		out->failed[out->failed_count++].expected = !f->controller_left;
+	}
+}
+
 void bridge_make_sync(struct bridge *b, struct evict_sync *s)
 {
 	memset(s, 0, sizeof(*s));
 	bridge_report_facts(b, &s->facts);
+	bridge_report_pacemaker(b, &s->pacemaker);
 	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		struct evict_report *r;
 

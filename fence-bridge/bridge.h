@@ -122,6 +122,8 @@ struct bridge {
 	uint32_t reported_count; /* how many of `seen` were in the last sync */
 	struct bridge_seen seen[BRIDGE_SEEN_MAX];
 	struct pending_fencings pending;
+	/* By index of answer.node: the node's newest finished fencing, if that has failed. */
+	struct failed_fencing failed[NODES_MAX];
 };
 
 enum bridge_action_type {

@@ -196,6 +196,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	f->fences_off = cluster_state_says_off(&c, "fencing-action") ||
 			cluster_state_says_off(&c, "stonith-action");
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
+	f->quorum_ignored = cibvalue_is(cluster_state_property(&c, "no-quorum-policy"), "ignore");
 	timeout = cluster_state_property(&c, "fencing-timeout");
 	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
 						 : cluster_state_property(&c, "stonith-timeout"));

@@ -36,9 +36,10 @@ struct cibnode {
 struct cluster_state {
 	bool known; /* false if there is no CIB; the other fields are then invalid */
 	const char
-		*disabled; /* NULL, or a message that names the property which disables fencing */
-	bool maintenance;  /* the cluster property maintenance-mode */
-	bool fences_off;   /* Pacemaker switches a node off, and does not reboot it */
+		*disabled;   /* NULL, or a message that names the property which disables fencing */
+	bool maintenance;    /* the cluster property maintenance-mode */
+	bool quorum_ignored; /* no-quorum-policy=ignore */
+	bool fences_off;     /* Pacemaker switches a node off, and does not reboot it */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
 	uint32_t node_count;
 	struct cibnode node[NODES_MAX];

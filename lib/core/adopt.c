@@ -119,8 +119,8 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
-	return round_read_date_ms(a, io->start_ms) <
-	       s->watched_since_ms + timing_normal_takeover_ms(&newest->timings);
+	s->watch_end_ms = s->watched_since_ms + timing_normal_takeover_ms(&newest->timings);
+	return round_read_date_ms(a, io->start_ms) < s->watch_end_ms;
 }
 
 /* Was this node's slot assigned to another node after block `own` was written? The answer comes

@@ -83,6 +83,7 @@ struct arbiter {
 	uint64_t cut_off_due_ms; /* when to send the next hello that reports this arbiter as lost */
 	/* adopt.c: used until this node has taken over its slot */
 	uint64_t watched_since_ms;
+	uint64_t watch_end_ms; /* for status: when that watch ends, if the slot needs one */
 	uint64_t watched_sequence;
 	uint64_t watched_incarnation;
 	uint64_t watched_ms;  /* end of the last read that allowed the takeover; 0: none */

@@ -90,6 +90,40 @@ static enum arbiter_failure slot_failure(const struct arb *a, const struct arbit
 	return at->shows_corrupt ? FAILURE_SLOT_CORRUPT : FAILURE_NONE;
 }
 
+/* When the leader's wait ends at the latest. The leader records that only if it sets a timer. */
+static uint64_t wait_end_ms(const struct arb *a)
+{
+	uint64_t end_ms = a->leader.waiting_until_ms;
+
+	if (end_ms != 0)
+		return end_ms;
+	if (a->leader.waiting == WAIT_CLASSIFY) {
+		FOR_EACH_SLOT (i, a->leader.waiting_slots)
+			end_ms = max_u64(end_ms, a->peer[i].read ? peer_classified_ms(a, i) : 0);
+	}
+	if (a->leader.waiting == WAIT_RESTART) {
+		FOR_EACH_SLOT (i, a->round.own.value.grant.set) {
+			if (a->peer[i].starting_ms != 0)
+				end_ms = max_u64(end_ms,
+						 a->peer[i].starting_ms + a->policy.dead_ms);
+		}
+	}
+	return end_ms;
+}
+
+/* When a starting daemon has watched its slot for long enough, or 0 if it does not wait for that.
+ */
+static uint64_t adopt_at_ms(const struct arb *a, uint64_t now_ms)
+{
+	uint64_t end_ms = 0;
+
+	FOR_EACH_ARBITER (at, a) {
+		if (at->phase == DISK_ADOPTING && now_ms < at->watch_end_ms + a->policy.hold_ms)
+			end_ms = max_u64(end_ms, at->watch_end_ms);
+	}
+	return a->round.ready ? 0 : end_ms;
+}
+
 /* Report one arbiter, and with it the register and the decision, which all arbiters share. */
 static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64_t now_ms,
 			   struct disk_status *s)
@@ -126,7 +160,7 @@ static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64
 	if (a->leader.phase == LEAD_STEADY) {
 		s->waiting = a->leader.waiting;
 		s->waiting_slots = a->leader.waiting_slots;
-		s->waiting_until_ms = a->leader.waiting_until_ms;
+		s->waiting_until_ms = wait_end_ms(a);
 	}
 }
 
@@ -149,6 +183,8 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 		s->reason = REASON_COLD_START;
 	s->arbiter_count = a->policy.arbiter_count;
 	s->policy = a->policy;
+	s->adopt_at_ms = adopt_at_ms(a, now_ms);
+	s->elect_at_ms = election_due_ms(a);
 	evict_status(a, now_ms, &s->evict);
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		report_arbiter(a, &a->arbiter[i], now_ms, &s->disk[i]);

@@ -389,6 +389,8 @@ static bool poll_attempts(struct dial *d)
 			begin_handshake(d, i);
 		} else if (a->greeting && atomic_load(&a->done) && end_handshake(d, i)) {
 			d->w->nbd = a->nbd;
+			memcpy(d->w->address, d->params->hosts->address[i / 2],
+			       sizeof(d->w->address));
 			a->nbd = NULL;
 			return false;
 		}

@@ -73,6 +73,7 @@ struct witness {
 	bool heard;		      /* while connecting: a server answered, even if it refused */
 	bool rejected; /* while connecting: other credentials might have been accepted */
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
+	char address[WITNESS_ADDRESS_SIZE]; /* that the last connection was made to */
 	enum export_role role;
 	enum storage_state storage; /* as the last replies have shown it */
 	struct exchange *exchange;  /* NULL until the first request */

@@ -52,7 +52,9 @@
 	X(FAILURE_SLOT_CORRUPT, "slot-corrupt") \
 	X(FAILURE_SLOT_IN_USE, "slot-in-use") /* another daemon writes this node's slot */ \
 	X(FAILURE_SLOT_TAKEN, "slot-taken") /* this node's slot was given to another node */ \
-	X(FAILURE_NO_SLOT, "no-slot") /* the other nodes have not assigned one yet */
+	X(FAILURE_NO_SLOT, "no-slot") /* the other nodes have not assigned one yet */ \
+	/* qarbctl finds this in the durations of the last requests. */ \
+	X(FAILURE_SLOW, "slow")
 /* clang-format on */
 #define FAILURE_ID(id, word) id,
 enum arbiter_failure { ARBITER_FAILURES(FAILURE_ID) FAILURE_COUNT };

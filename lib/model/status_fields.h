@@ -96,6 +96,8 @@
 	X(METRIC, "fit", s->fitness.fit, "Whether this node has the minimum heuristics score.") \
 	X(MEMBER, 9, 8, bool, outdone) /* true only after fitness_patience_ms() */ \
 	X(METRIC, "outdone", r->outdone, "Whether this node is unfit while another node is fit.") \
+	X(MEMBER, 17, 10, uint64_t, adopt_at_ms) /* when it may take over its slot; 0: no wait */ \
+	X(MEMBER, 18, 10, uint64_t, elect_at_ms) /* when it will try to lead; 0: no wait */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], \
 	  walk_arbiters(l, r->disk, r->arbiter_count))
@@ -116,6 +118,7 @@
 	X(MEMBER, 16, 10, bool, lacks_force_gather) /* so end_consensus has no effect */ \
 	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
 	X(TEXT, 14, 9, watchdog_failure, IPCWIRE_TEXT_SIZE) /* why it is not armed, or empty */ \
+	X(NESTED, 17, 10, struct pacemaker_report pacemaker, pacemakerwire_walk(l, &r->pacemaker)) \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))
@@ -166,6 +169,9 @@
 	X(OUTPUT, "failure", FIELD_WORD(arbiter_failure_words, status_failure(s, i)), \
 	  "Why this node cannot use the arbiter. none: it can, or it is only starting to.") \
 	X(OUTPUT, "failure_text", s->disk[i].failure, "Details of the failure, as free text.") \
+	X(OUTPUT, "answer_ms", FIELD_IF(s->disk[i].answered_ms != 0, s->disk[i].answer_ms), \
+	  "Typical duration of the last three heartbeats. Null if it is not known.") \
+	X(OUTPUT, "address", s->disk[i].address, "Of a witness: the address that answered last.") \
 	X(FIELD, 2, 5, bool, shared, "False if the other nodes use a different arbiter.") \
 	X(OUTPUT, "usable", status_usable(s, i), \
 	  "Whether the arbiter is shared and a heartbeat completed within hold_ms. If not, its " \
@@ -225,7 +231,13 @@
 	X(TEXT, 8, 9, failure, IPCWIRE_WHY_SIZE) /* why it does not answer or is not open */ \
 	X(TEXT, 9, 9, key_warning, IPCWIRE_WHY_SIZE) /* why a witness's key file is not used */ \
 	X(BYTE, 10, 10, enum storage_state, storage, STORAGE_STATE_LAST) /* of a witness */ \
-	X(BYTE, 11, 10, enum arbiter_failure, failure_code, FAILURE_COUNT - 1) /* of `failure` */
+	X(BYTE, 11, 10, enum arbiter_failure, failure_code, FAILURE_COUNT - 1) /* of `failure` */ \
+	X(MEMBER, 12, 10, uint64_t, answer_ms) /* how long its recent heartbeats took */ \
+	X(MEMBER, 13, 10, uint64_t, answered_ms) /* when its last request ended; 0: none has */ \
+	X(MEMBER, 14, 10, uint64_t, write_failed_ms) /* when a write last failed; 0: none has */ \
+	X(TEXT, 15, 10, address, NAME_SIZE) /* of a witness: the one that answered last */ \
+	X(TEXT, 16, 10, dead_host, WITNESSADDR_HOST_SIZE) /* another one that fails, or empty */ \
+	X(TEXT, 17, 10, dead_host_why, IPCWIRE_WHY_SIZE)
 
 /* struct peer_status: one node, as its slot on one arbiter shows it. An arbiter that does not
  * answer has old data, so its metrics show no node as live or available. */
@@ -304,6 +316,7 @@
 	X(FIELD, 7, 5, uint32_t, attempts, "Number of requests that the fence bridge has made.") \
 	X(MEMBER, 8, 5, uint64_t, since_ms) \
 	X(OUTPUT, "age_ms", r->since_ms, "Time since the eviction was ordered or became due.") \
+	X(MEMBER, 10, 10, uint64_t, until_ms) /* when the gate opens by itself; 0: it does not */ \
 	X(MEMBER, 3, 5, uint64_t, incarnation) \
 	X(OUTPUT, "incarnation", field_id(r->incarnation), "Incarnation of the target's daemon.")
 

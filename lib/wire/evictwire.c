@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/evictwire.h"
 
-#include "wire/codec.h"
+#include "wire/pacemakerwire.h"
 
 enum { TYPE_SYNC = 1, TYPE_ANSWER };
 
@@ -55,6 +55,8 @@ static void walk_sync(struct codec *l, void *value)
 	}
 	codec_byte(l, &s->facts.unable, UNABLE_COUNT - 1);
 	codec_u32(l, &s->facts.weight);
+	if (l->version == EVICTWIRE_VERSION)
+		pacemakerwire_walk(l, &s->pacemaker);
 }
 
 static void walk_order(struct codec *l, struct evict_order *o)

@@ -18,11 +18,12 @@
 
 #include "base/rc.h"
 #include "model/evict.h"
+#include "model/pacemaker.h"
 
 enum {
 	EVICTWIRE_OLDEST = 2,	    /* release 0.1.0 */
 	EVICTWIRE_SERVING = 3,	    /* the sync has `unable` and `weight` */
-	EVICTWIRE_VERSION = 4,	    /* the answer has `follow_action` */
+	EVICTWIRE_VERSION = 4,	    /* the sync has `pacemaker`, the answer `follow_action` */
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
 	/* The id in libqb's request and response headers. */
@@ -44,6 +45,7 @@ struct evict_sync {
 	struct evict_report report[EVICT_ORDERS_MAX];
 	uint32_t fencing_count; /* fencings since the last sync that was answered */
 	struct fencing_seen fencing[EVICT_FENCINGS_MAX];
+	struct pacemaker_report pacemaker; /* only with can_follow */
 };
 
 struct evict_node {

@@ -2,6 +2,7 @@
 #include "wire/ipcwire.h"
 
 #include "model/config_key.h"
+#include "wire/pacemakerwire.h"
 
 enum { POSITION_MAX = 64 };
 

@@ -16,9 +16,11 @@
 
 #include "base/rc.h"
 #include "model/weight.h"
+#include "model/pacemaker.h"
 #include "model/status.h"
 #include "model/storage_state.h"
 #include "wire/codec.h"
+#include "wire/witnessaddr.h"
 
 /* Each release that changes a message has a new version. No release had the versions 6 and 7. */
 enum ipcwire_version {

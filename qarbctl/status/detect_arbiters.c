@@ -1,52 +1,134 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds the arbiters that members have lost, and the witnesses that cannot write. */
-#include <string.h>
+/* Finds the arbiters that members have lost and why, the witnesses that cannot write, and their
+ * dead addresses. A node knows only the cause of its own loss. */
+#include <inttypes.h>
 
 #include "qarbctl/status/health.h"
-#include "wire/witnessaddr.h"
+#include "qarbctl/timing/timing.h"
 
-/* The I/O process reports only in words that an arbiter has lost its content. */
-static bool is_emptied(const struct disk_status *state, const struct ipc_disk *d)
+/* The problem for a failure on this node, if no member reaches the arbiter and if one does.
+ * PROBLEM_NONE: the path of this node is to blame. DISK_SILENT and DISK_SLOW stand for the problems
+ * of a witness too. */
+static const struct {
+	enum problem_id lost_by_all, lost_here;
+} causes[] = {
+#define CAUSE(failure, by_all, here) [FAILURE_##failure] = { PROBLEM_##by_all, PROBLEM_##here }
+	CAUSE(NONE, DISK_SILENT, NONE),
+	CAUSE(OTHER, DISK_SILENT, NONE),
+	CAUSE(NO_NAME, WITNESS_NAME, WITNESS_NAME),
+	CAUSE(NO_ROUTE, NONE, NONE),
+	CAUSE(NO_ANSWER, DISK_SILENT, NONE),
+	CAUSE(LARGE_PACKETS, WITNESS_MTU, WITNESS_MTU),
+	CAUSE(NOT_LISTENING, WITNESS_STOPPED, NONE),
+	CAUSE(NOT_A_WITNESS, WITNESS_SETTINGS, WITNESS_SETTINGS),
+	CAUSE(TLS_DIFFERS, WITNESS_SETTINGS, WITNESS_SETTINGS),
+	CAUSE(NO_KEY, WITNESS_KEY, WITNESS_KEY),
+	CAUSE(BAD_KEY, WITNESS_KEY, WITNESS_KEY),
+	CAUSE(BAD_CERTIFICATE, WITNESS_CERTIFICATE, WITNESS_CERTIFICATE),
+	CAUSE(REFUSED, WITNESS_REFUSES, WITNESS_REFUSES),
+	CAUSE(BANNED, SAME_NODE_ID, SAME_NODE_ID),
+	CAUSE(WITNESS_STORAGE, STORAGE_FAILS, STORAGE_FAILS),
+	CAUSE(IO, DISK_SILENT, NONE),
+	CAUSE(NOT_FOUND, DISK_SILENT, NONE),
+	CAUSE(READ_ONLY, DISK_READ_ONLY, DISK_READ_ONLY),
+	CAUSE(UNSUITABLE, WRONG_DISK, WRONG_DISK),
+	CAUSE(BUSY, DISK_BUSY, DISK_BUSY),
+	CAUSE(NOT_INITIALISED, ARBITER_EMPTIED, ARBITER_NOT_SHARED),
+	CAUSE(BAD_HEADER, ARBITER_CORRUPT, ARBITER_CORRUPT),
+	CAUSE(REPLACED, ARBITER_EMPTIED, ARBITER_CHANGED),
+	CAUSE(NOT_ACCEPTED, DISK_NOT_ACCEPTED, DISK_NOT_ACCEPTED),
+	CAUSE(OTHER_CLUSTER, WRONG_DISK, ARBITER_NOT_SHARED),
+	CAUSE(SAME_LABEL, SAME_LABEL, SAME_LABEL),
+	CAUSE(SAME_DISK, WRONG_DISK, ARBITER_NOT_SHARED),
+	CAUSE(OTHER_SET, ARBITER_EMPTIED, ARBITER_OUT),
+	CAUSE(NOT_SHARED, ARBITER_NOT_SHARED, ARBITER_NOT_SHARED),
+	CAUSE(OLDER_STATE, OLDER_STATE, OLDER_STATE),
+	CAUSE(SLOT_CORRUPT, ARBITER_CORRUPT, ARBITER_CORRUPT),
+	CAUSE(SLOT_IN_USE, SAME_NODE_ID, SAME_NODE_ID),
+	CAUSE(SLOT_TAKEN, ARBITER_CHANGED, ARBITER_CHANGED),
+	CAUSE(NO_SLOT, NO_SLOT, NO_SLOT),
+	CAUSE(SLOW, DISK_SLOW, DISK_SLOW),
+};
+_Static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
+
+static bool is_reached(const struct health *h, uint32_t k)
 {
-	return state->foreign || strstr(d->failure, "no quorum disk") != NULL ||
-	       strstr(d->failure, "not the quorum disk that was used before") != NULL;
+	return (h->reached >> k & 1) != 0;
 }
 
 /* returns: why arbiter k is lost, or PROBLEM_NONE if only the paths of some nodes are to blame. */
 static enum problem_id cause_of(const struct health *h, uint32_t k)
 {
-	const struct disk_status *state = &h->s->arb.disk[k];
 	const struct ipc_disk *d = &h->s->disk[k];
-	bool reached = (h->reached >> k & 1) != 0;
+	enum arbiter_failure failure = status_failure(h->s, k);
+	enum problem_id id = is_reached(h, k) ? causes[failure].lost_here
+					      : causes[failure].lost_by_all;
 
-	if (is_emptied(state, d) && !reached && d->device[0] != 0)
-		return PROBLEM_ARBITER_EMPTIED;
-	if (state->phase == DISK_OUT)
+	/* An earlier qarbd gives no reason for this, and a remedy cannot name a missing device. */
+	if ((failure == FAILURE_OTHER && h->s->arb.disk[k].phase == DISK_OUT) ||
+	    (id == PROBLEM_ARBITER_EMPTIED && d->device[0] == 0))
 		return PROBLEM_ARBITER_OUT;
-	if (!state->shared)
-		return PROBLEM_ARBITER_NOT_SHARED;
-	if (reached)
-		return PROBLEM_NONE;
-	return witnessaddr_is(d->device) ? PROBLEM_WITNESS_SILENT : PROBLEM_DISK_SILENT;
+	if ((failure == FAILURE_NONE || failure == FAILURE_NO_ANSWER) &&
+	    health_late_write_ms(h, k) != 0)
+		return PROBLEM_WAIT_LATE_WRITE;
+	if (id == PROBLEM_DISK_SILENT && witnessaddr_is(d->device))
+		return PROBLEM_WITNESS_SILENT;
+	if (id == PROBLEM_DISK_SLOW && witnessaddr_is(d->device))
+		return PROBLEM_WITNESS_SLOW;
+	return id;
+}
+
+static const char *detail_of(const struct ipc_disk *d)
+{
+	return d->failure[0] == 0 && d->failure_code != FAILURE_NONE && d->rc != RC_OK
+		       ? rc_text(d->rc)
+		       : d->failure;
 }
 
 static void raise_cause(struct health *h, const struct health_node *n, uint32_t k,
 			enum problem_id id)
 {
-	struct problem_facts f = { .arbiters = 1U << k };
+	const struct ipc_disk *d = &h->s->disk[k];
+	struct problem_facts f = { .arbiters = 1U << k, .detail = detail_of(d) };
 
-	if (id == PROBLEM_WITNESS_SILENT || id == PROBLEM_DISK_SILENT) {
+	if (id == PROBLEM_STORAGE_FAILS && (h->without_storage >> k & 1) != 0)
+		return; /* detect_arbiters() has raised it */
+	if (id == PROBLEM_STORAGE_FAILS)
+		f.what = storage_state_text(STORAGE_FAILS);
+	if (id == PROBLEM_WITNESS_SILENT || id == PROBLEM_DISK_SILENT ||
+	    id == PROBLEM_WITNESS_STOPPED)
 		f.age_ms = n->lost_ms[k];
-		f.detail = h->s->disk[k].failure;
+	if (id == PROBLEM_ARBITER_EMPTIED)
+		f.detail = "";
+	if (id == PROBLEM_WAIT_LATE_WRITE)
+		f.left_ms = health_late_write_ms(h, k);
+	if (id == PROBLEM_WITNESS_SLOW || id == PROBLEM_DISK_SLOW) {
+		f.detail = status_text("answers take %" PRIu64 " ms, and the times allow %u",
+				       d->answer_ms, status_answer_limit_ms(h->s));
+		f.value = status_text("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
 	}
 	problem_raise(h, id, &f);
 }
 
-/* in and out: explained, the arbiters whose cause has been raised. */
+static void raise_paths(struct health *h, const struct health_node *n, uint32_t paths)
+{
+	const struct ipc_disk *d = &h->s->disk[slot_first(paths)];
+	struct problem_facts f = { .node = n,
+				   .arbiters = paths,
+				   .age_ms = n->lost_ms[slot_first(paths)],
+				   .what = witnessaddr_is(d->device) ? "network" : "storage" };
+
+	if (n == h->this_node)
+		f.detail = detail_of(d);
+	else if (witnessaddr_is(d->device)) /* its key or its name service may be to blame */
+		f.value = ", or what 'qarbctl health' names there";
+	problem_raise(h, PROBLEM_ARBITER_CUT_OFF, &f);
+}
+
+/* in and out: explained, the arbiters that all have lost, and whose cause has been raised. */
 static void check_member(struct health *h, const struct health_node *n, uint32_t *explained)
 {
-	uint32_t paths;
-	uint8_t first;
+	uint32_t paths = 0;
 
 	if (health_writes_nowhere(h, n))
 		return;
@@ -54,18 +136,27 @@ static void check_member(struct health *h, const struct health_node *n, uint32_t
 		uint8_t k = slot_first(rest);
 		enum problem_id id = cause_of(h, k);
 
-		if (id == PROBLEM_NONE)
+		if (id == PROBLEM_NONE || (n != h->this_node && is_reached(h, k))) {
+			paths |= 1U << k;
 			continue;
+		}
 		raise_cause(h, n, k, id);
-		*explained |= 1U << k;
+		if (!is_reached(h, k))
+			*explained |= 1U << k;
 	}
-	paths = n->lost & ~*explained;
-	if (paths == 0)
-		return;
-	first = slot_first(paths);
-	PROBLEM_RAISE(h, ARBITER_CUT_OFF, .node = n, .arbiters = paths, .age_ms = n->lost_ms[first],
-		      .what = witnessaddr_is(h->s->disk[first].device) ? "network" : "storage",
-		      .detail = n == h->this_node ? h->s->disk[first].failure : "");
+	if (paths != 0)
+		raise_paths(h, n, paths);
+}
+
+static void check_addresses(struct health *h)
+{
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
+		const struct ipc_disk *d = &h->s->disk[k];
+
+		if (d->dead_host[0] != 0 && status_failure(h->s, k) == FAILURE_NONE)
+			PROBLEM_RAISE(h, DEAD_ADDRESS, .node = h->this_node, .arbiters = 1U << k,
+				      .what = d->dead_host, .detail = d->dead_host_why);
+	}
 }
 
 void detect_arbiters(struct health *h)
@@ -88,4 +179,5 @@ void detect_arbiters(struct health *h)
 	for (size_t i = 0; i < ARRAY_SIZE(order); i++)
 		for (uint64_t rest = order[i]; rest != 0; rest &= rest - 1)
 			check_member(h, &h->node[slot_first(rest)], &explained);
+	check_addresses(h);
 }

@@ -18,6 +18,13 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
 	if (n->lost == 0 || n->peer->state != SLOT_RUNNING || after_ms == UINT64_MAX)
 		return "";
+	/* A node with a slow arbiter still writes, so it does not fall silent. */
+	if (n == h->this_node && status_failure(h->s, slot_first(n->lost)) == FAILURE_SLOW)
+		return "";
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (t->node_id == n->node_id && t->until_ms != 0 && !n->peer->watchdog_armed)
+			return status_text("%s will be fenced in %s", n->name,
+					   status_time(status_left(h->s, t->until_ms)));
 	if (n->peer->silent_ms < after_ms)
 		return status_text("%s will be fenced in %s", n->name,
 				   status_time(after_ms - n->peer->silent_ms));
@@ -36,18 +43,31 @@ static const char *foresee_sparing(const struct health *h)
 	return "";
 }
 
+/* The problem of a wait is often not the first one, so its countdown is repeated here. */
+static const char *foresee_decision(const struct health *h)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+
+		if (p->id == PROBLEM_WAIT_HOLDERS)
+			return status_text("the vote will be granted in %s",
+					   status_time(p->left_ms));
+		if (p->left_ms != 0 && p->arbiters == 0)
+			return status_text("qarbd will go on in %s", status_time(p->left_ms));
+	}
+	return "";
+}
+
 const char *health_foresee(const struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
-	const char *next = "";
+	const char *next;
 
 	if (status_has_vote(h->s) && !status_current(h->s))
 		return status_text("this node will lose the vote%s in %s",
 				   h->members == h->self ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
-	if (a->disk[0].waiting == WAIT_HOLDERS && status_current(h->s))
-		return status_text("the vote will be granted in %s",
-				   status_time(status_left(h->s, a->disk[0].waiting_until_ms)));
+	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);
 	return next[0] != 0 ? next : foresee_sparing(h);

@@ -6,9 +6,10 @@ const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-qu
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };
 
 static void (*const detectors[])(struct health *) = {
-	detect_nodes, detect_arbiters, detect_change, detect_fencing, detect_settings, detect_facts,
+	detect_nodes,	  detect_arbiters, detect_change,   detect_fencing,
+	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_paths };
+static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_cib };
 
 static struct health health, *const h = &health;
 
@@ -21,7 +22,9 @@ static void survey_arbiter(struct health_node *n, uint32_t k)
 
 	n->lost_ms[k] = UINT64_MAX;
 	if (n->node_id == h->s->arb.node_id) {
-		if (d->phase != DISK_ADOPTING || h->s->disk[k].failure[0] != 0)
+		if (status_failure(h->s, k) != FAILURE_NONE)
+			reach = REACH_CUT_OFF;
+		else if (d->phase != DISK_ADOPTING)
 			reach = usable || d->idle ? REACH_OK : REACH_CUT_OFF;
 		n->lost_ms[k] = d->shared ? d->beat_age_ms : UINT64_MAX;
 	} else if (p != NULL && h->r->version >= IPCWIRE_0_3) {

@@ -89,7 +89,9 @@ static void print_row(const struct health *h, uint32_t i, size_t width)
 		bool no_storage = (h->without_storage >> k & 1) != 0;
 		uint64_t ms = n->lost_ms[k];
 
-		if (lost)
+		if (n == h->this_node && status_failure(h->s, k) == FAILURE_SLOW)
+			text = "SLOW";
+		else if (lost)
 			text = ms != UINT64_MAX ? status_text("LOST %s", status_time(ms)) : "LOST";
 		else if (no_storage)
 			text = "NO STORAGE";

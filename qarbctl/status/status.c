@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl status`, and its text format. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "model/timing.h"
 #include "qarbctl/shared/ctl.h"
@@ -80,6 +81,8 @@ static void print_arbiters(const struct ipc_status *s)
 					     : "");
 		if (d->beat_age_ms != UINT64_MAX)
 			(void)printf(", last heartbeat %" PRIu64 " ms ago", d->beat_age_ms);
+		if (strchr(s->disk[i].device, ',') != NULL && s->disk[i].address[0] != 0)
+			(void)printf(", through %s", s->disk[i].address);
 		(void)printf("\n");
 		if (!shared)
 			print_grant(s, d, "    ");

@@ -7,6 +7,10 @@
 
 #include "model/timing.h"
 
+/* A slow arbiter counts as silent after so many missed answers, or after that time. A new
+ * connection alone takes six round trips. */
+enum { SLOW_ANSWERS_MISSED = 8, SLOW_SILENCE_MAX_MS = 30000 };
+
 /* All texts that were made, oldest first. */
 static struct {
 	char **text;
@@ -87,11 +91,33 @@ bool status_current(const struct ipc_status *s)
 	return arbiters_are_majority(usable, s->arb.arbiter_count);
 }
 
+uint32_t status_answer_limit_ms(const struct ipc_status *s)
+{
+	return s->arb.policy.hold_ms / 2;
+}
+
+/* Answers still come, but too late. A full line also loses packets, which looks like a wrong MTU.
+ */
+static bool answers_slowly(const struct ipc_status *s, uint32_t index)
+{
+	const struct ipc_disk *d = &s->disk[index];
+	uint64_t patience_ms = min_u64(SLOW_ANSWERS_MISSED * d->answer_ms, SLOW_SILENCE_MAX_MS);
+
+	if (d->answer_ms <= status_answer_limit_ms(s) ||
+	    s->arb.now_ms > d->answered_ms + patience_ms ||
+	    s->arb.disk[index].failure != FAILURE_NONE)
+		return false;
+	return d->failure_code == FAILURE_NONE || d->failure_code == FAILURE_NO_ANSWER ||
+	       d->failure_code == FAILURE_LARGE_PACKETS;
+}
+
 enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index)
 {
 	const struct disk_status *d = &s->arb.disk[index];
 	const struct ipc_disk *device = &s->disk[index];
 
+	if (answers_slowly(s, index))
+		return FAILURE_SLOW;
 	if (status_usable(s, index) || d->idle)
 		return FAILURE_NONE;
 	/* What the slots showed may be old while requests fail, but DISK_OUT is final. */

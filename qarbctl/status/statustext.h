@@ -24,6 +24,9 @@ const char *status_reason(enum vote_reason reason);
 bool status_usable(const struct ipc_status *s, uint32_t index);
 /* Whether a majority of the arbiters is usable. If not, the data about the nodes is old. */
 bool status_current(const struct ipc_status *s);
+/* The longest heartbeat that keeps the vote. The lease counts from the start of the last complete
+ * heartbeat, so two of them must fit into it. */
+uint32_t status_answer_limit_ms(const struct ipc_status *s);
 /* Why this node cannot use an arbiter. FAILURE_NONE if it can, or if it is still opening it. */
 enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index);
 uint64_t status_evict_after_ms(const struct ipc_response *r);

@@ -35,7 +35,10 @@ static void ipc_bridge_publish(void)
 
 static void ipc_bridge_disconnected(void)
 {
+	static const struct pacemaker_report nothing;
+
 	bridge->c = NULL;
+	LATEST_PUT(&bridge->m->pacemaker, &nothing);
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
 	ipc_bridge_publish();
 }
@@ -96,6 +99,7 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 	memcpy(r->report, s->report, s->report_count * sizeof(s->report[0]));
 	for (uint32_t i = 0; i < s->fencing_count; i++)
 		(void)fencings_add(&r->fenced, &s->fencing[i]);
+	LATEST_PUT(&bridge->m->pacemaker, &s->pacemaker);
 	ipc_bridge_publish();
 }
 

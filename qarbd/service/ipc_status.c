@@ -24,6 +24,21 @@ static void fill_fitness(const struct shm *m, struct ipc_status *s)
 					       at == 0 ? "" : ", ", states.check[i].name);
 }
 
+/* The write and the read of a heartbeat travel to a witness together. A disk gets them in turn. */
+static void fill_times(const struct shm_diskio *diskio, struct ipc_disk *d)
+{
+	uint64_t write_us = latency_typical_us(&diskio->write_latency);
+	uint64_t read_us = latency_typical_us(&diskio->read_latency);
+
+	d->read = latency_summarize(&diskio->read_latency);
+	d->write = latency_summarize(&diskio->write_latency);
+	d->answer_ms = (witnessaddr_is(d->device) ? max_u64(write_us, read_us)
+						  : write_us + read_us) /
+		       1000;
+	d->answered_ms = max_u64(diskio->write.end_ms, diskio->read.end_ms);
+	d->write_failed_ms = atomic_load(&diskio->write_failed_ms);
+}
+
 static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct arbiter_config *c,
 			 uint32_t index)
 {
@@ -35,11 +50,13 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 	(void)snprintf(d->label, sizeof(d->label), "%s", c->label);
 	(void)snprintf(d->device, sizeof(d->device), "%s", c->device);
 	d->rc = RC_NOTFOUND;
-	d->read = latency_summarize(&diskio->read_latency);
-	d->write = latency_summarize(&diskio->write_latency);
+	fill_times(diskio, d);
 	if (LATEST_GET(&diskio->trouble, &trouble) != 0) {
 		memcpy(d->failure, trouble.failure, sizeof(d->failure));
 		memcpy(d->key_warning, trouble.key_warning, sizeof(d->key_warning));
+		memcpy(d->address, trouble.address, sizeof(d->address));
+		memcpy(d->dead_host, trouble.dead_host, sizeof(d->dead_host));
+		memcpy(d->dead_host_why, trouble.dead_host_why, sizeof(d->dead_host_why));
 		d->failure_code = trouble.code;
 		d->storage = trouble.storage;
 	}
@@ -71,6 +88,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	s->config_refused = atomic_load(&m->config_refused) != 0;
 	s->gathers_since_ms = atomic_load(&m->gathers_since_ms);
 	s->lacks_force_gather = atomic_load(&m->lacks_force_gather) != 0;
+	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
 	fill_fitness(m, s);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;

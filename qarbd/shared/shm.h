@@ -80,12 +80,16 @@ struct shm_disk {
 	char label[NAME_SIZE];
 };
 
-/* Written for the status. Both texts are empty if all is well. */
+/* Written for the status. The reasons are empty if all is well. */
 struct shm_trouble {
 	char failure[IPCWIRE_WHY_SIZE];
 	char key_warning[IPCWIRE_WHY_SIZE];
 	enum storage_state storage; /* of a witness */
 	enum arbiter_failure code;  /* of `failure`, which may be empty nevertheless */
+	/* of a witness; see DEVICE_FIELDS */
+	char address[NAME_SIZE];
+	char dead_host[WITNESSADDR_HOST_SIZE];
+	char dead_host_why[IPCWIRE_WHY_SIZE];
 };
 
 struct shm_diskio {
@@ -160,6 +164,7 @@ struct shm {
 	LATEST_OF(struct weight_table, leases); /* weights of the resources on this node */
 	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
 	LATEST_OF(struct bridge_record, bridge);
+	LATEST_OF(struct pacemaker_report, pacemaker); /* for the status */
 	struct shm_logged logged;
 	QUEUE_OF(1 << 12, asks); /* struct evict_request, to the decider */
 

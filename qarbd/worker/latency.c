@@ -26,13 +26,22 @@ static uint64_t latency_top(size_t index)
 void latency_add(struct latency *l, uint64_t us)
 {
 	l->bucket[latency_bucket(us)]++;
-	l->last_us = us;
+	for (size_t i = LATENCY_RECENT - 1; i > 0; i--)
+		l->recent_us[i] = l->recent_us[i - 1];
+	l->recent_us[0] = us;
 	l->max_us = max_u64(l->max_us, us);
+}
+
+uint64_t latency_typical_us(const struct latency *l)
+{
+	uint64_t a = l->recent_us[0], b = l->recent_us[1], c = l->recent_us[2];
+
+	return max_u64(min_u64(a, b), min_u64(max_u64(a, b), c));
 }
 
 struct ipc_latency latency_summarize(const struct latency *l)
 {
-	struct ipc_latency s = { .last_us = l->last_us, .max_us = l->max_us };
+	struct ipc_latency s = { .last_us = l->recent_us[0], .max_us = l->max_us };
 	uint64_t below = 0;
 
 	for (size_t i = 0; i < LATENCY_BUCKETS; i++)

@@ -9,15 +9,17 @@
 
 #include "wire/ipcwire.h"
 
-enum { LATENCY_BUCKETS = 128 };
+enum { LATENCY_BUCKETS = 128, LATENCY_RECENT = 3 };
 
 struct latency {
-	_Atomic uint64_t last_us;
+	_Atomic uint64_t recent_us[LATENCY_RECENT]; /* the newest first */
 	_Atomic uint64_t max_us;
 	_Atomic uint64_t bucket[LATENCY_BUCKETS];
 };
 
 void latency_add(struct latency *l, uint64_t us);
+/* The median of the recent samples. One request that waited through an outage does not move it. */
+uint64_t latency_typical_us(const struct latency *l);
 struct ipc_latency latency_summarize(const struct latency *l);
 
 #endif

@@ -29,26 +29,14 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
  * session at the first request in the node's name.  returns: whether t->w can be used. */
 static bool try_key(const struct remote *r, struct rekey_trial *t, const struct credentials *c)
 {
-	struct export_name reader = { .role = EXPORT_READ };
-	struct witness_params params = { .address = &r->address,
-					 .hosts = &t->hosts,
-					 .credentials = c,
-					 .name = &reader,
-					 .timeout_ms = REKEY_TIMEOUT_MS };
+	const struct witness_params params = { .address = &r->address,
+					       .hosts = &t->hosts,
+					       .credentials = c,
+					       .name = &r->name,
+					       .timeout_ms = REKEY_TIMEOUT_MS };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
-	struct disk_header h = { 0 };
-	enum rc rc;
 
-	memcpy(reader.cluster, r->name.cluster, sizeof(reader.cluster));
-	rc = witness_connect(&t->w, &params);
-	if (rc == RC_OK)
-		rc = witness_transfer(&t->w, REQUEST_READ,
-				      (struct transfer){ head, sizeof(head), 0 }, REKEY_TIMEOUT_MS);
-	if (rc == RC_OK)
-		rc = headwire_choose(head, &h);
-	witness_close(&t->w);
-	params.name = &r->name;
-	return (rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, r->uuid, UUID_SIZE) == 0 &&
+	return remote_peek(r, &t->w, &t->hosts, c, head) &&
 	       witness_connect(&t->w, &params) == RC_OK;
 }
 

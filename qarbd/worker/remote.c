@@ -25,6 +25,7 @@ enum {
 	REMOTE_AGAIN_MAX_MS = 1000,
 	/* In a long outage, the pause is the duration of the outage divided by this number. */
 	REMOTE_AGAIN_PART = 100,
+	REMOTE_PEEK_MS = 3000,
 	REMOTE_POLL_MS = 50,
 	REMOTE_DOUBLINGS = 7,
 	REMOTE_STACK_SIZE = 1024 * 1024, /* all of it is locked in memory */
@@ -78,7 +79,9 @@ bool remote_start(struct remote *r, const char *device)
 	r->name.role = EXPORT_NODE;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	return proc_start_thread(run_resolver, &r->address, REMOTE_STACK_SIZE) &&
-	       sem_init(&r->rekey.wake, 0, 0) == 0 &&
+	       sem_init(&r->rekey.wake, 0, 0) == 0 && sem_init(&r->spare.wake, 0, 0) == 0 &&
+	       (r->address.host_count < 2 ||
+		proc_start_thread(spare_watch, r, REMOTE_STACK_SIZE)) &&
 	       (!r->address.tls || proc_start_thread(rekey_watch, r, REMOTE_STACK_SIZE));
 }
 
@@ -222,6 +225,7 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 		return RC_NOTFOUND;
 	}
 	r->failures = 0;
+	spare_connected(r);
 	rc = headwire_choose(r->head, h);
 	if (rc == RC_BADMAGIC)
 		return fail_with(r, rc, FAILURE_NOT_INITIALISED, REMOTE_NO_DISK);
@@ -230,6 +234,35 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 	if (r->uuid != NULL && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
 		return fail_with(r, RC_BADUUID, FAILURE_REPLACED, REMOTE_OTHER_DISK);
 	return rc;
+}
+
+bool remote_peek(const struct remote *r, struct witness *w, const struct witness_hosts *hosts,
+		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET])
+{
+	struct export_name reader = { .role = EXPORT_READ };
+	const struct witness_params params = { .address = &r->address,
+					       .hosts = hosts,
+					       .credentials = c,
+					       .name = &reader,
+					       .timeout_ms = REMOTE_PEEK_MS };
+	struct disk_header h = { 0 };
+	enum rc rc;
+
+	memcpy(reader.cluster, r->name.cluster, sizeof(reader.cluster));
+	rc = witness_connect(w, &params);
+	if (rc == RC_OK)
+		rc = witness_transfer(w, REQUEST_READ,
+				      (struct transfer){ head, HEADWIRE_SLOT_OFFSET, 0 },
+				      REMOTE_PEEK_MS);
+	witness_close(w);
+	if (rc != RC_OK)
+		return false;
+	rc = headwire_choose(head, &h);
+	if ((rc == RC_OK || rc == RC_PARTIAL) && memcmp(h.facts.uuid, r->uuid, UUID_SIZE) == 0)
+		return true;
+	witness_explain(w, FAILURE_REPLACED,
+			"it is another witness, which does not have this disk");
+	return false;
 }
 
 /* ---- requests ---- */
@@ -275,8 +308,10 @@ enum rc remote_do(struct remote *r, struct witness_request *request)
 
 	r->since_ms = clock_now_ms();
 	r->logged[0] = 0;
-	if (r->w.nbd != NULL)
+	if (r->w.nbd != NULL) {
 		rekey_renew(r);
+		spare_renew(r);
+	}
 	for (;;) {
 		enum rc rc = r->w.nbd != NULL ? RC_OK : connect_again(r);
 

@@ -34,6 +34,26 @@ struct rekey {
 	struct rekey_trial trial;
 };
 
+/* One look at the other hosts. It belongs to the thread while `busy` is set, else to the worker. */
+struct spare_trial {
+	atomic_bool busy;
+	bool wanted; /* the worker has not connected again since it asked */
+	char in_use[WITNESS_ADDRESS_SIZE];
+	struct credentials credentials;
+	enum arbiter_failure failure[WITNESSADDR_HOSTS_MAX]; /* out */
+	char why[WITNESSADDR_HOSTS_MAX][WITNESS_WHY_SIZE];   /* out */
+	uint8_t head[HEADWIRE_SLOT_OFFSET];
+};
+
+struct spare {
+	char dead_host[WITNESSADDR_HOST_SIZE]; /* the first one that keeps failing, or empty */
+	char why[WITNESS_WHY_SIZE];
+	uint32_t failures[WITNESSADDR_HOSTS_MAX]; /* consecutive */
+	uint64_t next_look_ms;
+	sem_t wake;
+	struct spare_trial trial;
+};
+
 struct remote {
 	/* The caller sets these, and rekey.dir and rekey.key_file. All else begins as zero. */
 	struct export_name name; /* node_id and start */
@@ -46,6 +66,7 @@ struct remote {
 
 	struct witness_address address;
 	struct rekey rekey;
+	struct spare spare;
 	struct witness w; /* the connection; w.why explains every failure */
 	/* the previous connection, while a request still waits for its reply there */
 	struct witness late;
@@ -59,7 +80,7 @@ struct remote {
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
-/* Start the threads that watch the name and the key of the witness.
+/* Start the threads that watch the name, the key and the other hosts of the witness.
  * in: device, from a validated configuration.
  * returns: false if there is not enough memory. */
 bool remote_start(struct remote *r, const char *device);
@@ -72,6 +93,12 @@ RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
  * out: request->rc, which is also RC_IO if the witness has another disk now.
  * returns: RC_OK | RC_GONE: this process must end. */
 RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *request);
+
+/* For the threads: read the header on a new connection that only reads, and close it.
+ * in: head, a buffer.  out: w, with the reason for a failure.
+ * returns: whether these addresses and credentials lead to the disk r->uuid. */
+bool remote_peek(const struct remote *r, struct witness *w, const struct witness_hosts *hosts,
+		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET]);
 
 /* What is wrong with a header that shows another disk, or none. Local disks use the same words. */
 #define REMOTE_NO_DISK "no quorum disk: see qarbctl disk init"
@@ -86,5 +113,12 @@ RC_MUST_CHECK enum rc rekey_connect(struct remote *r, struct witness_params *par
 /* Call this before each request. It replaces r->w when a new key has been accepted, and never
  * waits. */
 void rekey_renew(struct remote *r);
+
+/* From spare.c. The body of its thread.  in: the struct remote. */
+void *spare_watch(void *remote);
+/* Call this when r->w is a new connection. */
+void spare_connected(struct remote *r);
+/* Call this before each request on a connection. It updates r->spare, and never waits. */
+void spare_renew(struct remote *r);
 
 #endif

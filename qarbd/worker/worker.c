@@ -92,6 +92,11 @@ static void worker_report(void *context, enum arbiter_failure failure, const cha
 	if (w->remote != NULL) {
 		(void)snprintf(now.key_warning, sizeof(now.key_warning), "%s",
 			       w->remote->rekey.warning);
+		(void)snprintf(now.address, sizeof(now.address), "%s", w->remote->w.address);
+		(void)snprintf(now.dead_host, sizeof(now.dead_host), "%s",
+			       w->remote->spare.dead_host);
+		(void)snprintf(now.dead_host_why, sizeof(now.dead_host_why), "%s",
+			       w->remote->spare.why);
 		now.storage = w->remote->w.storage;
 		if (now.storage != w->trouble.storage)
 			worker_log_storage(w, now.storage);

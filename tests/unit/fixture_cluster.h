@@ -25,6 +25,7 @@ static struct {
 static struct path {
 	bool cut, busy;
 	const char *failure; /* as the I/O process reports it */
+	enum arbiter_failure code;
 	enum storage_state storage;
 	uint64_t since_ms;
 	struct action request;
@@ -198,6 +199,14 @@ static inline void cluster_cut(uint32_t i, uint32_t k, const char *failure)
 {
 	paths[i][k].cut = true;
 	paths[i][k].failure = failure;
+	paths[i][k].code = failure != NULL ? FAILURE_NO_ANSWER : FAILURE_NONE;
+}
+
+/* The arbiter has another disk than the one that node index i has opened. */
+static inline void cluster_replace(uint32_t i, uint32_t k)
+{
+	cluster_cut(i, k, "another disk");
+	paths[i][k].code = FAILURE_REPLACED;
 }
 
 /* Put the status of node index i into `shown`, as a daemon of this IPC version sends it. */
@@ -218,6 +227,7 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 		if (!shape.disks)
 			(void)snprintf(d->device, sizeof(d->device), "witness:w%u/web", k + 1);
 		d->storage = paths[i][k].storage;
+		d->failure_code = paths[i][k].cut ? paths[i][k].code : FAILURE_NONE;
 		if (paths[i][k].cut && paths[i][k].failure != NULL)
 			(void)snprintf(d->failure, sizeof(d->failure), "%s", paths[i][k].failure);
 	}

@@ -354,9 +354,36 @@ static void fencings_are_reported_once_and_by_number(void **state)
 	assert_int_equal(s.fencing_count, 0);
 }
 
+static void a_failure_is_reported_until_a_success_or_a_cleanup(void **state)
+{
+	static struct evict_sync s;
+
+	(void)state;
+	assert_nothing();
+	see("beta", FENCE_REBOOT, FENCING_FAILED, now_ms - 5);
+	see("beta", FENCE_REBOOT, FENCING_STARTED, now_ms);
+	see("gamma", FENCE_OFF, FENCING_FAILED, now_ms);
+	see("alpha", FENCE_ON, FENCING_FAILED, now_ms);
+	bridge.cib.node[2].controller_left = true;
+	bridge_make_sync(&bridge, &s);
+	assert_int_equal(s.pacemaker.failed_count, 2);
+	assert_int_equal(s.pacemaker.failed[0].node_id, 2);
+	assert_int_equal(s.pacemaker.failed[0].at_ms, now_ms - 5);
+	assert_true(s.pacemaker.failed[0].expected);
+	assert_false(s.pacemaker.failed[1].expected);
+	see("beta", FENCE_OFF, FENCING_DONE, now_ms);
+	bridge_make_sync(&bridge, &s);
+	assert_int_equal(s.pacemaker.failed_count, 1);
+	bridge_reread_history(&bridge);
+	assert_nothing();
+	bridge_make_sync(&bridge, &s);
+	assert_int_equal(s.pacemaker.failed_count, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(a_failure_is_reported_until_a_success_or_a_cleanup, setup),
 		cmocka_unit_test_setup(a_fencing_by_another_after_the_order_is_its_end, setup),
 		cmocka_unit_test_setup(others_fencings_that_do_not_count, setup),
 		cmocka_unit_test_setup(a_fencing_under_way_is_waited_for, setup),

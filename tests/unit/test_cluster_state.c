@@ -223,9 +223,19 @@ static void a_clean_shutdown_is_seen_in_each_of_its_stages(void **state)
 	}
 }
 
+static void only_ignore_ignores_quorum(void **state)
+{
+	(void)state;
+	read_cib(SET("a", NVPAIR("no-quorum-policy", "Ignore")), "", UP);
+	assert_true(facts.quorum_ignored);
+	read_cib(SET("a", NVPAIR("no-quorum-policy", "freeze")), "", UP);
+	assert_false(facts.quorum_ignored);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_ignore_ignores_quorum),
 		cmocka_unit_test(what_is_no_cib_is_not_known),
 		cmocka_unit_test(pacemakers_defaults),
 		cmocka_unit_test(properties_of_the_cluster),

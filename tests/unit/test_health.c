@@ -11,8 +11,6 @@
 #include "qarbctl/explain/explain.h"
 
 #define NO_ANSWER "no answer: check host and port"
-#define ANOTHER                                                                                    \
-	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
 
 /* The files of the node that is asked. */
 static struct {
@@ -230,7 +228,7 @@ static void a_witness_is_made_anew(void **state)
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
 
 	(void)state;
-	cluster_cut(0, 2, ANOTHER);
+	cluster_replace(0, 2);
 	cluster_initialise(l, 2);
 	cluster_start(l, 1, 102);
 	lab_run(l, 8000);
@@ -387,8 +385,8 @@ static void an_emptied_witness_is_replaced_only_with_all_nodes(void **state)
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
 	(void)state;
-	cluster_cut(0, 0, ANOTHER);
-	cluster_cut(1, 0, ANOTHER);
+	cluster_replace(0, 0);
+	cluster_replace(1, 0);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
 	assert_first("arbiter-emptied", "qarbctl arbiter replace w1 witness:w1/web");

@@ -76,9 +76,23 @@ static void values_beyond_the_histogram_are_kept_as_max(void **state)
 	assert_true(s.p50_us > (uint64_t)1 << 30);
 }
 
+static void one_long_request_is_not_typical(void **state)
+{
+	static const uint64_t samples[][2] = { { 10, 0 },  { 12, 10 },	 { 900, 12 },
+					       { 11, 12 }, { 800, 800 }, { 9, 11 } };
+	static struct latency recent;
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(samples); i++) {
+		latency_add(&recent, samples[i][0]);
+		assert_int_equal(latency_typical_us(&recent), samples[i][1]);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(one_long_request_is_not_typical),
 		cmocka_unit_test_setup(nothing_measured_is_nothing_reported, start),
 		cmocka_unit_test_setup(a_percentile_is_at_most_a_quarter_too_high, start),
 		cmocka_unit_test_setup(the_hundredth_is_not_in_p99_and_the_max_is_exact, start),

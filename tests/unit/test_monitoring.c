@@ -131,6 +131,7 @@ static void names_stay_text(void **state)
 	ask(l, 0, IPC_STATUS);
 	(void)snprintf(shown.status.disk[0].name, NAME_SIZE, "a|b' \"c\\%%s");
 	shown.status.arb.disk[0].shared = false;
+	shown.status.arb.disk[0].failure = FAILURE_NOT_SHARED;
 	expect(check_shown(), 2, "arbiter a/b' \"c\\%s is not shared");
 	expect(2, 2, " a_b___c__s_beat_age=");
 	assert_ptr_equal(strchr(plugin_output, '|'), strrchr(plugin_output, '|'));

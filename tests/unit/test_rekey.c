@@ -55,6 +55,19 @@ static bool warns(const char *words)
 	return strstr(remote.rekey.warning, words) != NULL;
 }
 
+static void assert_another_disk_is_noticed(void)
+{
+	static const uint8_t other[UUID_SIZE] = { 1 };
+	static uint8_t head[HEADWIRE_SLOT_OFFSET];
+	struct witness w = { 0 };
+
+	assert_true(remote_peek(&remote, &w, &remote.hosts, &remote.rekey.working, head));
+	remote.uuid = other;
+	assert_false(remote_peek(&remote, &w, &remote.hosts, &remote.rekey.working, head));
+	assert_int_equal(w.failure, FAILURE_REPLACED);
+	remote.uuid = header.facts.uuid;
+}
+
 /* The threads of a remote never end, so this is one story, and the last test that forks. */
 static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 {
@@ -71,6 +84,7 @@ static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 		assert_true(i < 5);
 	remote.uuid = header.facts.uuid;
 	first = remote.w.nbd;
+	assert_another_disk_is_noticed();
 
 	save("node/keys.psk", KEY_C);
 	BEAT_UNTIL(warns("the witness rejects this node's key"));

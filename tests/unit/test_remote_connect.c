@@ -48,6 +48,27 @@ static void one_address_that_answers_is_enough(void **state)
 	(void)close(silent);
 }
 
+static void a_dead_address_is_found_while_another_one_works(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	struct shm_trouble trouble = { .code = FAILURE_NONE };
+
+	(void)state;
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:127.0.0.1,localhost,127.0.0.3:%u/demo?tls=off", port);
+	start_with_disk(&disk);
+	for (uint64_t beat = 1; trouble.dead_host[0] == 0; beat++) {
+		assert_true(beat < PATIENCE_MS / 50);
+		submit_block(&disk, beat);
+		assert_true(ended(&shm->diskio[0].write, PATIENCE_MS));
+		(void)usleep(50000);
+		(void)LATEST_GET(&shm->diskio[0].trouble, &trouble);
+	}
+	assert_string_equal(trouble.dead_host, "127.0.0.3");
+	assert_non_null(strstr(trouble.dead_host_why, "connection refused"));
+	expect_logged("127.0.0.3: this address cannot replace the one in use");
+}
+
 static void a_host_that_nobody_knows_is_logged(void **state)
 {
 	(void)state;
@@ -253,6 +274,7 @@ int main(int argc, char **argv)
 	const struct CMUnitTest tests[] = {
 		with_witness(why_a_witness_is_not_used_is_logged_in_one_line),
 		with_witness(one_address_that_answers_is_enough),
+		with_witness(a_dead_address_is_found_while_another_one_works),
 		with_witness(a_host_that_nobody_knows_is_logged),
 		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
 		with_witness(a_name_service_that_hangs_is_logged),

@@ -498,6 +498,8 @@ void evict_status(const struct arb *a, uint64_t now_ms, struct evict_status *s)
 		item->incarnation = h->incarnation;
 		item->gate = h->gate;
 		item->since_ms = now_ms - h->since_ms;
+		if (h->gate == EVICT_GATE_SHARED_OUTAGE)
+			item->until_ms = v->back_ms + EVICT_SHARED_OUTAGE_MS;
 	}
 	poison_status(a, s);
 	loop_status(a, s);

@@ -25,6 +25,21 @@ static uint64_t leader_timeout_ms(const struct arb *a)
 	return max_u64(p->dead_ms / 2, 3 * ((uint64_t)liveness_beat_ms_max(a) + p->interval_ms));
 }
 
+uint64_t election_due_ms(const struct arb *a)
+{
+	const struct peer *leader;
+
+	if (!a->round.ready || a->leader.phase != LEAD_NONE || a->leaving)
+		return 0;
+	leader = register_leader(a);
+	if (a->leader.elect_at_ms != 0 || leader == NULL)
+		return a->leader.elect_at_ms;
+	/* A leader that is known to be live will go on, until it misses its heartbeats. */
+	if (leader->classified && a->now_ms < leader->first_end_ms + 2 * (uint64_t)a->policy.interval_ms)
+		return 0;
+	return leader->first_end_ms + leader_timeout_ms(a) + back_off_ms(a, 0);
+}
+
 void election_run(struct step *st)
 {
 	struct arb *a = st->a;

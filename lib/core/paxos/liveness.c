@@ -155,6 +155,11 @@ static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
 	return dead_ms;
 }
 
+uint64_t peer_classified_ms(const struct arb *a, uint8_t i)
+{
+	return a->peer[i].watch_ms + dead_after_ms(a, &a->peer[i]);
+}
+
 /* A reload reaches the nodes one after the other. Only a difference that lasts for dead_ms is
  * logged. */
 static void compare_config(struct step *st, struct peer *p)

@@ -22,6 +22,8 @@ bool peer_available(const struct arb *a, uint8_t i);
 uint64_t peers_that(const struct arb *a, bool (*is)(const struct arb *a, uint8_t i));
 /* Must a leader wait until it knows whether the node is live or dead? */
 bool peer_unclassified(const struct arb *a, uint8_t i);
+/* For status: when such a node will be known to be live or dead, at the latest. */
+uint64_t peer_classified_ms(const struct arb *a, uint8_t i);
 /* Does this block show that its node has no vote and wants none? This is the case if its daemon has
  * never started, has shut down, or has no corosync. */
 bool peer_stopped(const struct slot *s);
@@ -55,6 +57,8 @@ const struct agreed_state *register_confirm(struct arb *a, const struct event_io
 
 /* --- election.c */
 void election_run(struct step *st);
+/* For status: when this node will try to lead if no leader is heard, or 0. */
+uint64_t election_due_ms(const struct arb *a);
 
 /* --- slots.c */
 /* As leader: give a slot to each node of the node list that has none. */

@@ -35,7 +35,7 @@ class Admin:
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
-            (r"'qarb-witness status'", self.look_at_witness),
+            (r"boot the host of|start qarb-witness", self.look_at_witness),
             (r"repair or replace the storage", lambda h: self.repair("storage")),
             (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
             (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/shared/crmcheck.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/util.h"
+#include "cli/command.h"
+#include "sys/child.h"
+
+enum {
+	CRMCHECK_OUTPUT_SIZE = 64 * 1024,
+	CRMCHECK_FOUND_WARNING = 6, /* the exit codes of qarb-crm(8) */
+	CRMCHECK_FOUND_ERROR = 7,
+};
+
+static const char *const rules[] = {
+	"stonith-disabled", "no-quorum-ignore", "node-unfenced",       "sbd-timeout",
+	"end-consensus",    "node-names",	"infinity-preference", "workload-colocation",
+	"device-delay",	    "fencing-delay",
+};
+
+/* It is installed beside this program. The PATH of a monitoring system often lacks that place. */
+static bool find_program(char path[PATH_MAX])
+{
+	static const char name[] = "qarb-crm";
+	ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - sizeof(name));
+	char *slash = length > 0 ? memrchr(path, '/', (size_t)length) : NULL;
+
+	if (slash == NULL)
+		return false;
+	memcpy(slash + 1, name, sizeof(name));
+	return true;
+}
+
+/* in: line, of `qarb-crm check --brief`. */
+static void take_line(struct crmcheck *c, char *line)
+{
+	const char *severity = strsep(&line, "\t");
+	const char *rule = strsep(&line, "\t");
+	const char *reason = strsep(&line, "\t");
+	struct crmcheck_finding *f;
+
+	if (line == NULL || strcmp(severity, "info") == 0 || c->count == CRMCHECK_FINDINGS_MAX)
+		return;
+	f = &c->finding[c->count++];
+	f->error = strcmp(severity, "error") == 0;
+	(void)snprintf(f->rule, sizeof(f->rule), "%s", rule);
+	(void)snprintf(f->reason, sizeof(f->reason), "%s", reason);
+	(void)snprintf(f->remedy, sizeof(f->remedy), "%s", line);
+}
+
+static enum crmcheck_result result_of(int code)
+{
+	if (code == COMMAND_DONE || code == CRMCHECK_FOUND_WARNING || code == CRMCHECK_FOUND_ERROR)
+		return CRMCHECK_DONE;
+	if (code == CHILD_TIMED_OUT)
+		return CRMCHECK_TIMED_OUT;
+	return code == COMMAND_NOT_PERMITTED ? CRMCHECK_NOT_PERMITTED : CRMCHECK_FAILED;
+}
+
+void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
+{
+	const struct child_options options = { .drop_stderr = true,
+					       .output_max = CRMCHECK_OUTPUT_SIZE,
+					       .timeout_ms = timeout_ms };
+	char path[PATH_MAX], *output = NULL;
+	const char *argv[ARRAY_SIZE(rules) + 6] = { path, "check", "--brief" };
+	size_t argc = 3;
+
+	c->count = 0;
+	c->result = CRMCHECK_FAILED;
+	if (!find_program(path))
+		return;
+	if (config != NULL) {
+		argv[argc++] = "--config";
+		argv[argc++] = config;
+	}
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
+		argv[argc++] = rules[i];
+	c->result = result_of(child_run(argv, &options, &output));
+	for (char *rest = output; c->result == CRMCHECK_DONE && rest != NULL;)
+		take_line(c, strsep(&rest, "\n"));
+	free(output);
+}

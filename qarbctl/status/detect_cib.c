@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Lets `qarb-crm check` look for errors and fence delays in Pacemaker's configuration. */
+#include <string.h>
+
+#include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/status/health.h"
+#include "sys/clock.h"
+
+enum {
+	CIB_WAIT_MS = 2000,
+	CIB_KEEP_MS = 5000, /* `monitor` and `health --wait` ask each second */
+};
+
+/* Any other error is PROBLEM_CIB_ERROR, and any other warning is left out. */
+static const struct {
+	const char *rule;
+	enum problem_id problem;
+} rules[] = {
+	{ "stonith-disabled", PROBLEM_NO_FENCING },
+	{ "no-quorum-ignore", PROBLEM_QUORUM_IGNORED }, /* an earlier bridge does not report it */
+	{ "node-unfenced", PROBLEM_CIB_UNSAFE },
+	{ "sbd-timeout", PROBLEM_CIB_UNSAFE },
+	{ "end-consensus", PROBLEM_CIB_UNSAFE },
+	{ "device-delay", PROBLEM_FENCE_DELAY },
+	{ "fencing-delay", PROBLEM_FENCE_DELAY },
+};
+
+static enum problem_id problem_of(const struct crmcheck_finding *f)
+{
+	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
+		if (strcmp(rules[i].rule, f->rule) == 0)
+			return rules[i].problem;
+	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_NONE;
+}
+
+void detect_cib(struct health *h)
+{
+	static const char *const failures[] = {
+		[CRMCHECK_TIMED_OUT] = "Pacemaker's tools did not answer in time",
+		[CRMCHECK_NOT_PERMITTED] = "this user may not read it",
+		[CRMCHECK_FAILED] = "qarb-crm has failed",
+	};
+	static struct crmcheck check;
+	static uint64_t keep_until_ms;
+
+	/* In an emergency the answer must not wait for Pacemaker, and would come last anyway. */
+	if (!h->s->arb.evict.bridge || !h->s->arb.evict.known || h->verdict > HEALTH_AT_RISK)
+		return;
+	if (clock_now_ms() >= keep_until_ms) {
+		crmcheck_run(NULL, CIB_WAIT_MS, &check);
+		keep_until_ms = clock_now_ms() + CIB_KEEP_MS;
+	}
+	if (check.result != CRMCHECK_DONE)
+		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = failures[check.result]);
+	for (const struct crmcheck_finding *f = check.finding; f < check.finding + check.count;
+	     f++) {
+		const struct problem_facts facts = { .what = f->reason, .value = f->remedy };
+
+		if (problem_of(f) != PROBLEM_NONE)
+			problem_raise(h, problem_of(f), &facts);
+	}
+}

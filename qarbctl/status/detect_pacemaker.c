@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds, in the report of the fence bridge, that Pacemaker ignores quorum or cannot fence. */
+#include "qarbctl/status/health.h"
+
+/* Does Pacemaker wait for this fencing? A failure from before the node fell silent belongs to an
+ * earlier loss of that node. */
+static bool blocks_recovery(const struct health *h, uint32_t i, const struct failed_fencing *f)
+{
+	const struct peer_status *p = h->node[i].peer;
+
+	if ((h->missing & slot_bit(i)) == 0 || !f->expected || !h->s->arb.quorate ||
+	    !h->s->arb.evict.fencing_enabled)
+		return false;
+	return p->live || p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
+}
+
+static void check_fencing(struct health *h, const struct failed_fencing *f)
+{
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		if (h->node[i].node_id != f->node_id)
+			continue;
+		if (blocks_recovery(h, i, f))
+			PROBLEM_RAISE(h, FENCING_FAILS, .node = &h->node[i]);
+		else
+			PROBLEM_RAISE(h, FENCING_FAILED, .node = &h->node[i]);
+	}
+}
+
+void detect_pacemaker(struct health *h)
+{
+	const struct pacemaker_report *p = &h->s->pacemaker;
+
+	if (p->quorum_ignored)
+		PROBLEM_RAISE(h, QUORUM_IGNORED, 0);
+	for (uint32_t i = 0; i < p->failed_count; i++)
+		check_fencing(h, &p->failed[i]);
+}

@@ -1,0 +1,447 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` names the cause: of a lost arbiter, of a wait, and of what Pacemaker would do.
+ */
+#include "fixture_cluster.h"
+#include "qarbctl/status/health.h"
+#include "sys/child.h"
+
+static const struct shape pair = { .nodes = 2, .arbiters = 1 };
+
+static const struct problem *find(const struct health *h, const char *code)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		if (strcmp(problem_types[h->problems[i]->id].code, code) == 0)
+			return h->problems[i];
+	return NULL;
+}
+
+static const struct health *assert_first(const char *code, const char *remedy)
+{
+	const struct health *h = health_judge(&shown);
+
+	assert_int_not_equal(h->problem_count, 0);
+	assert_string_equal(problem_types[h->problems[0]->id].code, code);
+	if (strstr(h->problems[0]->remedy.text, remedy) == NULL)
+		fail_msg("the remedy of %s is: %s", code, h->problems[0]->remedy.text);
+	return h;
+}
+
+static void assert_healthy(void)
+{
+	assert_string_equal(health_judge(&shown)->problem, "");
+}
+
+/* ---- arbiters ---- */
+
+static void the_remedy_follows_the_code_and_not_the_text(void **state)
+{
+	static const struct {
+		enum arbiter_failure failure;
+		const char *here, *remedy_here, *all, *remedy_all;
+	} cases[] = {
+		{ FAILURE_NO_KEY, "witness-key", "key", "witness-key", "qarb-witness add" },
+		{ FAILURE_BAD_KEY, "witness-key", "key", "witness-key", "qarb-witness add" },
+		{ FAILURE_NO_NAME, "witness-name", "name service", "witness-name", "name service" },
+		{ FAILURE_LARGE_PACKETS, "witness-mtu", "MTU", "witness-mtu", "MTU" },
+		{ FAILURE_NO_ROUTE, "arbiter-cut-off", "on node1", "arbiter-cut-off", "on node1" },
+		{ FAILURE_NO_ANSWER, "arbiter-cut-off", "path", "witness-silent", "boot the host" },
+		{ FAILURE_NOT_LISTENING, "arbiter-cut-off", "path", "witness-stopped", "start" },
+		{ FAILURE_REPLACED, "arbiter-changed", "restart qarbd", "arbiter-emptied",
+		  "replace" },
+		{ FAILURE_NOT_INITIALISED, "not-shared", "UUID", "arbiter-emptied", "replace" },
+		{ FAILURE_BANNED, "same-node-id", "restart qarbd", "same-node-id",
+		  "restart qarbd" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct lab *l = cluster_new(pair);
+
+		cluster_cut(0, 0, "no quorum disk: keystone");
+		paths[0][0].code = cases[i].failure;
+		lab_run(l, 5000);
+		cluster_ask(l, 0, 0);
+		assert_first(cases[i].here, cases[i].remedy_here);
+		/* The other node cannot know the cause, and must not guess it. */
+		cluster_ask(l, 1, 0);
+		assert_first("arbiter-cut-off", "or what 'qarbctl health' names there");
+		cluster_cut(1, 0, NULL);
+		lab_run(l, 5000);
+		cluster_ask(l, 0, 0);
+		assert_first(cases[i].all, cases[i].remedy_all);
+		free(l);
+	}
+}
+
+static void every_failure_is_a_problem_of_its_arbiter(void **state)
+{
+	(void)state;
+	for (uint32_t cut = 1; cut <= 2; cut++) {
+		struct lab *l = cluster_new(pair);
+
+		for (uint32_t i = 0; i < cut; i++)
+			cluster_cut(i, 0, "why");
+		lab_run(l, 5000);
+		for (enum arbiter_failure f = FAILURE_OTHER; f < FAILURE_COUNT; f++) {
+			paths[0][0].code = f;
+			cluster_ask(l, 0, 0);
+			assert_int_equal(health_judge(&shown)->verdict, HEALTH_UNPROTECTED);
+			assert_int_equal(health_judge(&shown)->problems[0]->arbiters, 1);
+		}
+		free(l);
+	}
+}
+
+static void an_earlier_daemon_still_shows_an_emptied_witness(void **state)
+{
+	static const char *const texts[] = {
+		"no quorum disk: see qarbctl disk init",
+		"this is not the quorum disk that was used before, so it is ignored until qarbd "
+		"restarts",
+		"host w1: no such name",
+	};
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_cut(0, 0, NULL);
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 5000);
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		cluster_cut(0, 0, texts[i]);
+		cluster_ask(l, 0, IPCWIRE_0_3);
+		assert_first(i < 2 ? "arbiter-emptied" : "witness-silent", "w1");
+	}
+	free(l);
+}
+
+static void a_witness_that_was_set_back_is_not_called_silent(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	struct slot_read before = arbiters[0].slot[1];
+
+	(void)state;
+	lab_run(l, 2000);
+	l->node[1].up = false;
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	arbiters[0].slot[1] = before;
+	lab_run(l, 35000);
+	cluster_ask(l, 0, 0);
+	assert_first("older-state", "systemctl restart qarbd");
+	cluster_start(l, 0, 101);
+	lab_run(l, 15000);
+	assert_true(l->node[0].arb.quorate);
+	free(l);
+}
+
+static void answer_in(struct lab *l, uint64_t answer_ms, uint64_t ago_ms)
+{
+	cluster_ask(l, 0, 0);
+	shown.status.disk[0].answer_ms = answer_ms;
+	shown.status.disk[0].answered_ms = l->now_ms - ago_ms;
+}
+
+static void a_slow_line_is_named_with_its_numbers(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	assert_int_equal(l->policy.hold_ms, 1125);
+	answer_in(l, 562, 0);
+	assert_healthy();
+	/* The verdict does not come and go with the vote. */
+	answer_in(l, 600, 0);
+	h = assert_first("witness-slow", "--round-trip=600");
+	assert_int_equal(h->fatal_nodes, 2);
+	cluster_cut(0, 0, "no answer in time: small packets arrive, but large ones are lost");
+	paths[0][0].code = FAILURE_LARGE_PACKETS;
+	lab_run(l, 15000);
+	answer_in(l, 1150, 1000);
+	h = assert_first("witness-slow", "--round-trip=1150");
+	assert_non_null(strstr(h->problem, "answers take 1150 ms, and the times allow 562"));
+	answer_in(l, 1150, 10000);
+	assert_first("witness-mtu", "MTU");
+	free(l);
+}
+
+static void a_slow_disk_announces_no_eviction(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+
+	(void)state;
+	answer_in(l, 900, 0);
+	assert_string_equal(assert_first("disk-slow", "storage")->next, "");
+	free(l);
+}
+
+static void a_dead_second_address_is_a_risk(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	(void)snprintf(shown.status.disk[0].dead_host, WITNESSADDR_HOST_SIZE, "spare");
+	assert_int_equal(assert_first("dead-address", "to spare")->verdict, HEALTH_AT_RISK);
+	free(l);
+}
+
+/* ---- waits ---- */
+
+/* Run until node 1 has quorum. Each wait that it shows must be over when it said.
+ * returns: the waits, one bit each, counted from PROBLEM_WAIT_LATE_WRITE. */
+static uint32_t follow_waits(struct lab *l)
+{
+	uint64_t end_ms[PROBLEM_COUNT] = { 0 };
+	uint32_t seen = 0, unexplained_ms = 0;
+
+	for (uint32_t t = 0; !l->node[0].arb.quorate; t++) {
+		const struct health *h;
+		bool waits = false;
+
+		assert_true(t < 3000);
+		lab_run(l, 10);
+		cluster_ask(l, 0, 0);
+		h = health_judge(&shown);
+		for (uint32_t i = 0; i < h->problem_count; i++) {
+			const struct problem *p = h->problems[i];
+
+			if (p->left_ms == 0)
+				continue;
+			if (end_ms[p->id] == 0)
+				end_ms[p->id] = l->now_ms + p->left_ms;
+			assert_true(l->now_ms <= end_ms[p->id] + l->policy.interval_ms + 10);
+			assert_non_null(strstr(h->next, status_time(p->left_ms)));
+			seen |= 1U << (p->id - PROBLEM_WAIT_LATE_WRITE);
+			waits = true;
+		}
+		unexplained_ms += waits ? 0 : 10;
+	}
+	/* The rest is the rounds between the waits. */
+	assert_in_range(unexplained_ms, 0, 300);
+	return seen;
+}
+
+#define WAIT_BIT(name) (1U << (PROBLEM_WAIT_##name - PROBLEM_WAIT_LATE_WRITE))
+
+static void each_wait_after_a_power_cut_has_its_countdown(void **state)
+{
+	const uint32_t expected = WAIT_BIT(OWN_SLOT) | WAIT_BIT(ELECTION) | WAIT_BIT(CLASSIFY) | WAIT_BIT(HOLDERS);
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	l->node[1].up = false;
+	cluster_start(l, 0, 111);
+	cluster_ring(l, 1);
+	assert_int_equal(follow_waits(l) & expected, expected);
+	free(l);
+}
+
+static void the_wait_after_a_failed_write_is_no_silent_disk(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+
+	(void)state;
+	cluster_cut(0, 0, NULL);
+	lab_run(l, 2000);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.policy.late_ms = 30000;
+	shown.status.disk[0].write_failed_ms = l->now_ms - 2000;
+	assert_non_null(find(health_judge(&shown), "wait-late-write"));
+	assert_first("wait-late-write", "wait for 28 s");
+	free(l);
+}
+
+static void the_grace_after_a_shared_outage_has_its_countdown(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+
+	(void)state;
+	lab_run(l, 10000);
+	cluster_cut(0, 0, NULL);
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 40000);
+	paths[0][0].cut = false;
+	lab_run(l, 200500);
+	cluster_ask(l, 0, 0);
+	assert_string_equal(health_judge(&shown)->next, "node2 will be fenced in 99 s");
+	assert_int_equal(l->node[0].orders, 0);
+	lab_run(l, 102000);
+	assert_int_equal(l->node[0].orders, 1);
+	free(l);
+}
+
+/* ---- Pacemaker ---- */
+
+static void with_quorum_ignored_no_winner_is_named(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.pacemaker.quorum_ignored = true;
+	h = assert_first("quorum-ignored", "crm_attribute --name no-quorum-policy --delete");
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_false(h->survives_split);
+	assert_null(health_winner(h));
+	free(l);
+}
+
+static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
+{
+	cluster_ask(l, 0, 0);
+	shown.status.pacemaker = (struct pacemaker_report){
+		.failed_count = 1, .failed = { { 2, expected, l->now_ms - ago_ms } }
+	};
+}
+
+static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	fencing_failed(l, 1000, true);
+	assert_first("fencing-failed", "stonith_admin --cleanup --history node2");
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	/* No script may confirm a fencing: only a person can know that the node is off. */
+	assert_int_equal(assert_first("fencing-fails", "stonith_admin --confirm node2")
+				 ->problems[0]
+				 ->remedy.argc,
+			 0);
+	fencing_failed(l, 1000, false);
+	assert_non_null(find(assert_first("node-down", "boot"), "fencing-failed"));
+	fencing_failed(l, 16000, true);
+	assert_first("node-down", "boot");
+	free(l);
+}
+
+static struct {
+	int code;
+	const char *output;
+	uint32_t runs;
+	char rules[2048];
+	uint64_t now_ms;
+} crm;
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
+uint64_t __wrap_clock_now_ms(void);
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	assert_string_equal(strrchr(argv[0], '/'), "/qarb-crm");
+	assert_in_range(o->timeout_ms, 1, 2000);
+	crm.runs++;
+	for (crm.rules[0] = 0; *argv != NULL; argv++)
+		(void)snprintf(strchr(crm.rules, 0), 64, " %.60s ", *argv);
+	*output = strdup(crm.output);
+	return crm.code;
+}
+
+uint64_t __wrap_clock_now_ms(void)
+{
+	return crm.now_ms;
+}
+
+static const struct health *examine(int code, const char *output)
+{
+	crm.code = code;
+	crm.output = output;
+	crm.now_ms += 60000;
+	return health_examine(&shown);
+}
+
+static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_int_equal(examine(0, "")->problem_count, 0);
+	h = examine(7, "warning\tdevice-delay\ta delay\tremove it\n"
+		       "warning\tinfinity-preference\tonly a warning\tnone\n"
+		       "error\tnode-unfenced\tno device can fence {node} %s\tadd one\n"
+		       "error\tnode-names\n\nerror");
+	assert_int_equal(h->problem_count, 2);
+	assert_string_equal(h->problem, "no device can fence {node} %s");
+	assert_string_equal(h->advice, "add one");
+	assert_int_equal(h->fatal_nodes, h->members);
+	h = examine(6, "warning\tdevice-delay\ta delay\tremove it\n");
+	assert_int_equal(h->verdict, HEALTH_HEALTHY);
+	assert_non_null(find(h, "fence-delay"));
+	assert_int_equal(examine(7, "error\tnode-names\ta\tb\n")->verdict, HEALTH_AT_RISK);
+	assert_non_null(find(examine(7, "error\tno-quorum-ignore\ta\tb\n"), "quorum-ignored"));
+	free(l);
+}
+
+static void every_rule_that_can_find_an_error_is_run(void **state)
+{
+	FILE *table = fopen("crm-snippets/rules/rules.h", "re");
+	struct lab *l = cluster_new(pair);
+	char line[256], rule[64], severity[16];
+	uint32_t count = 0;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	(void)examine(0, "");
+	assert_non_null(table);
+	while (fgets(line, sizeof(line), table) != NULL) {
+		if (sscanf(line, " X(%*[^,], \"%63[^\"]\", SEVERITY_%15[A-Z]", rule, severity) !=
+			    2 ||
+		    strcmp(severity, "ERROR") != 0)
+			continue;
+		assert_non_null(strstr(crm.rules, status_text(" %s ", rule)));
+		count++;
+	}
+	assert_int_not_equal(count, 0);
+	assert_int_equal(fclose(table), 0);
+	free(l);
+}
+
+static void health_does_not_wait_for_pacemaker(void **state)
+{
+	static const int codes[] = { CHILD_TIMED_OUT, CHILD_NOT_RUN, COMMAND_NOT_PERMITTED };
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(codes); i++)
+		assert_non_null(find(examine(codes[i], ""), "cib-unchecked"));
+	crm.runs = 0;
+	crm.now_ms += 1000;
+	assert_non_null(find(health_examine(&shown), "cib-unchecked"));
+	cluster_cut(0, 0, NULL);
+	lab_run(l, 5000);
+	cluster_ask(l, 0, 0);
+	(void)examine(0, "");
+	assert_int_equal(crm.runs, 0);
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_remedy_follows_the_code_and_not_the_text),
+		cmocka_unit_test(every_failure_is_a_problem_of_its_arbiter),
+		cmocka_unit_test(an_earlier_daemon_still_shows_an_emptied_witness),
+		cmocka_unit_test(a_witness_that_was_set_back_is_not_called_silent),
+		cmocka_unit_test(a_slow_line_is_named_with_its_numbers),
+		cmocka_unit_test(a_slow_disk_announces_no_eviction),
+		cmocka_unit_test(a_dead_second_address_is_a_risk),
+		cmocka_unit_test(each_wait_after_a_power_cut_has_its_countdown),
+		cmocka_unit_test(the_wait_after_a_failed_write_is_no_silent_disk),
+		cmocka_unit_test(the_grace_after_a_shared_outage_has_its_countdown),
+		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
+		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
+		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
+		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
+		cmocka_unit_test(health_does_not_wait_for_pacemaker),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
