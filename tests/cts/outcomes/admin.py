@@ -2,17 +2,20 @@
 """An administrator who knows nothing about qarb, and does literally what the line `do:` of `qarbctl health` says."""
 from __future__ import annotations
 
+import itertools
 import re
 import shlex
 import time
 from typing import Callable
 
 from cluster import wait
+from install import WITNESS_STATE
 from outcome import Health
 from world import CUTS, World
 
 CALM_SECONDS = 4  # an advice counts when it has been the same for this long
 PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
+START_SECONDS = 15  # for a node that was started to be noticed
 MOST_STEPS = 7
 
 
@@ -35,7 +38,10 @@ class Admin:
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
-            (r"boot the host of|start qarb-witness", self.look_at_witness),
+            (r"boot the host of|start qarb-witness|'qarb-witness status'", self.look_at_witness),
+            (r"copy this cluster's key from the host", self.copy_key),
+            (r"take load off the line", lambda h: self.repair("slow")),
+            (r"repair its fence device|that the fence device of", self.repair_fence_device),
             (r"repair or replace the storage", lambda h: self.repair("storage")),
             (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
             (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),
@@ -47,7 +53,7 @@ class Admin:
             (r"back online in Pacemaker", self.bring_online),
             (r"remove the property", self.remove_property),
             (r"run '", self.type_commands),
-            (r"see '|look up|if this lasts", lambda h: False),
+            (r"see '|look up|if this lasts|^wait", lambda h: False),
         ]
 
     def sit_down(self) -> None:
@@ -111,22 +117,45 @@ class Admin:
             self.world.end(event)
         return bool(events)
 
+    def named_witness(self, health: Health) -> int:
+        return next(k for k in range(len(self.story.arbiters))
+                    if re.search(rf"host of {self.story.arbiter_name(k)}\b", health.advice))
+
     def look_at_witness(self, health: Health) -> bool:
-        """Whoever cannot log in to the witness finds out why. Otherwise only its status can lead on."""
-        for k in range(len(self.story.arbiters)):
-            if not re.search(rf"host of {self.story.arbiter_name(k)}\b", health.advice):
-                continue
-            if self.c.run(self.desk, "ssh", "-oConnectTimeout=8", self.c.arbiter_address(k), "true")[0] != 0:
-                return self.repair("arbiter-off", "arbiter-path", "cable")
-            if "storage" in self.c.run(self.c.arbiter(k), "qarb-witness", "status")[1]:
-                return self.repair("storage")
-        return False
+        """Whoever cannot log in to the witness finds out why. Otherwise only the advice and its status lead on."""
+        k = self.named_witness(health)
+        host = self.c.arbiter(k)
+        if self.c.run(self.desk, "ssh", "-oConnectTimeout=8", self.c.arbiter_address(k), "true")[0] != 0:
+            return self.repair("arbiter-off", "arbiter-path", "cable")
+        if "start qarb-witness" in health.advice:
+            self.c.lab("lab_signal", host, "TERM", "nbdkit")
+            self.c.lab("lab_wait", "20", "lab_not_running", host, "nbdkit")
+            self.c.lab("lab_witness_start", host)
+            return True
+        return "storage" in self.c.run(host, "qarb-witness", "status")[1] and self.repair("storage")
+
+    def copy_key(self, health: Health) -> bool:
+        """"That place" is the file that the problem names."""
+        place = re.search(r"/etc/qarb/[\w./]+\.psk", health.problem)
+        key = self.c.path(self.c.arbiter(self.named_witness(health)), f"{WITNESS_STATE}/tls/cluster-lab.psk")
+        if place is None or not key.exists():
+            return False
+        self.c.path(self.named_nodes(health.advice)[0], place[0]).write_bytes(key.read_bytes())
+        return True
+
+    def repair_fence_device(self, health: Health) -> bool:
+        """The command after "or" is for those who cannot repair the device."""
+        repaired = self.repair("fence-device")
+        return repaired if repaired and "; or " in health.advice else self.type_commands(health)
 
     def start(self, health: Health) -> bool:
         here = [self.desk] if "this node" in health.advice else []
         nodes = here or self.named_nodes(health.advice) or self.named_nodes(health.problem) or self.story.nodes
         nodes = [n for n in nodes if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
         self.world.start(*nodes)
+        # A node that is cut off from everything looks dead. Whoever has just started it reads on there.
+        if nodes and not wait(START_SECONDS, lambda: gist(self.ask()) != gist(health), 1):
+            self.desk = nodes[0]
         return bool(nodes)
 
     def check_node(self, health: Health) -> bool:
@@ -152,8 +181,10 @@ class Admin:
 
     def type_commands(self, health: Health) -> bool:
         where = re.search(r"\bon node(\d)\b", health.advice)
-        node = int(where[1]) if where else self.desk
-        for command in re.findall(r"run '([^']+)'", health.advice):
+        nodes = [int(where[1]) if where else self.desk]
+        if "on each node" in health.advice:
+            nodes = [n for n in self.story.nodes if self.c.pid(n)]
+        for command, node in itertools.product(re.findall(r"run '([^']+)'", health.advice), nodes):
             if re.fullmatch(r"systemctl start .*pacemaker", command):
                 self.world.make_ready(node)
             code, said = self.c.run(node, *shlex.split(command), timeout=180, data=b"y\n")

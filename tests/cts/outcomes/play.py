@@ -86,7 +86,7 @@ class Play:
             self.pass_time(self.now() + event.after)
             if event is self.story.events[-1] and not self.c.control and self.health_can_know():
                 serving = self.users.serving()
-                self.outcome.health_last = self.c.run(serving, "qarbctl", "health")[1] if serving else ""
+                self.outcome.health_last = self.c.run(serving, "qarbctl", "health", timeout=2)[1] if serving else ""
             self.note(self.story.describe_event(event))
             self.world.begin(event)
             self.changes.append((self.now(), event))
