@@ -32,7 +32,7 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 	return PROBLEM_NODE_DOWN;
 }
 
-static enum problem_id problem_of_unable(const struct health *h, enum unable unable)
+static enum problem_id problem_of_unable(enum unable unable)
 {
 	switch (unable) {
 	case UNABLE_STANDBY:
@@ -44,8 +44,8 @@ static enum problem_id problem_of_unable(const struct health *h, enum unable una
 	case UNABLE_SHUTDOWN:
 	case UNABLE_STOPPED:
 	case UNABLE_HALTED:
-		/* A cluster need not run Pacemaker at all. */
-		return h->able != 0 ? PROBLEM_PACEMAKER_STOPPED : PROBLEM_NONE;
+		/* The bridge reports this only where Pacemaker has been configured. */
+		return PROBLEM_PACEMAKER_STOPPED;
 	case UNABLE_NO:
 	case UNABLE_COUNT:
 		break;
@@ -61,7 +61,7 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
 	if (n->vote == ANSWER_NO && p->fit && n->lost == 0)
 		return PROBLEM_NO_VOTE;
-	return problem_of_unable(h, p->unable);
+	return problem_of_unable(p->unable);
 }
 
 /* Only this node's watchdog suggests that fence_qarb is in use, and it would refuse. */
@@ -81,7 +81,7 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 		f.detail = "that side has the vote, and may fence this node";
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
 		f.detail = status_reason(h->s->arb.reason);
-	else if (id == problem_of_unable(h, n->peer->unable))
+	else if (id == problem_of_unable(n->peer->unable))
 		f.detail = why_unable(n->peer->unable);
 	if (off && cannot_be_fenced(h, n->peer))
 		id = PROBLEM_NODE_UNFENCEABLE;

@@ -104,7 +104,7 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 	if (device == 0 && 2 * most <= total)
 		device = s->arb.policy.algorithm == ALGORITHM_LMS ? max_u32(total, 2) - 1 : 1;
 	votes += all_vote ? device : 0;
-	return (nodes & (h->able != 0 ? h->able : h->members)) != 0 &&
+	return (nodes & h->able) != 0 &&
 	       votes >= max_u32(s->quorum_votes, (total + device) / 2 + 1);
 }
 
@@ -115,7 +115,7 @@ static bool survives_split(void)
 
 	if (count == 2)
 		return (h->members & ~h->fatal_nodes) != 0;
-	return count > 2 && h->voters == h->members &&
+	return count > 2 && h->able != 0 && h->voters == h->members &&
 	       arbiters_are_majority(h->reached & ~h->without_storage, h->s->arb.arbiter_count) &&
 	       (h->s->arb.policy.algorithm == ALGORITHM_LMS ||
 		(count == h->s->node_count && h->able == h->members));

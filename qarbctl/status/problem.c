@@ -146,6 +146,15 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 	make_texts(h, p, facts);
 }
 
+static bool runs_pacemaker(const struct health *h)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		if (h->problems[i]->id == PROBLEM_PACEMAKER_STOPPED &&
+		    h->problems[i]->node == h->this_node)
+			return false;
+	return true;
+}
+
 static bool is_ready(const struct health *h, const struct problem *p)
 {
 	bool all_nodes = h->missing == 0 && !health_has(h, PROBLEM_ALONE);
@@ -154,6 +163,8 @@ static bool is_ready(const struct health *h, const struct problem *p)
 	switch (p->remedy.type->needs) {
 	case NEEDS_NOTHING:
 		break;
+	case NEEDS_PACEMAKER:
+		return runs_pacemaker(h);
 	case NEEDS_NO_CHANGE:
 		return no_change;
 	case NEEDS_ALL_NODES:

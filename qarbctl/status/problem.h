@@ -28,6 +28,7 @@ enum remedy_place {
 
 enum remedy_needs {
 	NEEDS_NOTHING,
+	NEEDS_PACEMAKER,     /* on this node */
 	NEEDS_NO_CHANGE,     /* an unfinished change may have masked qarbd */
 	NEEDS_ALL_NODES,     /* all nodes are members, and `alone` is not in force */
 	NEEDS_WHOLE_CLUSTER, /* both of these, as a new change of the cluster demands */

@@ -443,7 +443,7 @@ static void a_ring_that_stands_still_promises_nothing(void **state)
 	free(l);
 }
 
-static void all_nodes_in_standby_are_not_healthy(void **state)
+static void without_an_able_node_nothing_is_promised(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
@@ -453,6 +453,18 @@ static void all_nodes_in_standby_are_not_healthy(void **state)
 	lab_run(l, 1000);
 	cluster_ask(l, 1, 0);
 	assert_first("node-standby", "crm_standby --node node1 --delete");
+	assert_no_failover_is_promised();
+	/* Without Pacemaker, crm_standby finds no CIB on this node. */
+	cluster_bridge(l, 1, UNABLE_STOPPED);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_first("pacemaker-stopped", "systemctl start pacemaker");
+	assert_false(health_judge(&shown)->problems[1]->remedy.ready);
+	assert_no_failover_is_promised();
+	cluster_bridge(l, 0, UNABLE_STOPPED);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_no_failover_is_promised();
 	free(l);
 }
 
@@ -753,7 +765,7 @@ int main(void)
 		cmocka_unit_test(an_emptied_witness_is_replaced_only_with_all_nodes),
 		cmocka_unit_test(pacemaker_must_be_able_to_fail_over),
 		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
-		cmocka_unit_test(all_nodes_in_standby_are_not_healthy),
+		cmocka_unit_test(without_an_able_node_nothing_is_promised),
 		cmocka_unit_test(fast_patient_is_for_a_pair),
 		cmocka_unit_test(after_alone_every_node_asks_for_the_undo),
 		cmocka_unit_test(an_unfinished_change_is_not_healthy),

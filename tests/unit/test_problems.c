@@ -60,6 +60,8 @@ static void every_row_gives_whole_sentences_and_shows_its_command(void **state)
 				 strstr(p->remedy.type->sentence, "{run}") != NULL);
 		if (p->remedy.argc != 0)
 			assert_non_null(p->remedy.node);
+		if (strncmp(p->remedy.type->command, "crm_", strlen("crm_")) == 0)
+			assert_int_equal(p->remedy.type->needs, NEEDS_PACEMAKER);
 	}
 }
 
