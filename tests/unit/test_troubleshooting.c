@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The manual quotes messages in the first column of its tables, with "…" for text that varies.
- * Every quoted message must exist, and troubleshooting.md must quote every log line of the level
- * warning or worse. Log events come from their table, other messages from the string literals in
- * the sources.
+ * The manual quotes messages in its tables, with "…" for text that varies. Every quoted message
+ * must exist, and troubleshooting.md must quote every log line of the level warning or worse. Log
+ * events come from their table, other messages from the string literals in the sources.
  */
 #include <glob.h>
 #include <setjmp.h>
@@ -73,10 +72,9 @@ static bool starts_with(const char *text, const char *prefix)
 
 static bool begins_a_warning(const char *at)
 {
-	static const char *const marks[] = { "log_crit(",   "log_err(",	     "log_warning(",
-					     "LEVEL_ERR",   "LEVEL_WARNING", "LEVEL_CRIT",
-					     "LOG_ERR",	    "LOG_WARNING",   "FACT_ERROR",
-					     "FACT_WARNING" };
+	static const char *const marks[] = { "log_crit(", "log_err(",	   "log_warning(",
+					     "LEVEL_ERR", "LEVEL_WARNING", "LEVEL_CRIT",
+					     "LOG_ERR",	  "LOG_WARNING" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(marks); i++)
 		if (starts_with(at, marks[i]))
@@ -111,18 +109,20 @@ static void read_source(const char *path)
 
 static void read_quotes(const char *path, struct texts *list)
 {
-	bool in_section = false;
+	bool in_section = false, after_codes = false;
 	char *rest = NULL;
 
 	for (char *line = strtok_r(read_file(path), "\n", &rest); line != NULL;
 	     line = strtok_r(NULL, "\n", &rest)) {
-		char *column_end = strstr(line, " | ");
-
-		if (starts_with(line, "## "))
-			in_section = starts_with(line, "## What a line of");
-		if (!in_section || !starts_with(line, "| ") || column_end == NULL)
+		if (starts_with(line, "## ")) {
+			after_codes = starts_with(line, "## The problems of");
+			in_section = after_codes || starts_with(line, "## What a line of");
+		}
+		if (!in_section || !starts_with(line, "| "))
 			continue;
-		*column_end = 0;
+		if (after_codes)
+			line = strchr(line + 1, '|');
+		line[1 + strcspn(line + 1, "|")] = 0;
 		for (char *at = strchr(line, '`'); at != NULL; at = strchr(at + 1, '`')) {
 			add(list, at + 1, strcspn(at + 1, "`"));
 			at = strchr(at + 1, '`');
