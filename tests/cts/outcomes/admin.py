@@ -34,6 +34,7 @@ class Admin:
         self.desk = self.story.desk
         self.steps: list[str] = []
         self.refusal = ""
+        self.idle = ""  # the last advice that gave nothing to do
         # The first row whose words are in the advice says what to do. An action returns whether there was
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
@@ -96,6 +97,10 @@ class Admin:
         desk, self.refusal = self.desk, ""
         if action(health):
             self.steps.append(health.advice)
+        elif self.desk == desk and self.idle == health.advice:
+            raise DeadEnd(f"no-effect: \"{health.advice}\" is advised again, and leads to nothing")
+        else:
+            self.idle = health.advice
         if self.refusal:
             raise DeadEnd(f"refused: health advises \"{health.advice}\", and the command says: {self.refusal}")
         if not wait(PATIENCE_SECONDS, lambda: gist(self.ask()) != gist(health) or self.desk != desk, 1):
