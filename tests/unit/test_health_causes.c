@@ -299,10 +299,14 @@ static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
 static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 {
 	struct lab *l = cluster_new(pair);
+	const struct health *h;
 
 	(void)state;
 	fencing_failed(l, 1000, true);
-	assert_first("fencing-failed", "stonith_admin --cleanup --history node2");
+	h = assert_first("fencing-failed", "stonith_admin --cleanup --history node2");
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_int_equal(h->fatal_nodes, 2);
+	assert_false(h->survives_split);
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);

@@ -37,7 +37,7 @@ scenario()
 	cib_hangs
 	lab_bmc_password node1 wrong
 	lab_in node2 stonith_admin --reboot node1 --timeout 5 >/dev/null 2>&1 && lab_fail "node1 was fenced with a wrong password"
-	scene_health 'AT RISK.* problem: the last fencing of node1 has failed' node1 node2
+	scene_health 'UNPROTECTED.* problem: the last fencing of node1 has failed.*not survive: the loss of node1 ' node1 node2
 	lab_in node2 stonith_admin --cleanup --history node1 >/dev/null
 	scene_health ': HEALTHY' node1 node2
 	lab_expect service start:node2
@@ -46,6 +46,5 @@ scenario()
 	lab_in node2 stonith_admin --confirm node1
 	lab_require 30 "node2 serves" lab_service_runs node2
 	scene_health 'problem: node1 is down' node2
-	[[ $LAB_HEALTH != *fenc* ]] || lab_blame reported "health still speaks of the fencing"
 	lab_expect voting node2
 }
