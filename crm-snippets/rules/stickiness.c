@@ -95,8 +95,14 @@ static void find_remedy(const struct cluster_config *cfg, struct failback_case *
 			c->stickiness = values[i];
 }
 
+/* If services never settle, none counts as moving to the returning node. */
+static bool moves_back(const struct cluster_config *cfg, const struct failback_case *c, size_t i)
+{
+	return !cfg->trial->unstable && trial_runs(c->step, cibxml_id(c->moved[i]), c->step->node);
+}
+
 /* List moved services as "a, b and c". in: back, include those that move to the returning node;
- * others, include the rest. If services never settle, none counts as moving to that node. */
+ * others, include the rest. */
 static const char *names_of(const struct cluster_config *cfg, const struct failback_case *c,
 			    bool back, bool others)
 {
@@ -105,8 +111,7 @@ static const char *names_of(const struct cluster_config *cfg, const struct failb
 	for (size_t i = 0; i < array_count(c->moved); i++) {
 		const char *id = cibxml_id(c->moved[i]);
 
-		if (!(!cfg->trial->unstable && trial_runs(c->step, id, c->step->node) ? back
-										      : others))
+		if (!(moves_back(cfg, c, i) ? back : others))
 			continue;
 		if (last != NULL)
 			names = text_join(names, ", ", last);
@@ -145,11 +150,13 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 {
 	const char *back = names_of(cfg, c, true, false), *others = names_of(cfg, c, false, true);
 	const char *reason = "";
+	size_t count = 0;
 
-	if (back[0] != 0)
-		reason = strstr(back, " and ") == NULL
-				 ? text_make(" %s moves back to it and is restarted", back)
-				 : text_make(" %s move back to it and are restarted", back);
+	for (size_t i = 0; i < array_count(c->moved); i++)
+		count += moves_back(cfg, c, i);
+	if (count != 0)
+		reason = count == 1 ? text_make(" %s moves back to it and is restarted", back)
+				    : text_make(" %s move back to it and are restarted", back);
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);

@@ -69,9 +69,10 @@ RC_MUST_CHECK enum rc config_parse(const struct config_items *items, struct conf
 bool config_only_votes(const struct config_problems *problems);
 
 /* Read only the node list and totem's times. The rest of the configuration may be invalid.
- * out: c; problems, those of the node list and of these times. */
-void config_totem(const struct config_items *items, struct config *c,
-		  struct config_problems *problems);
+ * out: c; problems, those of the node list and of these times.
+ * returns: the first of those lines that is about a node's id, or NULL. */
+const char *config_totem(const struct config_items *items, struct config *c,
+			 struct config_problems *problems);
 /* Read only the cluster's name and the valid arbiters. The rest may be invalid. out: c. */
 void config_arbiters(const struct config_items *items, struct config *c);
 /* returns: the hash of the settings that must be the same on all nodes. */

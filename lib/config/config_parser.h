@@ -38,7 +38,8 @@ void config_sort(void *array, uint32_t count, size_t size);
 void config_check_keys(struct config_parser *p);
 void config_warn_gateway(struct config_parser *p);
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings);
-void config_take_nodes(struct config_parser *p);
+/* returns: the first problem of a node's id, or NULL. */
+const char *config_take_nodes(struct config_parser *p);
 void config_take_totem(struct config_parser *p);
 void config_take_arbiters(struct config_parser *p);
 void config_take_fitness(struct config_parser *p);

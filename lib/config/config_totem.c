@@ -6,7 +6,8 @@
 #include "base/number.h"
 #include "config/config_parser.h"
 
-static void config_take_node(struct config_parser *p)
+/* returns: whether the node has a valid id. */
+static bool config_take_node(struct config_parser *p)
 {
 	struct config *c = p->c;
 	struct nodelist *n = &c->nodes;
@@ -24,19 +25,19 @@ static void config_take_node(struct config_parser *p)
 				text == NULL ? "; in a running cluster, use the ids that "
 					       "corosync-quorumtool -l shows"
 					     : "");
-		return;
+		return false;
 	}
 	while (at < n->count && n->node_id[at] < id)
 		at++;
 	if (at < n->count && n->node_id[at] == id) {
 		config_complain(p, KEY_node_id, "must be an id that no other node has");
-		return;
+		return false;
 	}
 	if (n->count == NODES_MAX) {
 		config_complain(p, KEY_node_id,
 				"there must be at most %d nodes: an arbiter has no more slots",
 				NODES_MAX);
-		return;
+		return false;
 	}
 	for (uint32_t i = n->count++; i > at; i--) {
 		n->node_id[i] = n->node_id[i - 1];
@@ -48,17 +49,22 @@ static void config_take_node(struct config_parser *p)
 	memset(c->node_name[at], 0, NAME_SIZE);
 	if (name != NULL)
 		(void)config_copy_name(c->node_name[at], name);
+	return true;
 }
 
-void config_take_nodes(struct config_parser *p)
+const char *config_take_nodes(struct config_parser *p)
 {
 	const char *own = config_find(p->items, "runtime.votequorum.this_node_id");
 	const char *position = config_find(p->items, "nodelist.local_node_pos");
+	const char *wrong_id = NULL;
 	uint32_t at = 0, before = p->problems->count;
 	uint64_t id = 0;
 
 	while (config_next_name(p->items, "nodelist.node.", &at, p->section, CONFIG_KEY_SIZE))
-		config_take_node(p);
+		if (!config_take_node(p) && wrong_id == NULL)
+			wrong_id = p->problems
+					   ->line[min_u32(p->problems->count, CONFIG_PROBLEMS_MAX) -
+						  1];
 	if (p->c->nodes.count == 0 && p->problems->count == before)
 		config_problem(p->problems,
 			       "nodelist.node = (none): there must be 1 to %d nodes: a quorum "
@@ -70,6 +76,7 @@ void config_take_nodes(struct config_parser *p)
 	}
 	if (own != NULL && number_read(own, UINT32_MAX, &id))
 		p->c->own_node_id = (uint32_t)id;
+	return wrong_id;
 }
 
 /* Read a totem key, preferably its runtime value. Invalid values are left to corosync. */
@@ -125,15 +132,17 @@ void config_take_totem(struct config_parser *p)
 	policy->heartbeat_ms = config_heartbeat_ms(p->items, policy->token_ms);
 }
 
-void config_totem(const struct config_items *items, struct config *c,
-		  struct config_problems *problems)
+const char *config_totem(const struct config_items *items, struct config *c,
+			 struct config_problems *problems)
 {
 	struct config_parser p = { .items = items, .c = c, .problems = problems };
+	const char *wrong_id;
 
 	memset(c, 0, sizeof(*c));
 	problems->count = 0;
-	config_take_nodes(&p);
+	wrong_id = config_take_nodes(&p);
 	config_take_totem(&p);
+	return wrong_id;
 }
 
 uint32_t config_total_votes(const struct config *c)

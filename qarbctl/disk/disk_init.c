@@ -52,20 +52,20 @@ static bool read_defaults(const char *path, bool required, struct config *c)
 	char error[2 * CONFIG_LINE_SIZE];
 	enum rc rc = confile_read(path, &items, error, sizeof(error));
 	const char *cluster = config_find(&items, "totem.cluster_name");
+	const char *wrong_id;
 	bool given = false;
 
 	if (rc != RC_NOTFOUND || required)
 		ctl_require_file(rc, error);
-	config_totem(&items, c, &problems);
+	wrong_id = config_totem(&items, c, &problems);
 	if (cluster && cluster[0] != 0 && !config_copy_name(c->cluster_name, cluster))
 		COMMAND_FAIL(
 			COMMAND_FAILED,
 			"%s: totem.cluster_name = %s: must be at most %d characters without blanks",
 			path, cluster, NAME_SIZE - 1);
 	/* A node with a wrong id would have no slot. Errors in votes and totem do not matter. */
-	for (uint32_t i = 0; i < min_u32(problems.count, CONFIG_PROBLEMS_MAX); i++)
-		if (strstr(problems.line[i], ".nodeid = ") != NULL)
-			COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problems.line[i]);
+	if (wrong_id != NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, wrong_id);
 	/* The other nodes use the header's timings for a node until it has published its own. */
 	problems.count = 0;
 	for (size_t i = 0; i < ARRAY_SIZE(times); i++) {
