@@ -449,10 +449,10 @@ static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_rep
 		const struct evict_node *n = &b->answer.node[i];
 		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
 
-		if (f == NULL || b->failed[i].node_id != n->node_id)
-			continue;
-		out->failed[out->failed_count] = b->failed[i];
-		out->failed[out->failed_count++].expected = !f->controller_left;
+		if (f != NULL && !f->controller_left)
+			out->expected |= slot_bit(i);
+		if (f != NULL && b->failed[i].node_id == n->node_id)
+			out->failed[out->failed_count++] = b->failed[i];
 	}
 }
 

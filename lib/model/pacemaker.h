@@ -12,12 +12,14 @@
 /* The newest finished fencing of a node in the fencer's history has failed. */
 struct failed_fencing {
 	uint32_t node_id;
-	bool expected;	/* Pacemaker expects the node to run, so it must be fenced if it is lost */
 	uint64_t at_ms; /* when it failed; 0: before this node's boot */
 };
 
 struct pacemaker_report {
 	bool quorum_ignored; /* no-quorum-policy=ignore */
+	/* The nodes that Pacemaker expects to run, one bit for each index of the node list. If such
+	 * a node is lost, it must be fenced. */
+	uint64_t expected;
 	uint32_t failed_count;
 	struct failed_fencing failed[NODES_MAX];
 };

@@ -9,10 +9,10 @@
 static inline void pacemakerwire_walk(struct codec *l, struct pacemaker_report *r)
 {
 	codec_bool(l, &r->quorum_ignored);
+	codec_u64(l, &r->expected);
 	codec_byte(l, &r->failed_count, NODES_MAX);
 	for (uint32_t i = 0; i < r->failed_count && !l->failed; i++) {
 		codec_u32(l, &r->failed[i].node_id);
-		codec_bool(l, &r->failed[i].expected);
 		codec_u64(l, &r->failed[i].at_ms);
 	}
 }

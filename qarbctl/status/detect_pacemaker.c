@@ -2,14 +2,22 @@
 /* Finds, in the report of the fence bridge, that Pacemaker ignores quorum or cannot fence. */
 #include "qarbctl/status/health.h"
 
+uint64_t health_unfenced(const struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+
+	if (!a->quorate || !a->evict.fencing_enabled || a->evict.maintenance)
+		return 0;
+	return h->missing & h->s->pacemaker.expected;
+}
+
 /* Does Pacemaker wait for this fencing? A failure from before the node fell silent belongs to an
  * earlier loss of that node. */
 static bool blocks_recovery(const struct health *h, uint32_t i, const struct failed_fencing *f)
 {
 	const struct peer_status *p = h->node[i].peer;
 
-	if ((h->missing & slot_bit(i)) == 0 || !f->expected || !h->s->arb.quorate ||
-	    !h->s->arb.evict.fencing_enabled)
+	if ((health_unfenced(h) & slot_bit(i)) == 0)
 		return false;
 	return p->live || p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
 }

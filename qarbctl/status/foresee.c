@@ -67,6 +67,9 @@ const char *health_foresee(const struct health *h)
 		return status_text("this node will lose the vote%s in %s",
 				   h->members == h->self ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
+	if (health_unfenced(h) != 0 && !health_has(h, PROBLEM_FENCING_FAILS))
+		return status_text("Pacemaker will fence %s, and only then recover the services",
+				   health_names(h, health_unfenced(h), false, "and"));
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);

@@ -60,6 +60,8 @@ bool health_has(const struct health *h, enum problem_id id);
 bool health_writes_nowhere(const struct health *h, const struct health_node *n);
 /* returns: the systemd unit that starts the whole cluster stack of a node. */
 const char *health_cluster_unit(const struct health *h);
+/* returns: the lost nodes that Pacemaker must fence before it recovers their services. */
+uint64_t health_unfenced(const struct health *h);
 /* returns: how long this node still writes nothing to a disk after a failed write, or 0. */
 uint64_t health_late_write_ms(const struct health *h, uint32_t k);
 /* returns: what is about to happen, or "". */

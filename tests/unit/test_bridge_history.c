@@ -369,8 +369,7 @@ static void a_failure_is_reported_until_a_success_or_a_cleanup(void **state)
 	assert_int_equal(s.pacemaker.failed_count, 2);
 	assert_int_equal(s.pacemaker.failed[0].node_id, 2);
 	assert_int_equal(s.pacemaker.failed[0].at_ms, now_ms - 5);
-	assert_true(s.pacemaker.failed[0].expected);
-	assert_false(s.pacemaker.failed[1].expected);
+	assert_int_equal(s.pacemaker.expected, 3);
 	see("beta", FENCE_OFF, FENCING_DONE, now_ms);
 	bridge_make_sync(&bridge, &s);
 	assert_int_equal(s.pacemaker.failed_count, 1);

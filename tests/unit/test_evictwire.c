@@ -138,9 +138,7 @@ static void the_newest_version_is_used_only_if_the_bridge_can_follow(void **stat
 
 		fullest_sync(&sync_sent);
 		sync_sent.can_follow = can;
-		sync_sent.pacemaker = (struct pacemaker_report){ true,
-								 NODES_MAX,
-								 { { 7, true, 8 } } };
+		sync_sent.pacemaker = (struct pacemaker_report){ true, 5, NODES_MAX, { { 7, 8 } } };
 		size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
 		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 3);
 		assert_int_equal(evictwire_decode_sync(message, size, &sync_got), RC_OK);

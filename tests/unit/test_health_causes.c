@@ -226,7 +226,8 @@ static uint32_t follow_waits(struct lab *l)
 
 static void each_wait_after_a_power_cut_has_its_countdown(void **state)
 {
-	const uint32_t expected = WAIT_BIT(OWN_SLOT) | WAIT_BIT(ELECTION) | WAIT_BIT(CLASSIFY) | WAIT_BIT(HOLDERS);
+	const uint32_t expected = WAIT_BIT(OWN_SLOT) | WAIT_BIT(ELECTION) | WAIT_BIT(CLASSIFY) |
+				  WAIT_BIT(HOLDERS);
 	struct lab *l = cluster_new(pair);
 
 	(void)state;
@@ -291,9 +292,10 @@ static void with_quorum_ignored_no_winner_is_named(void **state)
 static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
 {
 	cluster_ask(l, 0, 0);
-	shown.status.pacemaker = (struct pacemaker_report){
-		.failed_count = 1, .failed = { { 2, expected, l->now_ms - ago_ms } }
-	};
+	shown.status.pacemaker = (struct pacemaker_report){ .expected = expected ? 3 : 1,
+							    .failed_count = 1,
+							    .failed = {
+								    { 2, l->now_ms - ago_ms } } };
 }
 
 static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
@@ -320,7 +322,9 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 	fencing_failed(l, 1000, false);
 	assert_non_null(find(assert_first("node-down", "boot"), "fencing-failed"));
 	fencing_failed(l, 16000, true);
-	assert_first("node-down", "boot");
+	assert_non_null(strstr(assert_first("node-down", "boot")->next, "will fence node2"));
+	shown.status.arb.evict.maintenance = true;
+	assert_string_equal(health_judge(&shown)->next, "");
 	free(l);
 }
 
