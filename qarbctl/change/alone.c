@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qarbctl alone: gives quorum to the last node. It takes over the votes of the device in its own
+ * qarbctl alone: gives quorum to the nodes that are left. This node takes over votes in its own
  * corosync.conf, because a change with corosync-quorumtool lasts only until the next reload or
- * reboot. qarbd keeps running, so that this node holds an arbiter that returns.
+ * reboot. qarbd keeps running, so that the partition holds an arbiter that returns.
  */
 #include <string.h>
 #include <unistd.h>
@@ -10,15 +10,18 @@
 #include "model/config_key.h"
 #include "model/timing.h"
 #include "qarbctl/change/maintenance.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/change/peers.h"
+#include "qarbctl/change/votes.h"
 #include "sys/clock.h"
 
 static const char alone_help[] =
 	"Usage: qarbctl alone [OPTION]...\n"
-	"Give this node quorum although its arbiter is gone, or cold_start waits for a node.\n"
+	"Give this partition quorum although its arbiter is gone, or cold_start waits for a node.\n"
+	"Run it on one member.\n"
 	"\n"
-	"      --others-are-off  confirm that all other nodes are switched off and stay off\n"
-	"      --undo            return to the usual votes, once a node or the arbiter is back\n"
+	"      --others-are-off  confirm that the missing nodes are switched off and stay off\n"
+	"      --undo            return to the usual votes, once the nodes or the arbiter are "
+	"back\n"
 	"  -y, --yes             do not ask before the change\n"
 	"  -n, --dry-run         check and show the plan, but change nothing\n";
 
@@ -62,7 +65,7 @@ static const struct alone_step {
 	const struct conf *file;
 } steps[] = {
 	{ TAKE_VOTES | LIFT_COLD_START, "Save corosync.conf as " CHANGE_ALONE, alone_save, &usual },
-	{ TAKE_VOTES, "Take the votes of the device, and wait for quorum", alone_switch, &edited },
+	{ TAKE_VOTES, "Take over the missing votes, and wait for quorum", alone_switch, &edited },
 	{ LIFT_COLD_START, "Set cold_start: any, and wait for quorum", alone_switch, &edited },
 	{ UNDO, "Switch maintenance mode on", alone_maintain, &usual },
 	{ LIFT_COLD_START | UNDO, "Restore the saved settings", alone_switch, &usual },
@@ -70,32 +73,77 @@ static const struct alone_step {
 	{ 0 },
 };
 
+static bool alone_sees_life(const struct ipc_status *s, uint32_t arbiter,
+			    const struct peer_status *p)
+{
+	if (p->reach == REACH_OK)
+		return true;
+	return p->state == SLOT_RUNNING && status_usable(s, arbiter) &&
+	       p->silent_ms < s->arb.policy.dead_ms;
+}
+
 static void alone_require_others_off(const struct ipc_status *s)
 {
-	if (s->arb.view.members.count != 1)
-		COMMAND_FAIL(COMMAND_UNSAFE, "this node must be the only member");
+	const struct members *members = &s->arb.view.members;
+	uint32_t taker;
+
+	if (!members_contain(members, s->arb.node_id))
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node is no member: start corosync first");
+	if (members->count > 1 && members->count >= config.nodes.count)
+		COMMAND_FAIL(COMMAND_UNSAFE, "no node is off: all of them are members");
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		const struct peer_status *peers = s->arb.disk[i].peer;
 
 		for (const struct peer_status *p = peers; p < peers + NODES_MAX; p++)
-			if (p->node_id != s->arb.node_id &&
-			    (p->reach == REACH_OK ||
-			     (p->state == SLOT_RUNNING && status_usable(s, i) &&
-			      p->silent_ms < s->arb.policy.dead_ms)))
+			if (!members_contain(members, p->node_id) && alone_sees_life(s, i, p))
 				COMMAND_FAIL(COMMAND_UNSAFE, "node %u is not off: it writes to %s",
 					     p->node_id, s->disk[i].name);
 	}
+	/* Two members with more votes could give quorum to both sides of a split. */
+	taker = members->count > 1 ? votes_find_taker(&config, s->arb.node_id) : 0;
+	if (taker != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "node %u has already taken over votes: run this command only there",
+			     taker);
+}
+
+/* Each member counts the votes of the device only if it has the vote itself. */
+static bool alone_all_have_vote(const struct ipc_status *s)
+{
+	const struct members *members = &s->arb.view.members;
+
+	for (uint32_t n = 0; n < members->count; n++) {
+		bool casts = members->node_id[n] == s->arb.node_id;
+
+		for (uint32_t i = 0; i < s->arb.arbiter_count && !casts; i++) {
+			const struct peer_status *p = disk_status_peer(&s->arb.disk[i],
+								       members->node_id[n]);
+
+			casts = p != NULL && status_usable(s, i) && p->available &&
+				p->cast == CAST_GRANT;
+		}
+		if (!casts)
+			return false;
+	}
+	return status_has_vote(s);
 }
 
 static void alone_require_other_votes(const struct ipc_status *s)
 {
-	if (s->arb.view.members.count < 2 && !status_has_vote(s))
-		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum: first start the other "
-					     "nodes, or repair the arbiter");
+	const struct members *members = &s->arb.view.members;
+
+	if (votes_suffice(&config, members, alone_all_have_vote(s)))
+		return;
+	if (!votes_suffice(&config, members, true))
+		COMMAND_FAIL(COMMAND_UNSAFE, "this partition would lose quorum, even with the vote "
+					     "of the device: first start more nodes");
+	COMMAND_FAIL(COMMAND_UNSAFE,
+		     "this partition would lose quorum: first repair the arbiter or start the "
+		     "other nodes, or run 'qarbctl arbiter replace'");
 }
 
 /* The question may have waited for hours. */
-static void alone_check_again(enum alone_task task)
+static void alone_check_again(enum alone_task task, struct members planned)
 {
 	const struct ipc_status *s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })
 					      ->status;
@@ -104,13 +152,25 @@ static void alone_check_again(enum alone_task task)
 	if (strcmp(ctl_load(CTL_CONFIG, &size), before.text) != 0)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     CTL_CONFIG " was edited meanwhile: nothing was changed");
+	if (!members_same(&planned, &s->arb.view.members))
+		COMMAND_FAIL(COMMAND_UNSAFE, "the members changed meanwhile: nothing was changed");
 	if (task == UNDO)
 		alone_require_other_votes(s);
 	else
 		alone_require_others_off(s);
 }
 
-static int alone_run(const struct change_options *o, enum alone_task task)
+/* Keep other members from taking over votes at the same time, until this command ends. */
+static void alone_lock(const struct members *members)
+{
+	uint32_t self;
+
+	if (members->count > 1 && peers_join(&config.nodes, &self))
+		COMMAND_FAIL(COMMAND_UNSAFE, "another node is changing the cluster: run this "
+					     "command on one member only");
+}
+
+static int alone_run(const struct change_options *o, enum alone_task task, struct members members)
 {
 	uint32_t count = 0, number = 0;
 	bool good = true;
@@ -122,7 +182,8 @@ static int alone_run(const struct change_options *o, enum alone_task task)
 	if (task != UNDO)
 		(void)puts("If another node still runs the services, this destroys their data.");
 	change_confirm(o);
-	alone_check_again(task);
+	alone_lock(&members);
+	alone_check_again(task, members);
 	change_catch_signals();
 	for (const struct alone_step *s = steps; good && s->tasks != 0; s++) {
 		if (!(s->tasks & task))
@@ -143,50 +204,44 @@ static int alone_run(const struct change_options *o, enum alone_task task)
 	if (task != UNDO)
 		(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
 	if (task == TAKE_VOTES)
-		(void)puts("As soon as a node or the arbiter is back, run 'qarbctl alone --undo'.");
+		(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone "
+			   "--undo' here.\nIf the arbiter is gone for good, run 'qarbctl arbiter "
+			   "replace' here.");
 	return COMMAND_DONE;
 }
 
-/* Take only the edited keys from the saved file, so that later changes of other keys stay. */
-static void alone_recall(const char *votes_key)
+/* Whether more than cold_start was edited. */
+static bool alone_has_taken_votes(uint32_t self)
 {
-	const char *const keys[] = { votes_key, DEVICE "votes", QARB "cold_start" };
+	const char *key = conf_node_key(&usual, self, "quorum_votes");
+	const char *now = config_find(&before.items, key), *then = config_find(&usual.items, key);
 
-	conf_load(&edited, CHANGE_ALONE);
-	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
-		if (config_find(&edited.items, keys[i]) != NULL)
-			conf_set(&usual, keys[i], config_find(&edited.items, keys[i]));
-		else
-			conf_remove(&usual, keys[i]);
+	return config_is_alone(&before.items) ||
+	       strcmp(now != NULL ? now : "1", then != NULL ? then : "1") != 0;
 }
 
-static int alone_begin(const struct change_options *o, const struct ipc_status *s,
-		       const char *votes_key, bool saved)
+static int alone_begin(const struct change_options *o, const struct ipc_status *s, bool saved)
 {
-	uint32_t total = config_total_votes(&config), own = 0;
-	bool can_vote;
+	const struct members *members = &s->arb.view.members;
+	bool can_vote = status_current(s) && s->fitness.fit &&
+			votes_suffice(&config, members, true);
 
 	alone_require_others_off(s);
-	for (uint32_t i = 0; i < config.nodes.count; i++)
-		own += config.nodes.node_id[i] == s->arb.node_id ? config.nodes.votes[i] : 0;
-	can_vote = status_current(s) && s->fitness.fit &&
-		   (config.policy.algorithm == ALGORITHM_LMS || 2 * own >= total);
-	if (s->arb.quorate && !saved && (can_vote || 2 * own > total))
+	if (s->arb.quorate && !saved && (can_vote || votes_suffice(&config, members, false)))
 		return puts("Nothing to do: this node has quorum.") < 0;
 	conf_begin(&edited, usual.text);
-	conf_set(&edited, QARB "cold_start", "any");
-	if (can_vote && !config_is_alone(&before.items))
-		return alone_run(o, LIFT_COLD_START);
-	conf_set_number(&edited, votes_key, total + (own == 0));
-	conf_set(&edited, DEVICE "votes", "0");
-	conf_remove(&edited, "quorum.expected_votes");
-	return alone_run(o, TAKE_VOTES);
+	if (can_vote && !alone_has_taken_votes(s->arb.node_id)) {
+		conf_set(&edited, QARB "cold_start", "any");
+		return alone_run(o, LIFT_COLD_START, *members);
+	}
+	votes_take(&edited, &config, members, s->arb.node_id);
+	return alone_run(o, TAKE_VOTES, *members);
 }
 
 int alone_main(int argc, char **argv)
 {
 	struct change_options o = { 0 };
-	bool off = false, undo = false, saved = access(CHANGE_ALONE, F_OK) == 0;
+	bool off = false, undo = false, saved = votes_are_taken();
 	const struct command_option options[] = {
 		{ "others-are-off", 0, .flag = &off, .unsafe = true },
 		{ "undo", 0, .flag = &undo },
@@ -195,7 +250,6 @@ int alone_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "alone", alone_help, options, 0, 0, NULL };
-	const char *votes_key;
 	const struct ipc_status *s;
 
 	ctl_parse(&line, &argc, &argv);
@@ -203,15 +257,12 @@ int alone_main(int argc, char **argv)
 		return command_refuse(COMMAND_USAGE, "either --others-are-off or --undo is needed");
 	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 	conf_load(&before, NULL);
-	conf_begin(&usual, before.text);
-	votes_key = conf_node_key(&usual, s->arb.node_id, "quorum_votes");
-	if (saved)
-		alone_recall(votes_key);
+	votes_begin_usual(&usual);
 	ctl_validate(&usual.items, &config);
 	if (off)
-		return alone_begin(&o, s, votes_key, saved);
+		return alone_begin(&o, s, saved);
 	if (!saved)
 		return puts("Nothing to do: this node has its usual votes.") < 0;
 	alone_require_other_votes(s);
-	return alone_run(&o, UNDO);
+	return alone_run(&o, UNDO, s->arb.view.members);
 }

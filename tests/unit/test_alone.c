@@ -6,7 +6,8 @@
 #include "fixture_tool.h"
 #include "config/confile.h"
 #include "model/config_key.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/change/peers.h"
+#include "qarbctl/change/votes.h"
 
 #define alone(...) call(alone_main, "alone", "--yes", __VA_ARGS__, NULL)
 #define arbiter(...) call(arbiter_main, "arbiter", __VA_ARGS__, NULL)
@@ -24,6 +25,7 @@ static const char usual[] =
 static struct {
 	char file[TEXT_SIZE], saved[TEXT_SIZE], loaded[TEXT_SIZE];
 	bool maintenance, mark, never_quorate, initialised;
+	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at;
 	uint64_t now_ms;
 	struct ipc_response answer;
@@ -43,6 +45,7 @@ const struct ipc_response *__wrap_ctl_answer(const struct ipc_request *q);
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 int __wrap_change_apply(const struct change_options *o, const struct conf *f);
 
+bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self);
 void __real_change_confirm(const struct change_options *o);
 void __wrap_change_confirm(const struct change_options *o);
 
@@ -54,6 +57,22 @@ void __wrap_change_confirm(const struct change_options *o)
 		meanwhile();
 	meanwhile = NULL;
 	__real_change_confirm(o);
+}
+
+bool __wrap_peers_join(const struct nodelist *nodes, uint32_t *self)
+{
+	(void)nodes;
+	*self = 1;
+	return node.other_command;
+}
+
+/* in: count, how many of the nodes 2, 5 and 9. */
+static void set_members(uint32_t count)
+{
+	static const uint32_t ids[] = { 2, 5, 9 };
+
+	arb->view.members = (struct members){ .count = count };
+	memcpy(arb->view.members.node_id, ids, count * sizeof(ids[0]));
 }
 
 static bool has(const char *text, const char *key, const char *value)
@@ -68,6 +87,8 @@ static bool is_quorate(void)
 	return !node.never_quorate &&
 	       (has(node.loaded, "nodelist.node.1.quorum_votes", "3") ||
 		arb->view.members.count == 3 ||
+		(arb->view.members.count == 2 &&
+		 has(node.loaded, "nodelist.node.1.quorum_votes", "2")) ||
 		(arb->disk[0].phase == DISK_BEATING &&
 		 (arb->quorate || has(node.loaded, QARB "cold_start", "any"))));
 }
@@ -100,10 +121,19 @@ bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
 
 bool __wrap_change_run(const char *const argv[], bool report)
 {
-	static char yes[] = "true", no[] = "off";
+	static char yes[] = "true", no[] = "off", list[200];
 	static struct config config;
 
 	change_output = node.maintenance ? yes : no;
+	if (strcmp(argv[0], "corosync-quorumtool") == 0 && strcmp(argv[1], "-l") == 0) {
+		(void)snprintf(
+			list, sizeof(list),
+			"\nMembership information\n---\n Nodeid Votes Qdevice Name\n"
+			" 2 3 A,NV,NMW 10.0.0.2 (local)\n 5 %d A,NV,NMW 10.0.0.5\n 0 2 Qdevice",
+			node.other_taker ? 2 : 1);
+		change_output = list;
+		return true;
+	}
 	if (strcmp(argv[0], "corosync-quorumtool") == 0)
 		return arb->quorate = is_quorate();
 	if (!report)
@@ -176,7 +206,8 @@ static int start(void **state)
 	memcpy(node.loaded, usual, sizeof(usual));
 	node.answer.status.fitness.fit = true;
 	arb->node_id = 2;
-	arb->view.members.count = arb->arbiter_count = 1;
+	set_members(1);
+	arb->arbiter_count = 1;
 	arb->policy.dead_ms = 2250;
 	arb->disk[0].shared = true;
 	arb->disk[0].peer[0] = (struct peer_status){ .node_id = 2, .state = SLOT_RUNNING };
@@ -201,9 +232,11 @@ static bool is_alone(void)
 static void it_refuses_while_another_node_is_seen(void **state)
 {
 	(void)state;
-	arb->view.members.count = 2;
-	refused(alone("--others-are-off"), COMMAND_UNSAFE, "the only member");
-	arb->view.members.count = 1;
+	set_members(3);
+	refused(alone("--others-are-off"), COMMAND_UNSAFE, "no node is off");
+	set_members(0);
+	refused(alone("--others-are-off"), COMMAND_UNSAFE, "no member");
+	set_members(1);
 	arb->disk[0].phase = DISK_BEATING;
 	arb->disk[0].peer[1].silent_ms = 300;
 	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 is not off");
@@ -227,11 +260,108 @@ static void the_way_back_keeps_what_was_changed_meanwhile(void **state)
 	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
 	refused(arbiter("add", "witness:w2"), COMMAND_UNSAFE, "runs alone");
 	strstr(node.file, "token: 3000")[7] = '4';
-	arb->view.members.count = 3;
+	set_members(3);
 	node.maintenance = true;
 	assert_int_equal(alone("--undo"), COMMAND_DONE);
 	assert_true(has(node.loaded, "totem.token", "4000") && node.maintenance);
 	assert_null(strstr(node.loaded, "votes"));
+}
+
+static void give_the_vote(void)
+{
+	arb->disk[0].phase = DISK_BEATING;
+	arb->publication = (struct publication){ .answer = ANSWER_YES, .until_ms = 1 };
+}
+
+static void one_member_of_a_partition_takes_the_votes_that_it_lacks(void **state)
+{
+	(void)state;
+	set_members(2);
+	arb->disk[0].peer[1].reach = REACH_OK;
+	node.other_taker = true;
+	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 has already taken over");
+	node.other_taker = false;
+	node.other_command = true;
+	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
+	assert_int_equal(node.changes, 0);
+	node.other_command = false;
+	for (int run = 0; run < 2; run++) {
+		assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+		assert_true(is_quorate() && has(node.file, "nodelist.node.2.quorum_votes", "0"));
+	}
+	/* The other member dies, too. */
+	set_members(1);
+	arb->disk[0].peer[1].reach = REACH_UNKNOWN;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_true(is_alone() && !has(node.file, "nodelist.node.2.quorum_votes", "0"));
+}
+
+static void the_way_back_counts_votes_and_not_members(void **state)
+{
+	struct peer_status *other = &arb->disk[0].peer[1];
+
+	(void)state;
+	set_members(2);
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
+	give_the_vote();
+	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
+	other->available = true;
+	other->cast = CAST_GRANT;
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_true(is_as_usual());
+}
+
+static struct members members_of(uint32_t set)
+{
+	struct members m = { 0 };
+
+	for (uint32_t id = 1; set != 0; id++, set >>= 1)
+		if ((set & 1) != 0)
+			assert_true(members_add(&m, id));
+	return m;
+}
+
+/* in: set, a bit for each of the nodes 1 to 5 that is a member; the first one takes the votes. */
+static void judge_partition(const char *text, uint32_t set)
+{
+	static struct config c, taken;
+	struct members members = members_of(set);
+
+	conf_begin(&parsed, text);
+	ctl_validate(&parsed.items, &c);
+	if (votes_suffice(&c, &members, false))
+		return;
+	votes_take(&parsed, &c, &members, members.node_id[0]);
+	ctl_validate(&parsed.items, &taken);
+	assert_true(votes_suffice(&taken, &members, false));
+	for (uint32_t part = (set - 1) & set; part != 0; part = (part - 1) & set) {
+		struct members side = members_of(part);
+
+		assert_false(votes_suffice(&taken, &side, false));
+	}
+}
+
+static void no_side_of_the_partition_has_quorum_without_the_arbiter(void **state)
+{
+	static const char *const devices[] = { "votes: 5\n qarb {\n",
+					       "votes: 1\n qarb {\n algorithm: ffsplit\n" };
+	char text[TEXT_SIZE];
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(devices); i++) {
+		(void)snprintf(
+			text, sizeof(text),
+			"totem {\n cluster_name: lab\n}\nnodelist {\n node {\n nodeid: 1\n }\n"
+			" node {\n nodeid: 2\n }\n node {\n nodeid: 3\n quorum_votes: 2\n }\n"
+			" node {\n nodeid: 4\n }\n node {\n nodeid: 5\n }\n}\n"
+			"quorum {\n provider: corosync_votequorum\n device {\n model: qarb\n"
+			" %s witness: w1\n }\n }\n}\n",
+			devices[i]);
+		for (uint32_t set = 1; set < 32; set++)
+			if (__builtin_popcount(set) > 1)
+				judge_partition(text, set);
+	}
 }
 
 static void edit_the_token(void)
@@ -241,7 +371,7 @@ static void edit_the_token(void)
 
 static void toggle_the_other_nodes(void)
 {
-	arb->view.members.count = arb->view.members.count == 1 ? 3 : 1;
+	set_members(arb->view.members.count == 1 ? 3 : 1);
 }
 
 static void what_happens_while_the_question_waits_counts(void **state)
@@ -288,7 +418,7 @@ static bool try_fault(enum task task, int at, bool kills)
 	arb->disk[0].phase = task == LIFT_COLD_START ? DISK_BEATING : DISK_CLOSED;
 	if (task == UNDO) {
 		assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
-		arb->view.members.count = 3;
+		set_members(3);
 	}
 	*(kills ? &node.kill_at : &node.fail_at) = node.changes + at;
 	if (alone(option) == COMMAND_DONE)
@@ -387,6 +517,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(it_refuses_while_another_node_is_seen, start),
 		cmocka_unit_test_setup(the_way_back_keeps_what_was_changed_meanwhile, start),
+		cmocka_unit_test_setup(one_member_of_a_partition_takes_the_votes_that_it_lacks,
+				       start),
+		cmocka_unit_test_setup(the_way_back_counts_votes_and_not_members, start),
+		cmocka_unit_test(no_side_of_the_partition_has_quorum_without_the_arbiter),
 		cmocka_unit_test_setup(what_happens_while_the_question_waits_counts, start),
 		cmocka_unit_test_setup(cold_start_is_lifted_only_until_quorum_has_come, start),
 		cmocka_unit_test(a_failure_is_undone_and_a_second_run_finishes_the_job),

@@ -23,7 +23,7 @@ lose_both() {
 }
 
 serve_on node1
-step "it refuses while node2 is a member" refuses 'only member' alone --others-are-off
+step "it refuses while node2 is a member" refuses 'no node is off' alone --others-are-off
 
 lose_both
 step "a dry run changes nothing" alone --others-are-off --dry-run

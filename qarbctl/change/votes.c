@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/votes.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "model/config_key.h"
+
+#define EXPECTED "quorum.expected_votes"
+
+static uint32_t votes_of_node(const struct config *c, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if (c->nodes.node_id[i] == node_id)
+			return c->nodes.votes[i];
+	return 0;
+}
+
+static uint32_t votes_of_nodes(const struct config *c, const struct members *nodes)
+{
+	uint32_t sum = 0;
+
+	for (uint32_t i = 0; i < nodes->count; i++)
+		sum += votes_of_node(c, nodes->node_id[i]);
+	return sum;
+}
+
+static uint32_t votes_of_device(const struct config *c)
+{
+	return c->policy.algorithm == ALGORITHM_LMS ? config_total_votes(c) - 1 : 1;
+}
+
+static uint32_t votes_quorum(const struct config *c)
+{
+	return (config_total_votes(c) + votes_of_device(c)) / 2 + 1;
+}
+
+bool votes_suffice(const struct config *c, const struct members *nodes, bool device)
+{
+	return votes_of_nodes(c, nodes) + (device ? votes_of_device(c) : 0) >= votes_quorum(c);
+}
+
+static void votes_set(struct conf *f, uint32_t node_id, uint32_t votes)
+{
+	conf_set_number(f, conf_node_key(f, node_id, "quorum_votes"), votes);
+}
+
+/* The last node gets as many votes as all nodes had, and the device gets none. */
+static void votes_take_from_device(struct conf *f, const struct config *c, uint32_t self)
+{
+	uint32_t total = config_total_votes(c), own = votes_of_node(c, self);
+	uint32_t taken = own != 0 ? total : total + 1;
+
+	conf_set(f, QARB "cold_start", "any");
+	votes_set(f, self, taken);
+	conf_set(f, DEVICE "votes", "0");
+	if (config_find(&f->items, EXPECTED) != NULL)
+		conf_set_number(f, EXPECTED, total - own + taken);
+}
+
+/* The other members go on with the usual file, so the arbiter can give them quorum. Therefore this
+ * node takes only the votes that the partition lacks, and the sum of all votes stays. If the
+ * partition splits, this node's side is short of votes again, and needs the arbiter, too. */
+static void votes_take_from_absent(struct conf *f, const struct config *c,
+				   const struct members *members, uint32_t self)
+{
+	uint32_t lacking = votes_quorum(c) - min_u32(votes_of_nodes(c, members), votes_quorum(c));
+
+	votes_set(f, self, votes_of_node(c, self) + lacking);
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		uint32_t taken = min_u32(lacking, c->nodes.votes[i]);
+
+		if (taken == 0 || members_contain(members, c->nodes.node_id[i]))
+			continue;
+		votes_set(f, c->nodes.node_id[i], c->nodes.votes[i] - taken);
+		lacking -= taken;
+	}
+}
+
+void votes_take(struct conf *f, const struct config *c, const struct members *members,
+		uint32_t self)
+{
+	if (members->count == 1)
+		votes_take_from_device(f, c, self);
+	else
+		votes_take_from_absent(f, c, members, self);
+}
+
+uint32_t votes_find_taker(const struct config *c, uint32_t self)
+{
+	char *rest;
+
+	if (!CHANGE_RUN("corosync-quorumtool", "-l", "-i"))
+		command_exit(COMMAND_FAILED);
+	rest = change_output;
+	/* The line of a member begins with its id and its votes. The device has the id 0. */
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		uint32_t id = (uint32_t)strtoul(line, &line, 10);
+
+		if (id != 0 && id != self && strtoul(line, NULL, 10) > votes_of_node(c, id))
+			return id;
+	}
+	return 0;
+}
+
+bool votes_are_taken(void)
+{
+	return access(CHANGE_ALONE, F_OK) == 0;
+}
+
+static void votes_copy_key(struct conf *to, const char *key, const char *value)
+{
+	if (value != NULL)
+		conf_set(to, key, value);
+	else
+		conf_remove(to, key);
+}
+
+/* Only the keys that votes_take() edits are copied, so that later changes of other keys stay.
+ * returns: the text with these keys of the other one, for the caller to free. */
+static char *votes_copy(const char *text, const char *other)
+{
+	static const char *const keys[] = { DEVICE "votes", QARB "cold_start", EXPECTED };
+	static struct node_file to_file, from_file;
+	static struct conf to, from;
+	const struct nodelist *nodes = &to_file.cluster.nodes;
+	struct members known = { 0 };
+	char *result;
+
+	node_parse(&to_file, text);
+	node_parse(&from_file, other);
+	conf_begin(&to, text);
+	conf_begin(&from, other);
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
+		votes_copy_key(&to, keys[i], config_find(&from.items, keys[i]));
+	for (uint32_t i = 0; i < from_file.cluster.nodes.count; i++)
+		(void)members_add(&known, from_file.cluster.nodes.node_id[i]);
+	for (uint32_t i = 0; i < nodes->count; i++) {
+		uint32_t id = nodes->node_id[i];
+
+		if (members_contain(&known, id))
+			votes_copy_key(&to, conf_node_key(&to, id, "quorum_votes"),
+				       config_find(&from.items,
+						   conf_node_key(&from, id, "quorum_votes")));
+	}
+	result = to.text;
+	to.text = NULL;
+	return result;
+}
+
+char *votes_load_usual(void)
+{
+	char *present = node_load_conf(CTL_CONFIG), *saved, *usual;
+
+	if (present == NULL || !votes_are_taken())
+		return present;
+	saved = node_load_conf(CHANGE_ALONE);
+	usual = saved != NULL ? votes_copy(present, saved) : NULL;
+	free(saved);
+	free(present);
+	return usual;
+}
+
+void votes_begin_usual(struct conf *f)
+{
+	static struct conf saved;
+	char *usual;
+
+	conf_load(f, NULL);
+	if (!votes_are_taken())
+		return;
+	conf_load(&saved, CHANGE_ALONE);
+	usual = votes_copy(f->text, saved.text);
+	conf_begin(f, usual);
+	free(usual);
+}
+
+char *votes_keep_taken(const char *usual)
+{
+	size_t size;
+
+	return votes_copy(usual, ctl_load(CTL_CONFIG, &size));
+}

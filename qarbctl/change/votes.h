@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How a partition gets quorum while the other nodes are off: one member takes over votes in its own
+ * corosync.conf, and keeps the usual file as CHANGE_ALONE. The other members need no edit, because
+ * votequorum counts for each node the votes that this node announces.
+ */
+#ifndef QARBCTL_CHANGE_VOTES_H
+#define QARBCTL_CHANGE_VOTES_H
+
+#include "qarbctl/change/node.h"
+
+/* Whether these nodes have quorum with the votes of c.  in: device, whether it votes for them. */
+bool votes_suffice(const struct config *c, const struct members *nodes, bool device);
+/* Edit a usual file, so that the members have quorum without the device.
+ * in: c, what f says; self, the member that takes the votes. */
+void votes_take(struct conf *f, const struct config *c, const struct members *members,
+		uint32_t self);
+/* returns: a member other than self that has taken over votes, or 0.  in: c, the usual file. */
+uint32_t votes_find_taker(const struct config *c, uint32_t self);
+
+/* Whether this node has taken over votes, or has begun to. */
+bool votes_are_taken(void);
+/* returns: this node's corosync.conf as it would be with the usual votes, for the caller to free;
+ * NULL as for node_load_conf(). */
+char *votes_load_usual(void);
+/* Begin to edit that file, or end the program. */
+void votes_begin_usual(struct conf *f);
+/* returns: a usual file with the votes that this node has taken over, for the caller to free. */
+char *votes_keep_taken(const char *usual);
+
+#endif
