@@ -54,7 +54,9 @@
 	X(FAILURE_SLOT_TAKEN, "slot-taken") /* this node's slot was given to another node */ \
 	X(FAILURE_NO_SLOT, "no-slot") /* the other nodes have not assigned one yet */ \
 	/* qarbctl finds this in the durations of the last requests. */ \
-	X(FAILURE_SLOW, "slow")
+	X(FAILURE_SLOW, "slow") \
+	/* The header: the arbiters were changed while this node was off. */ \
+	X(FAILURE_RETIRED, "retired")
 /* clang-format on */
 #define FAILURE_ID(id, word) id,
 enum arbiter_failure { ARBITER_FAILURES(FAILURE_ID) FAILURE_COUNT };

@@ -11,6 +11,15 @@ enum { FLAG_LAB = 1 };
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'H', 'E', 'A', 'D' };
 
+bool headwire_is_retired(const struct disk_header *h, const char *cluster_name)
+{
+	const size_t skip = sizeof(HEADWIRE_RETIRED) - 1;
+
+	/* A long name is cut off. */
+	return strncmp(h->cluster_name, HEADWIRE_RETIRED, skip) == 0 &&
+	       strncmp(h->cluster_name + skip, cluster_name, NAME_SIZE - 1 - skip) == 0;
+}
+
 bool headwire_label_allowed(const char *label)
 {
 	size_t length = strnlen(label, NAME_SIZE);

@@ -35,6 +35,11 @@ struct disk_header {
  * letter or digit. Labels must be easy to type into corosync.conf and to show in tables. */
 bool headwire_label_allowed(const char *label);
 
+/* A retired disk has this text before the name of its cluster. No cluster has blanks in its name,
+ * so every release of qarbd refuses the disk. */
+#define HEADWIRE_RETIRED "retired from "
+bool headwire_is_retired(const struct disk_header *h, const char *cluster_name);
+
 /* in: h, which must be a valid header of format 1 (asserted); copy, 0 or 1.
  * out: block, HEADWIRE_SIZE bytes, all written. */
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block);

@@ -181,6 +181,7 @@ static int alone_run(const struct change_options *o, enum alone_task task, struc
 			(void)printf("  %u. %s\n", ++count, s->sentence);
 	if (task != UNDO)
 		(void)puts("If another node still runs the services, this destroys their data.");
+	votes_warn_if_outdated();
 	change_confirm(o);
 	alone_lock(&members);
 	alone_check_again(task, members);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/sync.h"
 #include "qarbctl/status/health.h"
 
 static const char arbiter_help[] =
@@ -10,9 +11,13 @@ static const char arbiter_help[] =
 	"       qarbctl arbiter add [OPTION]... NEW...\n"
 	"       qarbctl arbiter replace [OPTION]... OLD NEW\n"
 	"       qarbctl arbiter remove [OPTION]... OLD...\n"
+	"       qarbctl arbiter sync [OPTION]...\n"
 	"Show or change the arbiters of the whole cluster.  NEW is witness:HOST or the path of a\n"
 	"disk.  OLD may also be a name that list shows, and it may be dead.\n"
-	"\n" CHANGE_HELP;
+	"sync brings the nodes up to date that were off during a change.\n"
+	"\n"
+	"      --others-are-off  confirm that the missing nodes are switched off, and leave them "
+	"out\n" CHANGE_HELP;
 
 static const struct ipc_request request = { .type = IPC_STATUS };
 
@@ -56,8 +61,12 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 
 int arbiter_main(int argc, char **argv)
 {
-	struct change_options o = { 0 };
-	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
+	struct change_options o = { .of_arbiters = true };
+	const struct command_option options[] = {
+		{ "others-are-off", 0, .flag = &o.others_are_off, .unsafe = true },
+		CHANGE_OPTIONS(o),
+		{ 0 },
+	};
 	const struct command_line line = { "arbiter", arbiter_help,	options,
 					   1,	      1 + ARBITERS_MAX, "a command" };
 	const struct ipc_response *r;
@@ -69,11 +78,15 @@ int arbiter_main(int argc, char **argv)
 		return arbiter_change(&o, argv + 1, 1, 2);
 	if (strcmp(argv[0], "remove") == 0 && argc > 1)
 		return arbiter_change(&o, argv + 1, argc - 1, argc - 1);
+	if (strcmp(argv[0], "sync") == 0 && argc == 1 && o.no_ssh)
+		return command_refuse(COMMAND_USAGE, "arbiter sync needs ssh");
+	if (strcmp(argv[0], "sync") == 0 && argc == 1)
+		return sync_nodes(&o);
 	if (strcmp(argv[0], "list") != 0 || argc != 1)
-		return command_refuse(
-			COMMAND_USAGE,
-			"arbiter %s: must be list, add NEW..., replace OLD NEW or remove OLD...",
-			argv[0]);
+		return command_refuse(COMMAND_USAGE,
+				      "arbiter %s: must be list, add NEW..., replace OLD NEW, "
+				      "remove OLD... or sync",
+				      argv[0]);
 	r = ctl_answer(&request);
 	health_print_table(health_judge(r), NODES_MAX);
 	for (uint32_t i = 0; i < r->status.arb.arbiter_count; i++)

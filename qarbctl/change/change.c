@@ -6,11 +6,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "qarbctl/change/absent.h"
 #include "qarbctl/change/course.h"
 #include "qarbctl/change/ending.h"
 #include "qarbctl/change/keys.h"
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
+#include "qarbctl/change/votes.h"
 
 /* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
 struct unfinished {
@@ -22,7 +24,7 @@ static struct unfinished change_find_unfinished(void)
 {
 	struct unfinished saved = { node_load_conf(NODE_SAVED_OLD),
 				    node_load_conf(NODE_SAVED_NEW) };
-	char *present = node_load_conf(CTL_CONFIG);
+	char *present = votes_load_usual();
 	bool fits = node_same(present, saved.old) || node_same(present, saved.new);
 
 	free(present);
@@ -58,10 +60,7 @@ void change_begin(struct conf *f)
 	struct unfinished unfinished;
 
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
-	if (access(CHANGE_ALONE, F_OK) == 0)
-		COMMAND_FAIL(COMMAND_UNSAFE,
-			     "this node runs alone: first run 'qarbctl alone --undo'");
-	conf_load(f, NULL);
+	votes_begin_usual(f);
 	unfinished = change_find_unfinished();
 	if (unfinished.old != NULL)
 		conf_begin(f, unfinished.old);
@@ -153,6 +152,8 @@ static const struct conf *change_ask_routers(struct change *change, const struct
 /* The way back needs no check of the new file. */
 static bool change_check(struct change *change)
 {
+	if (change->job.absent.count != 0 && !change_all_pass(change, TASK_OTHERS_ARE_OFF))
+		return false;
 	return change_all_pass(change, change->job.flags.back ? TASK_UNEDITED : TASK_CHECK);
 }
 
@@ -186,7 +187,10 @@ static int change_report(struct change *change, enum course_end end)
 {
 	switch (end) {
 	case COURSE_DONE:
-		(void)puts(change_result(&change->job));
+		if (change->job.absent.count != 0)
+			absent_print_rest(&change->job);
+		else
+			(void)puts(change_result(&change->job));
 		return COMMAND_DONE;
 	case COURSE_UNDONE:
 		return ending_undone(change);
@@ -205,6 +209,7 @@ static int change_make(struct change *change, const struct conf *f)
 {
 	bool maintenance;
 
+	absent_choose(change);
 	plan_choose(change);
 	maintenance = change->job.flags.maintenance;
 	if (!change_reach_nodes(change))

@@ -11,6 +11,7 @@
  *   ending.c        the last line after a failure
  *   plan.c          which steps a change needs, and what the plan shows
  *   cost.c          what the cluster gives up with the new file
+ *   absent.c        which nodes are left out because they are off
  *   course.c        the order of the steps, and what follows if one fails or a node dies
  *   steps.c         the table of the steps
  *   team.c          the nodes, and how they do one task together
@@ -19,6 +20,8 @@
  *   task_*.c        the tasks
  *   history.c       what a node keeps of finished changes
  *   job.c           what a task is told about the change
+ *   votes.c         the votes that a node takes over while others are off
+ *   outdated.c      the lists of the nodes that were left out
  *   node.c          the files of a node
  */
 #ifndef QARBCTL_CHANGE_CHANGE_H

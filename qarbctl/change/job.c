@@ -5,12 +5,16 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "qarbctl/change/outdated.h"
+
 /* The index is the number of the flag's bit. */
 static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, pause),	 offsetof(struct job_flags, initialise),
 	offsetof(struct job_flags, maintenance), offsetof(struct job_flags, one_way),
 	offsetof(struct job_flags, resumed),	 offsetof(struct job_flags, back),
-	offsetof(struct job_flags, node_lost),	 offsetof(struct job_flags, reverts),
+	offsetof(struct job_flags, node_lost),	 offsetof(struct job_flags, others_off),
+	offsetof(struct job_flags, too_few),	 offsetof(struct job_flags, unretired),
+	offsetof(struct job_flags, catch_up),	 offsetof(struct job_flags, reverts),
 };
 
 _Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
@@ -36,6 +40,17 @@ bool job_lowers_quorum(const struct job *job)
 {
 	return job->after.quorum < job->before.quorum &&
 	       config_total_votes(&job->after.cluster) == config_total_votes(&job->before.cluster);
+}
+
+struct members job_present(const struct job *job)
+{
+	const struct nodelist *nodes = &job->after.cluster.nodes;
+	struct members present = { 0 };
+
+	for (uint32_t n = 0; n < nodes->count; n++)
+		if (!members_contain(&job->absent, nodes->node_id[n]))
+			(void)members_add(&present, nodes->node_id[n]);
+	return present;
 }
 
 uint32_t job_pack_flags(const struct job_flags *flags)
@@ -69,6 +84,8 @@ int job_write_texts(const struct job *job)
 	job_write_text(fd, job->after.text);
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		job_write_text(fd, job->key[i]);
+	job_write_text(fd, outdated_format(&job->absent));
+	job_write_text(fd, status_text("%u", job->sender_id));
 	(void)lseek(fd, 0, SEEK_SET);
 	return fd;
 }
@@ -93,4 +110,6 @@ void job_read_texts(struct job *job)
 
 		job->key[i] = key[0] != 0 ? key : NULL;
 	}
+	outdated_parse(job_read_text(), &job->absent);
+	job->sender_id = (uint32_t)strtoul(job_read_text(), NULL, 10);
 }

@@ -13,6 +13,11 @@ struct job_flags {
 	bool maintenance; /* maintenance mode is switched on and off */
 	bool one_way;	  /* once the switch has begun, the old file must not be used again */
 	bool reverts;	  /* it takes back another change */
+	/* While nodes are off. absent.c decides that. */
+	bool others_off; /* nodes may be left out, and one member takes over their votes */
+	bool too_few;	 /* the others have no quorum even with the device, and keep these votes */
+	bool unretired;	 /* the old arbiters may still give a vote to the nodes that are left out */
+	bool catch_up;	 /* the job is for such a node, whose corosync may not be running */
 	/* How it goes. */
 	bool resumed;	/* an earlier run may have done any of the steps */
 	bool back;	/* the goal is the old file */
@@ -22,6 +27,8 @@ struct job_flags {
 struct job {
 	struct node_file before, after;
 	const char *key[ARBITERS_MAX]; /* a line of a key file for each new arbiter, or NULL */
+	struct members absent;	       /* the nodes that are off, and are left out */
+	uint32_t sender_id;	       /* with catch_up: the node whose file it is */
 	struct job_flags flags;
 	uint32_t node_id; /* in a task: the node for which the task is meant */
 };
@@ -35,6 +42,8 @@ bool job_leaves(const struct job *job);
 /* Whether fewer nodes have quorum without a device in the new file. A node that drops out may have
  * loaded it. So the others cannot go back, where the device could give them quorum, too. */
 bool job_lowers_quorum(const struct job *job);
+/* returns: the nodes that are not left out. */
+struct members job_present(const struct job *job);
 
 /* The flags as one number, which uses at most the lowest JOB_FLAG_BITS bits. */
 enum { JOB_FLAG_BITS = 24 };
@@ -42,7 +51,7 @@ uint32_t job_pack_flags(const struct job_flags *flags);
 /* Set the flags that are set in the number. The others stay. */
 void job_merge_flags(struct job_flags *flags, uint32_t packed);
 
-/* Write the old file, the new file and the keys, each ended by NUL.
+/* Write the old file, the new file, the keys, the absent nodes and the sender, each ended by NUL.
  * returns: a file in memory that is open at its beginning, for the caller to close. */
 int job_write_texts(const struct job *job);
 /* Read that from standard input, or end the program. */

@@ -110,3 +110,13 @@ const char *keys_find(const struct config *c, uint32_t arbiter, const char *ssh_
 		command_warn("%s: %s", a->device, blknet_why());
 	return keys_fetch(&address, ssh_user);
 }
+
+const char *keys_own(const struct config *c, uint32_t arbiter)
+{
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+	struct witness_address address;
+
+	if (witnessaddr_parse(a->device, &address) != NULL || !address.tls)
+		return NULL;
+	return keys_load(a->key, &address);
+}

@@ -9,5 +9,7 @@
  * in: ssh_user, as for ssh_login_to().
  * returns: a line of a key file; NULL if the arbiter needs no key, or none is known. */
 const char *keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user);
+/* Like keys_find(), but it takes only the key that this node has. */
+const char *keys_own(const struct config *c, uint32_t arbiter);
 
 #endif

@@ -14,6 +14,8 @@ struct change_options {
 	bool repair;	      /* do that if the file stays the same, and a node has no vote */
 	bool undo;	      /* take back an unfinished change */
 	bool reverts;	      /* the new file takes back the last change, which may be unfinished */
+	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
+	bool others_are_off;  /* leave out the nodes that are no members */
 	/* If set, it replaces the new file unless the routers answer on all nodes. */
 	const struct conf *without_routers;
 };

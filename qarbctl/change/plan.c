@@ -9,9 +9,11 @@
 #include "qarbctl/change/cost.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/history.h"
+#include "qarbctl/change/absent.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/operations.h"
 #include "qarbctl/change/steps.h"
+#include "qarbctl/change/votes.h"
 
 /* returns: how many of the old arbiters the new file has. */
 static uint32_t plan_count_staying(const struct job *job)
@@ -60,7 +62,18 @@ static bool plan_needs_restart(const struct job *job)
 /* Without qarbd these agents fail, and Pacemaker would move services. */
 bool plan_needs_maintenance(const struct job *job)
 {
-	return job->flags.pause && maintenance_is_ours() && maintenance_has_agents();
+	if (!job->flags.pause || !maintenance_is_ours())
+		return false;
+	/* Quorum can be lost for a moment when the votes fall, if nodes have returned since. */
+	if (votes_are_taken() && job_present(job).count > 1)
+		return true;
+	return maintenance_has_agents();
+}
+
+/* Then the way back must initialise the old set, too. */
+static bool plan_retires_a_set(const struct job *job)
+{
+	return job->flags.others_off && job->before.config.policy.arbiter_count > 1;
 }
 
 static bool plan_is_one_way(const struct job *job)
@@ -72,7 +85,7 @@ static bool plan_is_one_way(const struct job *job)
 		return true;
 	/* If an arbiter stays, the way back must initialise the old set. That set would make its
 	 * first decision only when all of its arbiters are there. */
-	if (plan_count_staying(job) == 0)
+	if (plan_count_staying(job) == 0 && !plan_retires_a_set(job))
 		return false;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]) &&
@@ -184,4 +197,5 @@ void plan_print(const struct change *change, const struct conf *f)
 	}
 	cost_print(&change->job);
 	plan_print_risks(&change->job);
+	absent_print_plan(&change->job);
 }

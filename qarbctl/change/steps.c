@@ -22,11 +22,6 @@ static bool if_initialise(const struct job *job)
 	return job->flags.initialise;
 }
 
-static bool if_qarb_stays(const struct job *job)
-{
-	return !job_leaves(job);
-}
-
 static bool if_qarbd_starts(const struct job *job)
 {
 	return job->flags.pause && !job_leaves(job);
@@ -40,6 +35,21 @@ static bool if_qdevice_starts(const struct job *job)
 static bool if_no_device(const struct job *job)
 {
 	return job->after.device == NODE_NO_DEVICE;
+}
+
+static bool if_others_off(const struct job *job)
+{
+	return job->flags.others_off;
+}
+
+static bool if_vote_is_due(const struct job *job)
+{
+	return !job_leaves(job) && !job->flags.too_few;
+}
+
+static bool if_votes_return(const struct job *job)
+{
+	return job->flags.others_off && !job->flags.too_few;
 }
 
 static void print_new_arbiters(const struct job *job)
@@ -66,11 +76,26 @@ const struct change_step steps[] = {
 		.undo = { { TASK_MAINTENANCE_OFF, ON_ONE_NODE } },
 	},
 	{
+		.phase = PHASE_PREPARE,
+		.sentence = "Take over the votes that the members lack without the device",
+		.is_needed = if_others_off,
+		.tasks = { { TASK_TAKE_VOTES, ON_ONE_NODE } },
+		.undo = { { TASK_RETURN_VOTES, ON_ALL_NODES }, { TASK_PUBLISH_LATE, ON_ONE_NODE } },
+	},
+	{
 		.phase = PHASE_STOP,
 		.sentence = "Stop the quorum device on all nodes",
 		.is_needed = if_pause,
 		.tasks = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
 		.undo = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_VOTE, ON_ALL_NODES } },
+	},
+	/* This comes first, because an arbiter that goes may be a new one under another address. */
+	{
+		.phase = PHASE_SWITCH,
+		.sentence = "Retire the arbiters that go, so that they give no more votes",
+		.is_needed = if_others_off,
+		.tasks = { { TASK_RETIRE, ON_ONE_NODE } },
+		.undo = { { TASK_REINSTATE, ON_ONE_NODE } },
 	},
 	{
 		.phase = PHASE_SWITCH,
@@ -106,7 +131,7 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_TRY,
 		.sentence = "Wait for the vote on all nodes",
-		.is_needed = if_qarb_stays,
+		.is_needed = if_vote_is_due,
 		.tasks = { { TASK_AWAIT_VOTE, ON_ALL_NODES } },
 	},
 	{
@@ -127,6 +152,19 @@ const struct change_step steps[] = {
 		.sentence = "Disable qarbd, and empty its arbiters",
 		.is_needed = job_leaves,
 		.tasks = { { TASK_DISABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
+	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Record which nodes still have the old file",
+		.is_needed = if_others_off,
+		.tasks = { { TASK_LIST_OUTDATED, ON_ALL_NODES } },
+	},
+	{
+		.phase = PHASE_KEEP,
+		.sentence = "Return to the usual votes",
+		.is_needed = if_votes_return,
+		.tasks = { { TASK_RETURN_VOTES, ON_ALL_NODES },
+			   { TASK_PUBLISH_LATE, ON_ONE_NODE } },
 	},
 	{
 		.phase = PHASE_KEEP,

@@ -54,6 +54,10 @@ bool task_check_leaving(const struct job *job);
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 
+/* Whether so many arbiters that go cannot be reached that they could give a vote to a node that is
+ * left out. */
+bool task_leaves_old_majority(const struct job *job);
+
 /* How often a task looks at what it waits for, and how long it waits beyond the expected time. */
 enum { TASK_POLL_MS = 100, TASK_SPARE_MS = 20000 };
 /* This file exists if pcs manages the cluster. */

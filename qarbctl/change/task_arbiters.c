@@ -45,6 +45,9 @@ bool task_release(const struct job *job)
 {
 	const struct config *source = &job_source(job)->config, *goal = &job_goal(job)->config;
 
+	/* They stay retired, and can be added again all the same. */
+	if (job->flags.others_off && !job->flags.back)
+		return true;
 	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
 		if (!node_has_arbiter(goal, &source->arbiter[i]) && node_reaches(source, i))
 			try_to_reset(source, i);

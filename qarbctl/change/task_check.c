@@ -7,15 +7,29 @@
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
 #include "qarbctl/timing/patient.h"
+
+static bool file_is_of_cluster(const char *cluster)
+{
+	static struct conf f;
+	const char *name;
+
+	conf_load(&f, NULL);
+	name = config_find(&f.items, "totem.cluster_name");
+	return name != NULL && strcmp(name, cluster) == 0;
+}
 
 bool task_identify(const struct job *job)
 {
 	const char *cluster = job->after.cluster.cluster_name;
 	struct disk_ring ring;
 
+	if (job->flags.catch_up && disk_ring_ask(job->node_id, &ring) != RC_OK &&
+	    file_is_of_cluster(cluster))
+		return true;
 	if (disk_ring_ask(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
 	    strcmp(ring.cluster_name, cluster) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no corosync runs here as node %u of cluster %s",
@@ -87,7 +101,8 @@ static bool is_old_or_new(const struct job *job, const char *text)
 /* returns: the path of a file that has something which the change would overwrite, or NULL. */
 static const char *foreign_file(const struct job *job)
 {
-	const char *present = node_load(CTL_CONFIG), *pve = node_load(NODE_PVE_CONFIG);
+	const char *present = job->flags.others_off ? votes_load_usual() : node_load(CTL_CONFIG);
+	const char *pve = node_load(NODE_PVE_CONFIG);
 
 	if (!is_old_or_new(job, present))
 		return CTL_CONFIG;

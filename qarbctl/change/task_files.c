@@ -4,7 +4,9 @@
 
 #include "disk/witness.h"
 #include "qarbctl/change/history.h"
+#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/votes.h"
 #include "sys/clock.h"
 
 /* A key that works is never replaced. */
@@ -78,6 +80,8 @@ bool task_save(const struct job *job)
 		return false;
 	if (job->flags.reverts && !change_write(NODE_SAVED_REVERTS, "", 0600))
 		return false;
+	if (job->flags.others_off && !outdated_save(NODE_SAVED_ABSENT, &job->absent))
+		return false;
 	if (!change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
 	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))
 		return false;
@@ -99,6 +103,9 @@ bool task_publish(const struct job *job)
 {
 	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
 
+	/* The tools would copy one file to all nodes, but one of them has taken over votes. */
+	if (job->flags.others_off)
+		return true;
 	if (pve != NULL && node_same(pve, goal))
 		return true;
 	if (pve != NULL)
@@ -117,7 +124,9 @@ bool task_publish(const struct job *job)
 
 bool task_write(const struct job *job)
 {
-	if (access(NODE_PVE_CONFIG, F_OK) != 0)
+	if (votes_are_taken())
+		return change_write(CTL_CONFIG, votes_keep_taken(job_goal(job)->text), 0644);
+	if (job->flags.others_off || access(NODE_PVE_CONFIG, F_OK) != 0)
 		return change_write(CTL_CONFIG, job_goal(job)->text, 0644);
 	for (uint32_t ms = 0; !node_same(node_load(CTL_CONFIG), job_goal(job)->text);
 	     ms += TASK_POLL_MS) {

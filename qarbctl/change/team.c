@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/team.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #include "qarbctl/change/peers.h"
@@ -8,23 +9,64 @@
 
 enum { TEAM_MOMENT_MS = 3000 };
 
-bool team_gather(struct change *change)
+/* in: n, an index in the node list of the new file. */
+static struct change_node *team_add(struct change *change, uint32_t n)
 {
 	const struct node_file *file = &change->job.after;
+	struct config *cluster = &change->cluster;
+	uint32_t at = change->node_count++;
 
-	change->cluster = file->cluster;
-	change->node_count = change->cluster.nodes.count;
-	for (uint32_t n = 0; n < change->node_count; n++) {
-		struct change_node *node = &change->node[n];
+	cluster->nodes.count = change->node_count;
+	cluster->nodes.node_id[at] = file->cluster.nodes.node_id[n];
+	cluster->nodes.votes[at] = file->cluster.nodes.votes[n];
+	memcpy(cluster->node_name[at], file->cluster.node_name[n], sizeof(cluster->node_name[at]));
+	change->node[at] = (struct change_node){ .id = cluster->nodes.node_id[at],
+						 .name = cluster->node_name[at],
+						 .address = file->address[n] };
+	return &change->node[at];
+}
 
-		*node = (struct change_node){ .id = change->cluster.nodes.node_id[n],
-					      .name = change->cluster.node_name[n],
-					      .address = file->address[n] };
+bool team_gather(struct change *change)
+{
+	const struct nodelist *nodes = &change->job.after.cluster.nodes;
+	const char *hint = change->options->of_arbiters
+				   ? " (if it is switched off, give --others-are-off)"
+				   : "";
+
+	change->cluster = change->job.after.cluster;
+	change->node_count = 0;
+	for (uint32_t n = 0; n < nodes->count; n++) {
+		const struct change_node *node;
+
+		if (members_contain(&change->job.absent, nodes->node_id[n]))
+			continue;
+		node = team_add(change, n);
 		if (!transport_is_member(node))
-			COMMAND_FAIL(COMMAND_UNSAFE, "all nodes must be up, and %s is not a member",
-				     node->name);
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "all nodes must be up, and %s is not a member%s", node->name,
+				     hint);
 	}
 	return peers_join(&change->cluster.nodes, &change->self);
+}
+
+uint32_t team_lock(const struct change *change)
+{
+	uint32_t self;
+
+	if (peers_join(&change->job.after.cluster.nodes, &self))
+		COMMAND_FAIL(COMMAND_UNSAFE, "another node is changing the cluster");
+	return self;
+}
+
+bool team_pair(struct change *change, uint32_t self, uint32_t other)
+{
+	change->cluster = change->job.after.cluster;
+	change->node_count = 0;
+	change->self = 0;
+	(void)team_add(change, self);
+	(void)team_add(change, other);
+	change->transport = &transport_ssh;
+	return change->transport->open(change);
 }
 
 /* ssh does not reach some node. Only an administrator who is watching can start the other commands.

@@ -18,12 +18,18 @@ enum team_result {
 	TEAM_NODE_LOST, /* one more node has dropped out; the others may have left the task out */
 };
 
-/* List the nodes of the new file, or end the program unless all of them are members. It also keeps
- * a second command from running on this node.
- * returns: whether a command already runs on another node. */
+/* List the nodes of the new file that are not left out, or end the program unless all of them are
+ * members. It also keeps a second command from running on this node. returns: whether a command
+ * already runs on another node. */
 bool team_gather(struct change *change);
 /* Make contact with the nodes, or end the program.  in: try_ssh, false to use corosync at once. */
 void team_connect(struct change *change, bool try_ssh);
+
+/* In place of these two, for a command that serves one other node at a time. team_lock() keeps
+ * other commands from running, or ends the program. It returns the index of this node in the node
+ * list. team_pair() makes a team of this node and another one, and returns whether ssh works. */
+uint32_t team_lock(const struct change *change);
+bool team_pair(struct change *change, uint32_t self, uint32_t other);
 
 /* Do a task on the nodes that are not lost, and meet. It stops at the first node that fails or
  * drops out. What the task prints is shown. */

@@ -62,20 +62,33 @@ static void votes_take_from_device(struct conf *f, const struct config *c, uint3
 /* The other members go on with the usual file, so the arbiter can give them quorum. Therefore this
  * node takes only the votes that the partition lacks, and the sum of all votes stays. If the
  * partition splits, this node's side is short of votes again, and needs the arbiter, too. */
+void votes_shift(struct config *c, const struct members *members, uint32_t self)
+{
+	uint32_t quorum = votes_quorum(c);
+	uint32_t lacking = quorum - min_u32(votes_of_nodes(c, members), quorum), rest = lacking;
+
+	for (uint32_t i = 0; i < c->nodes.count; i++) {
+		uint32_t taken = min_u32(rest, c->nodes.votes[i]);
+
+		if (c->nodes.node_id[i] == self) {
+			c->nodes.votes[i] += lacking;
+		} else if (!members_contain(members, c->nodes.node_id[i])) {
+			c->nodes.votes[i] -= taken;
+			rest -= taken;
+		}
+	}
+}
+
 static void votes_take_from_absent(struct conf *f, const struct config *c,
 				   const struct members *members, uint32_t self)
 {
-	uint32_t lacking = votes_quorum(c) - min_u32(votes_of_nodes(c, members), votes_quorum(c));
+	static struct config shifted;
 
-	votes_set(f, self, votes_of_node(c, self) + lacking);
-	for (uint32_t i = 0; i < c->nodes.count; i++) {
-		uint32_t taken = min_u32(lacking, c->nodes.votes[i]);
-
-		if (taken == 0 || members_contain(members, c->nodes.node_id[i]))
-			continue;
-		votes_set(f, c->nodes.node_id[i], c->nodes.votes[i] - taken);
-		lacking -= taken;
-	}
+	shifted = *c;
+	votes_shift(&shifted, members, self);
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if (shifted.nodes.votes[i] != c->nodes.votes[i])
+			votes_set(f, c->nodes.node_id[i], shifted.nodes.votes[i]);
 }
 
 void votes_take(struct conf *f, const struct config *c, const struct members *members,
@@ -102,6 +115,20 @@ uint32_t votes_find_taker(const struct config *c, uint32_t self)
 			return id;
 	}
 	return 0;
+}
+
+void votes_warn_if_outdated(void)
+{
+	static struct ipc_response r;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return;
+	for (uint32_t i = 0; i < r.status.arb.arbiter_count; i++)
+		if (status_failure(&r.status, i) == FAILURE_RETIRED)
+			(void)printf("warning: the other nodes have retired arbiter %s and gone on "
+				     "without this node. They have\n  newer data, and this command "
+				     "cannot see whether they still run.\n",
+				     r.status.disk[i].name);
 }
 
 bool votes_are_taken(void)

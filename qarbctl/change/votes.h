@@ -15,8 +15,12 @@ bool votes_suffice(const struct config *c, const struct members *nodes, bool dev
  * in: c, what f says; self, the member that takes the votes. */
 void votes_take(struct conf *f, const struct config *c, const struct members *members,
 		uint32_t self);
+/* What that does to the votes of the nodes if there are several members. */
+void votes_shift(struct config *c, const struct members *members, uint32_t self);
 /* returns: a member other than self that has taken over votes, or 0.  in: c, the usual file. */
 uint32_t votes_find_taker(const struct config *c, uint32_t self);
+/* Warn in a plan if this node has missed a change, because the others then write elsewhere. */
+void votes_warn_if_outdated(void);
 
 /* Whether this node has taken over votes, or has begun to. */
 bool votes_are_taken(void);

@@ -22,13 +22,27 @@ int disk_accept_main(int argc, char **argv);
 enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_PATH_SIZE]);
 
 enum disk_purpose {
-	DISK_CHECK_NEW, /* it must be blank, in use here, or an unused disk of this cluster */
-	DISK_CHECK_OWN, /* it must be blank, or a disk of this cluster */
-	DISK_RESET_OWN, /* the same; initialise it, unless a node writes to it */
+	DISK_CHECK_NEW,	 /* it must be blank, in use here, or an unused disk of this cluster */
+	DISK_CHECK_OWN,	 /* it must be blank, or a disk of this cluster */
+	DISK_RESET_OWN,	 /* the same; initialise it, unless a node writes to it */
+	DISK_RETIRE_OWN, /* the same, but no qarbd uses it until it is initialised again */
 };
 
 /* Check or initialise a configured arbiter. After an error, end the program. */
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+
+enum disk_service {
+	DISK_UNREACHABLE,
+	DISK_EMPTY, /* it has no valid header */
+	DISK_OF_OTHERS,
+	DISK_RETIRED,
+	DISK_IN_SERVICE, /* a node of this cluster would use it */
+};
+
+/* Read a configured arbiter, which may be dead. These two print nothing. */
+enum disk_service disk_look(const struct config *c, uint32_t arbiter);
+/* Watch it for some heartbeats.  returns: one of these nodes that writes to it, or 0. */
+uint32_t disk_find_writer(const struct config *c, uint32_t arbiter, const struct members *nodes);
 
 struct disk_slot {
 	enum rc rc[SLOTWIRE_COPIES];

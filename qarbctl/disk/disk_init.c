@@ -30,6 +30,7 @@ struct init {
 	bool while_running;
 	bool lab;
 	bool own;	  /* a disk with this cluster's name is known to be this cluster's */
+	bool retire;	  /* write a disk that no qarbd uses */
 	bool take_unused; /* such a disk may be overwritten if no node has written to it */
 	const char *hint; /* ends a refusal that --force overrides */
 	bool default_timings;
@@ -222,6 +223,8 @@ static void check_silent(struct disk_device *dev, const char *label)
 /* The name does not prove that this cluster made the disk: many clusters keep a default name. */
 static void check_quorum_disk(struct disk_device *dev, struct init *i, const struct disk_header *h)
 {
+	if (i->take_unused && headwire_is_retired(h, i->cluster))
+		return;
 	if (strcmp(h->cluster_name, i->cluster) != 0)
 		disk_fail(dev, COMMAND_UNSAFE, "quorum disk '%s' of another cluster, '%s'%s",
 			  h->label, h->cluster_name, i->hint);
@@ -332,7 +335,8 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
 	(void)snprintf(h.label, sizeof(h.label), "%s", i->label);
-	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s", i->cluster);
+	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s%s",
+		       i->retire ? HEADWIRE_RETIRED : "", i->cluster);
 	memcpy(h.facts.map.node_id, c->nodes.node_id, sizeof(c->nodes.node_id));
 	if (getrandom(h.facts.uuid, UUID_SIZE, 0) != UUID_SIZE)
 		disk_fail(dev, COMMAND_FAILED, "cannot get random numbers for the UUID");
@@ -357,6 +361,8 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 	headwire_uuid_text(h.facts.uuid, uuid);
 	(void)printf("%s: quorum disk '%s' of cluster '%s', %u nodes, uuid %s\n", dev->path,
 		     h.label, h.cluster_name, h.facts.map.count, uuid);
+	/* This node records its disks under the name of the cluster, also a retired one. */
+	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s", i->cluster);
 	if (!i->facts.regular && !i->facts.witness)
 		disk_replace(dev->path, &h);
 }
@@ -457,17 +463,19 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);
 	const struct arbiter_config *a = &c->arbiter[arbiter];
+	bool writes = purpose == DISK_RESET_OWN || purpose == DISK_RETIRE_OWN;
 	struct init i = { .label = headwire_label_allowed(a->name) ? a->name : "qarb",
 			  .hint = " ('qarbctl disk init --force' overwrites it)",
 			  .own = purpose != DISK_CHECK_NEW,
 			  .take_unused = true,
 			  .cluster = c->cluster_name,
-			  .while_running = purpose != DISK_RESET_OWN };
+			  .retire = purpose == DISK_RETIRE_OWN,
+			  .while_running = !writes };
 	struct disk_header present;
 	enum rc rc = disk_locate(c, arbiter, dev->path);
 
 	/* If another node has initialised the disk, this node's qarbd follows it later. */
-	if (rc == RC_BADUUID && purpose == DISK_RESET_OWN)
+	if (rc == RC_BADUUID && writes)
 		disk_fail(dev, COMMAND_UNSAFE,
 			  "not the disk that this node used as '%s': see 'qarbctl disk accept'",
 			  a->label);
@@ -484,7 +492,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 	}
 	inspect(dev, &i);
 	i.force = i.facts.witness; /* lets the witness replace its disk */
-	if (purpose == DISK_RESET_OWN)
+	if (writes)
 		write_disk(dev, &i, c);
 	disk_release(dev);
 }

@@ -5,7 +5,8 @@
 
 #include "config/confile.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/votes.h"
 #include "qarbctl/status/health.h"
 
 /* returns: the node that has the votes of the device in this node's configuration, or NULL.
@@ -37,6 +38,33 @@ static bool read_config(struct config *c)
 	       config_parse(&items, c, &ignored) == RC_OK;
 }
 
+static bool has_shifted_votes(const struct config *usual, const struct members *members,
+			      const struct health_node *n)
+{
+	static struct config c;
+
+	if (votes_suffice(usual, members, false))
+		return false;
+	c = *usual;
+	votes_shift(&c, members, n->node_id);
+	return config_hash(&c) == n->peer->config_hash;
+}
+
+/* The node may have taken the votes for the present members, or before one of them returned. */
+static bool runs_alone_with_others(const struct health *h, const struct config *usual,
+				   const struct health_node *n)
+{
+	const struct members *members = &h->s->arb.view.members;
+
+	for (uint32_t i = 0; i < members->count; i++) {
+		struct members earlier = outdated_without(members, members->node_id[i]);
+
+		if (members->node_id[i] != n->node_id && has_shifted_votes(usual, &earlier, n))
+			return true;
+	}
+	return has_shifted_votes(usual, members, n);
+}
+
 /* Another node publishes only the hash of its settings. So make the edit of `qarbctl alone` on this
  * node's settings, and compare. */
 static bool runs_alone(const struct health *h, const struct health_node *n)
@@ -46,6 +74,8 @@ static bool runs_alone(const struct health *h, const struct health_node *n)
 
 	if (!n->peer->live || n->peer->config_hash == h->s->arb.policy.hash || !read_config(&c))
 		return false;
+	if (runs_alone_with_others(h, &c, n))
+		return true;
 	total = config_total_votes(&c);
 	for (uint32_t i = 0; i < c.nodes.count; i++)
 		if (c.nodes.node_id[i] == n->node_id)

@@ -6,7 +6,7 @@ const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-qu
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };
 
 static void (*const detectors[])(struct health *) = {
-	detect_nodes,	  detect_arbiters, detect_change,   detect_fencing,
+	detect_nodes,	  detect_arbiters, detect_change,   detect_absent, detect_fencing,
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
 static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_cib };

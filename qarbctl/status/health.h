@@ -66,6 +66,10 @@ uint64_t health_unfenced(const struct health *h);
 uint64_t health_late_write_ms(const struct health *h, uint32_t k);
 /* returns: what is about to happen, or "". */
 const char *health_foresee(const struct health *h);
+/* Whether `qarbctl alone --undo` would leave the members their quorum. */
+bool health_has_usual_quorum(const struct health *h);
+/* returns: the command that helps if the missing nodes are off, and would be accepted; or NULL. */
+const char *health_last_resort(const struct health *h);
 /* returns: the node that would win a split of two members, or NULL if that is not certain. */
 const struct health_node *health_winner(const struct health *h);
 /* returns: a text as status_text(). in: last, the word between the last two names. */

@@ -154,17 +154,6 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
 }
 
-/* Whether this node cannot go on by itself, and `qarbctl alone` would be accepted. */
-static bool needs_last_resort(const struct health *h)
-{
-	if (h->members != h->self || h->missing == 0 || health_has(h, PROBLEM_ALONE))
-		return false;
-	for (uint32_t i = 0; i < h->s->node_count; i++)
-		if (&h->node[i] != h->this_node && h->node[i].reached != 0)
-			return false;
-	return health_has(h, PROBLEM_COLD_START) || (h->lost != 0 && !status_current(h->s));
-}
-
 static void print_problems(const struct health *h)
 {
 	uint32_t count = 0;
@@ -185,9 +174,10 @@ static void print_problems(const struct health *h)
 		(void)printf("also:    %s\n", h->problems[i]->text);
 	if (count > PROBLEMS_SHOWN)
 		(void)printf("         and %u more\n", count - PROBLEMS_SHOWN);
-	if (needs_last_resort(h))
+	if (health_last_resort(h) != NULL)
 		(void)printf("last resort, only if the missing nodes are certainly off (they may "
-			     "have newer data):\n         run 'qarbctl alone --others-are-off'\n");
+			     "have newer data):\n         %s\n",
+			     health_last_resort(h));
 }
 
 void health_print(const struct health *h, uint32_t rows)

@@ -3,8 +3,11 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/check.h"
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/votes.h"
 #include "qarbctl/status/health.h"
 
 const struct remedy_type remedy_types[] = {
@@ -168,13 +171,15 @@ static bool is_ready(const struct health *h, const struct problem *p)
 	case NEEDS_NO_CHANGE:
 		return no_change;
 	case NEEDS_ALL_NODES:
-		return all_nodes;
+		return all_nodes || access(NODE_SAVED_ABSENT, F_OK) == 0;
 	case NEEDS_WHOLE_CLUSTER:
 		return all_nodes && no_change;
+	case NEEDS_WHOLE_OR_ALONE:
+		return no_change && (all_nodes || votes_are_taken());
 	case NEEDS_USUAL_QUORUM:
 		if (p->node == NULL || !members_contain(&h->s->arb.view.members, p->node->node_id))
 			return false;
-		return h->missing == 0 || (status_has_vote(h->s) && status_current(h->s));
+		return health_has_usual_quorum(h);
 	}
 	return true;
 }

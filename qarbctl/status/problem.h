@@ -28,11 +28,12 @@ enum remedy_place {
 
 enum remedy_needs {
 	NEEDS_NOTHING,
-	NEEDS_PACEMAKER,     /* on this node */
-	NEEDS_NO_CHANGE,     /* an unfinished change may have masked qarbd */
-	NEEDS_ALL_NODES,     /* all nodes are members, and `alone` is not in force */
-	NEEDS_WHOLE_CLUSTER, /* both of these, as a new change of the cluster demands */
-	NEEDS_USUAL_QUORUM,  /* the members would have quorum without `alone` */
+	NEEDS_PACEMAKER,      /* on this node */
+	NEEDS_NO_CHANGE,      /* an unfinished change may have masked qarbd */
+	NEEDS_ALL_NODES,      /* all nodes of a change are members, and `alone` is not in force */
+	NEEDS_WHOLE_CLUSTER,  /* both of these, as a new change of the cluster demands */
+	NEEDS_USUAL_QUORUM,   /* the members would have quorum without `alone` */
+	NEEDS_WHOLE_OR_ALONE, /* the same, or `alone` is in force on this node */
 };
 
 enum remedy_id {
@@ -115,6 +116,7 @@ void problem_sort(struct health *h);
 void detect_nodes(struct health *h);
 void detect_arbiters(struct health *h);
 void detect_change(struct health *h);
+void detect_absent(struct health *h);
 void detect_fencing(struct health *h);
 void detect_pacemaker(struct health *h);
 void detect_waits(struct health *h);

@@ -150,6 +150,9 @@ static bool worker_is_open(const struct worker *w)
 /* Check that this is the configured disk, and that it belongs to this cluster. */
 static enum rc worker_check_header(struct worker *w, const struct disk_header *h)
 {
+	if (headwire_is_retired(h, w->latest.cluster_name))
+		return worker_fail(w, RC_REFUSED, FAILURE_RETIRED,
+				   "it was retired while this node was off, so it is not used");
 	if (strcmp(h->cluster_name, w->latest.cluster_name) != 0)
 		return worker_fail(
 			w, RC_REFUSED, FAILURE_OTHER_CLUSTER,

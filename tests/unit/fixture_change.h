@@ -61,6 +61,7 @@ static struct mock {
 	const char *cib;		/* the configuration, or NULL */
 	bool older_release;		/* node2 has 0.3.0 */
 	uint32_t digest;		/* of the last command without ssh */
+	uint32_t retired;		/* a bit for the number of each witness */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */
@@ -165,7 +166,7 @@ static inline bool mock_change(const char *what)
 		       what);
 	if (++mock->changes != mock->fault_at)
 		return true;
-	mock->lost = mock->fault == FAULT_NODE_LOST;
+	mock->lost |= mock->fault == FAULT_NODE_LOST;
 	if (mock->fault == FAULT_SIGNAL || mock->fault == FAULT_KILL)
 		(void)kill(mock->command, mock->fault == FAULT_KILL ? SIGKILL : SIGINT);
 	if (mock->lost && mock_here == 1)
@@ -184,6 +185,8 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		mock_violate("a masked unit is started");
 	if ((qarbd || qdevice) && (strcmp(verb, "start") == 0 || strcmp(verb, "stop") == 0))
 		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
+	if (qarbd && strcmp(verb, "restart") == 0)
+		n->qarbd = true;
 	if (qarbd && strstr(verb, "mask") != NULL)
 		n->masked = strcmp(verb, "mask") == 0;
 	if (qarbd && strstr(verb, "able") != NULL)
@@ -349,6 +352,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		  mock->cib != NULL ? mock->cib : "" },
 		{ "corosync -t", true, "" },
 		{ "cibadmin", mock->agents, "" },
+		{ "corosync-quorumtool -l", true, "" },
 		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
 		  "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
@@ -581,13 +585,16 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 
 	if (a->key[0] == 0 && !mock_has_key(host))
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no keys", a->device);
-	if (purpose != DISK_RESET_OWN)
+	if (purpose != DISK_RESET_OWN && purpose != DISK_RETIRE_OWN)
 		return;
 	for (int n = 0; n < 2; n++)
 		if (mock_votes(n) && strstr(mock->node[n].loaded, host) != NULL)
 			mock_violate("an arbiter is initialised while qarbd uses it");
 	if (!mock_change(a->device))
 		COMMAND_FAIL(COMMAND_FAILED, "planted");
+	mock->retired &= ~(1U << (host[1] & 15));
+	if (purpose == DISK_RETIRE_OWN)
+		mock->retired |= 1U << (host[1] & 15);
 }
 
 static inline void mock_reset(const char *text)

@@ -253,12 +253,13 @@ static void it_refuses_while_another_node_is_seen(void **state)
 static void the_way_back_keeps_what_was_changed_meanwhile(void **state)
 {
 	(void)state;
+	node.answer.status.disk[0].failure_code = FAILURE_RETIRED;
 	assert_int_equal(alone("--others-are-off", "--dry-run"), COMMAND_DONE);
+	assert_non_null(strstr(out, "gone on without this node"));
 	assert_int_equal(node.changes, 0);
 	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
 	assert_true(is_alone());
 	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
-	refused(arbiter("add", "witness:w2"), COMMAND_UNSAFE, "runs alone");
 	strstr(node.file, "token: 3000")[7] = '4';
 	set_members(3);
 	node.maintenance = true;

@@ -380,7 +380,7 @@ static void the_fenced_loser_boots(void **state)
 	free(l);
 }
 
-static void an_emptied_witness_is_replaced_only_with_all_nodes(void **state)
+static void an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
@@ -394,7 +394,8 @@ static void an_emptied_witness_is_replaced_only_with_all_nodes(void **state)
 	health_of(l, 0, 0);
 	assert_first("node-absent", "");
 	assert_printed("\nalso:    arbiter w1 is new or was emptied");
-	assert_not_printed("arbiter replace");
+	assert_printed("\n         run 'qarbctl arbiter replace w1 witness:w1/web' with "
+		       "--others-are-off\n");
 	show_all_forms();
 	free(l);
 }
@@ -762,7 +763,8 @@ int main(void)
 		cmocka_unit_test(a_member_has_no_qarbd),
 		cmocka_unit_test(a_cold_start_waits),
 		cmocka_unit_test(the_fenced_loser_boots),
-		cmocka_unit_test(an_emptied_witness_is_replaced_only_with_all_nodes),
+		cmocka_unit_test(
+			an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort),
 		cmocka_unit_test(pacemaker_must_be_able_to_fail_over),
 		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
 		cmocka_unit_test(without_an_able_node_nothing_is_promised),

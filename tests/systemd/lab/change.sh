@@ -100,7 +100,7 @@ killed() {
 	signalled KILL "$@"
 	case $? in
 	137) ;;
-	0) [ "$1" = "$last" ] ;;
+	0) (($1 > last - ${kept:-1})) ;;
 	*) false ;;
 	esac
 }
@@ -108,6 +108,7 @@ killed() {
 # interrupt_and_kill CHECK BACK ARGUMENT...: SIGINT or SIGTERM in any step leaves the cluster as before; only the last step
 # is not undone, because the change already works. Then SIGKILL ends the command in each step. Each run takes up the work
 # of the previous one, and a last run finishes the job. The function CHECK judges the result.
+# The variable kept is the number of steps that are not undone, if that is more than one.
 # With `run --finish-each`, the job is finished after every SIGKILL, and the function BACK returns to the beginning.
 interrupt_and_kill() {
 	local check=$1 back=$2 number last signals=(TERM INT)
@@ -115,7 +116,7 @@ interrupt_and_kill() {
 	step "qarbctl $* has a plan" steps_of "$@"
 	last=$(tail -n 1 "$lab/output")
 	remember
-	for ((number = 1; number < last; number++)); do
+	for ((number = 1; number <= last - ${kept:-1}; number++)); do
 		step "SIG${signals[number % 2]} in step $number" exits 1 signalled "${signals[number % 2]}" $number "$@"
 		step "the cluster is as before" within 15 as_before
 	done

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The hardware of a test cluster: two nodes, four machines for witnesses, their power, and three switches. Machine N has the
+# The hardware of a test cluster: four nodes, four machines for witnesses, their power, and three switches. Machine N has the
 # addresses 10.77.0.N (eth0, link 0 of knet), 10.78.0.N (eth1, link 1) and 10.79.0.N (eth2, the way to the witnesses).
-# The last three machines are off until a scenario switches them on.
+# The last five machines are off until a scenario switches them on.
 
 : "${lab:?}" "${here:?}"
-machines=(node1 node2 arbiter arbiter2 arbiter3 arbiter4)
+machines=(node1 node2 arbiter arbiter2 arbiter3 arbiter4 node3 node4)
 shared=$lab/shared
 
 # on MACHINE COMMAND...: only a machine has /lab, so the command never runs anywhere else. It is ended after
@@ -108,7 +108,7 @@ start_machines() {
 		wire "${machines[i]}" $((i + 1))
 		register "${machines[i]}" $((i + 1))
 	done
-	touch "$shared"/arbiter{2,3,4}.off
+	touch "$shared"/{arbiter{2,3,4},node{3,4}}.off
 	for name in "${machines[@]}"; do
 		cp "$lab"/{known_hosts,authorized_keys} "$lab/$name/ssh/"
 		supply "$name" >"$lab/$name/console" 2>&1 </dev/null &

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/absent.h"
+
+#include <unistd.h>
+
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/transport.h"
+#include "qarbctl/change/votes.h"
+
+/* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
+ * this change unfinished. A node that has dropped out of that run may be only cut off. */
+static bool absent_is_declared(const struct change *change, uint32_t node_id)
+{
+	struct members earlier;
+
+	if (change->options->others_are_off)
+		return true;
+	if (change->job.flags.resumed && outdated_load(NODE_SAVED_ABSENT, &earlier))
+		return members_contain(&earlier, node_id);
+	return votes_are_taken();
+}
+
+static bool absent_is_meant(const struct change *change)
+{
+	const struct change_options *o = change->options;
+
+	if (change->job.flags.resumed && access(NODE_SAVED_ABSENT, F_OK) == 0)
+		return true;
+	if (votes_are_taken() && !o->of_arbiters)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "this node runs alone: first run 'qarbctl alone --undo'");
+	return o->others_are_off || votes_are_taken();
+}
+
+void absent_choose(struct change *change)
+{
+	struct job *job = &change->job;
+	const struct nodelist *nodes = &job->after.cluster.nodes;
+	struct members present;
+
+	if (!absent_is_meant(change))
+		return;
+	job->flags.others_off = true;
+	for (uint32_t n = 0; n < nodes->count; n++) {
+		const struct change_node node = { .id = nodes->node_id[n] };
+
+		if (!transport_is_member(&node) && absent_is_declared(change, node.id))
+			(void)members_add(&job->absent, node.id);
+	}
+	present = job_present(job);
+	job->flags.too_few = !votes_suffice(&job->after.config, &present, true);
+	job->flags.unretired = task_leaves_old_majority(job);
+	if (job->flags.too_few && access(NODE_PVE_CONFIG, F_OK) == 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "these nodes have no quorum even with the arbiter, so " NODE_PVE_CONFIG
+			     " could not be written: first start more nodes");
+}
+
+static const char *absent_names(const struct job *job)
+{
+	const struct config *c = &job->after.cluster;
+	const char *names = "";
+
+	for (uint32_t n = 0; n < c->nodes.count; n++)
+		if (members_contain(&job->absent, c->nodes.node_id[n]))
+			names = status_text("%s%s%s", names, names[0] != 0 ? ", " : "",
+					    c->node_name[n]);
+	return names;
+}
+
+static void absent_print_danger(const struct job *job)
+{
+	if (!job->flags.unretired)
+		return;
+	(void)printf("warning: the old arbiter cannot be reached, so it is not retired. If it "
+		     "returns, it can give\n"
+		     "  quorum to %s while these nodes have quorum, too. Keep it off until "
+		     "'qarbctl arbiter sync'\n  has succeeded.\n",
+		     absent_names(job));
+}
+
+void absent_print_plan(const struct job *job)
+{
+	if (job->absent.count == 0)
+		return;
+	(void)printf("Left out: %s. If such a node runs, or starts before the change is finished, "
+		     "this destroys\nthe data of the services.\n",
+		     absent_names(job));
+	votes_warn_if_outdated();
+	absent_print_danger(job);
+	if (job->flags.too_few)
+		(void)puts("note: these nodes have too few votes even with the arbiter, so the "
+			   "votes stay taken over.");
+}
+
+void absent_print_rest(const struct job *job)
+{
+	if (job->absent.count != 0 && !node_same(job->before.text, job->after.text))
+		(void)printf("Not changed: %s. When such a node has booted, run 'qarbctl arbiter "
+			     "sync' here.\n",
+			     absent_names(job));
+	absent_print_danger(job);
+	if (job->flags.too_few)
+		(void)puts("The arbiters are changed. When more nodes are back, run 'qarbctl alone "
+			   "--undo' on the node that\nhas taken over the votes.");
+	else
+		(void)puts("vote: YES on all members");
+}

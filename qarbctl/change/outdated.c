@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/outdated.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/number.h"
+
+const char *outdated_format(const struct members *nodes)
+{
+	const char *text = "";
+
+	for (uint32_t i = 0; i < nodes->count; i++)
+		text = status_text("%s%u\n", text, nodes->node_id[i]);
+	return text;
+}
+
+void outdated_parse(const char *text, struct members *nodes)
+{
+	*nodes = (struct members){ 0 };
+	while (*text != 0) {
+		size_t length = strcspn(text, "\n");
+		uint64_t id;
+
+		if (number_read(status_text("%.*s", (int)length, text), UINT32_MAX, &id) && id != 0)
+			(void)members_add(nodes, (uint32_t)id);
+		text += length + strspn(text + length, "\n");
+	}
+}
+
+bool outdated_load(const char *path, struct members *nodes)
+{
+	char *text = node_load(path);
+	bool found = text != NULL;
+
+	outdated_parse(found ? text : "", nodes);
+	free(text);
+	return found;
+}
+
+bool outdated_save(const char *path, const struct members *nodes)
+{
+	return change_write(path, outdated_format(nodes), 0644);
+}
+
+struct members outdated_without(const struct members *nodes, uint32_t node_id)
+{
+	struct members rest = { 0 };
+
+	for (uint32_t i = 0; i < nodes->count; i++)
+		if (nodes->node_id[i] != node_id)
+			(void)members_add(&rest, nodes->node_id[i]);
+	return rest;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Lists of the nodes that have missed a change of the arbiters: a node id in each line. */
+#ifndef QARBCTL_CHANGE_OUTDATED_H
+#define QARBCTL_CHANGE_OUTDATED_H
+
+#include "qarbctl/change/node.h"
+
+/* The nodes that an unfinished change leaves out. */
+#define NODE_SAVED_ABSENT NODE_SAVED "/absent"
+/* The nodes that still have an earlier corosync.conf. */
+#define OUTDATED "/var/lib/qarb/outdated"
+/* Those of them whose arbiters could not be retired. */
+#define OUTDATED_UNRETIRED "/var/lib/qarb/outdated-unretired"
+
+/* out: nodes, empty without the file.  returns: whether the file can be read. */
+bool outdated_load(const char *path, struct members *nodes);
+/* returns: whether the file was written; the reason was printed. */
+bool outdated_save(const char *path, const struct members *nodes);
+
+/* returns: the list without this node. */
+struct members outdated_without(const struct members *nodes, uint32_t node_id);
+
+/* The list as a text, which lasts as that of status_text(), and back. */
+const char *outdated_format(const struct members *nodes);
+void outdated_parse(const char *text, struct members *nodes);
+
+#endif

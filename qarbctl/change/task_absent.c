@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The tasks of a change that leaves nodes out. Such a node returns with the old file, perhaps cut
+ * off from the others. What keeps it from getting a second vote:
+ *
+ * - An arbiter that goes is retired before the new device starts. No qarbd uses it afterwards.
+ * - An arbiter that stays is initialised, and then lists the new set. A node whose file has another
+ *   number of arbiters refuses it. With the same number, the node needs a majority of the new set
+ *   like any other node (doc/protocol.md#arbiters).
+ *
+ * Nothing helps if the arbiters that go, and cannot be reached, are a majority of the old set.
+ */
+#include <unistd.h>
+
+#include "qarbctl/change/history.h"
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/task.h"
+#include "qarbctl/change/votes.h"
+#include "qarbctl/disk/disk.h"
+#include "wire/witnessaddr.h"
+
+/* This file exists if the unfinished change has taken over the votes, and not `qarbctl alone`. */
+#define TOOK_VOTES NODE_SAVED "/took-votes"
+
+static bool goes(const struct job *job, uint32_t old_arbiter)
+{
+	return !node_has_arbiter(&job->after.config, &job->before.config.arbiter[old_arbiter]);
+}
+
+bool task_leaves_old_majority(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+	uint32_t unreached = 0;
+
+	if (job->absent.count == 0)
+		return false;
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (goes(job, i) && disk_look(old, i) == DISK_UNREACHABLE)
+			unreached |= 1U << i;
+	return arbiters_are_majority(unreached, old->policy.arbiter_count);
+}
+
+static const char *name_of(const struct job *job, uint32_t node_id)
+{
+	const struct config *c = &job->after.cluster;
+	uint32_t n = 0;
+
+	while (n + 1 < c->nodes.count && c->nodes.node_id[n] != node_id)
+		n++;
+	return c->node_name[n];
+}
+
+/* qarbd cannot be asked, because it may not be running, or may have put an arbiter out of use. */
+static void refuse_writers(const struct job *job, const struct config *c, uint32_t arbiter)
+{
+	uint32_t writer = disk_find_writer(c, arbiter, &job->absent);
+
+	if (writer != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s is not off: it writes to arbiter %s",
+			     name_of(job, writer), c->arbiter[arbiter].name);
+}
+
+bool task_others_are_off(const struct job *job)
+{
+	const struct config *old = &job->before.config, *new = &job->after.config;
+	struct disk_ring ring;
+
+	for (uint32_t i = 0; i < job->absent.count; i++)
+		if (disk_ring_ask(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
+			COMMAND_FAIL(COMMAND_UNSAFE, "%s has joined: run the command again",
+				     name_of(job, job->absent.node_id[i]));
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		refuse_writers(job, old, i);
+	/* A node that has dropped out of an earlier run may use the new arbiters. */
+	for (uint32_t i = 0; job->flags.resumed && i < new->policy.arbiter_count; i++)
+		if (!node_has_arbiter(old, &new->arbiter[i]))
+			refuse_writers(job, new, i);
+	return true;
+}
+
+bool task_take_votes(const struct job *job)
+{
+	static struct conf f;
+	const struct config *usual = &job->before.config;
+	struct members present = job_present(job);
+
+	if (votes_suffice(usual, &present, false) || votes_find_taker(usual, job->node_id) != 0)
+		return true;
+	votes_begin_usual(&f);
+	if (!votes_are_taken() &&
+	    (!change_write(TOOK_VOTES, "", 0600) || !change_write(CHANGE_ALONE, f.text, 0600)))
+		return false;
+	votes_take(&f, usual, &present, job->node_id);
+	return change_write(CTL_CONFIG, f.text, 0644) && CHANGE_RUN("corosync-cfgtool", "-R");
+}
+
+bool task_return_votes(const struct job *job)
+{
+	if (!votes_are_taken() || (job->flags.back && access(TOOK_VOTES, F_OK) != 0))
+		return true;
+	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) &&
+	       CHANGE_RUN("corosync-cfgtool", "-R") && CHANGE_RUN("rm", "-f", CHANGE_ALONE);
+}
+
+/* A disk without a header gives no vote, and may hold something else by now. An empty witness is
+ * retired all the same, so that the node that returns is not told to initialise it. */
+static bool needs_retiring(const struct config *old, uint32_t arbiter)
+{
+	enum disk_service service = disk_look(old, arbiter);
+
+	if (service == DISK_EMPTY)
+		return witnessaddr_is(old->arbiter[arbiter].device);
+	return service == DISK_IN_SERVICE;
+}
+
+bool task_retire(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+
+	if (!job->flags.unretired && task_leaves_old_majority(job))
+		COMMAND_FAIL(COMMAND_FAILED, "the old arbiter no longer answers, so the plan does "
+					     "not hold: run the command again");
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (goes(job, i) && needs_retiring(old, i))
+			disk_prepare(old, i, DISK_RETIRE_OWN);
+	return true;
+}
+
+/* The arbiters keep one decision together. So if one was retired, all must be initialised. */
+bool task_reinstate(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+	bool retired = false;
+
+	for (uint32_t i = 0; i < old->policy.arbiter_count && !retired; i++)
+		retired = disk_look(old, i) == DISK_RETIRED;
+	for (uint32_t i = 0; i < old->policy.arbiter_count && retired; i++)
+		disk_prepare(old, i, DISK_RESET_OWN);
+	return true;
+}
+
+/* A listed node that has taken part in this change is up to date. One that has not stays listed.
+ * in: all, whether every node that was left out belongs on the list. */
+static bool update_list(const struct job *job, const char *path, bool all)
+{
+	struct members listed, next = { 0 };
+
+	(void)outdated_load(path, &listed);
+	for (uint32_t i = 0; i < job->absent.count; i++)
+		if (all || members_contain(&listed, job->absent.node_id[i]))
+			(void)members_add(&next, job->absent.node_id[i]);
+	return members_same(&next, &listed) || outdated_save(path, &next);
+}
+
+bool task_list_outdated(const struct job *job)
+{
+	return update_list(job, OUTDATED, !node_same(job->before.text, job->after.text)) &&
+	       update_list(job, OUTDATED_UNRETIRED, job->flags.unretired);
+}
+
+bool task_publish_late(const struct job *job)
+{
+	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
+
+	if (pve == NULL || node_same(pve, goal))
+		return true;
+	return change_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
+}
+
+static bool record_missed_change(const struct job *job)
+{
+	static struct job missed;
+	const char *present = node_load_conf(CTL_CONFIG);
+
+	if (present == NULL || node_same(present, job->after.text))
+		return true;
+	node_parse(&missed.before, present);
+	node_parse(&missed.after, job->after.text);
+	return history_add(&missed);
+}
+
+bool task_catch_up(const struct job *job)
+{
+	struct members listed, rest = outdated_without(&job->absent, job->node_id);
+	struct disk_ring ring;
+
+	(void)outdated_load(OUTDATED, &listed);
+	if (members_contain(&listed, job->sender_id))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s has missed a change that this node has: run the command here",
+			     name_of(job, job->sender_id));
+	if (!record_missed_change(job) || !outdated_save(OUTDATED, &rest) || !task_save(job) ||
+	    !change_write(CTL_CONFIG, job->after.text, 0644))
+		return false;
+	/* It may have died while it ran alone, or in the middle of a change. */
+	if (!CHANGE_RUN("rm", "-f", CHANGE_ALONE) || !task_forget(job) ||
+	    !CHANGE_RUN("systemctl", "unmask", "qarbd"))
+		return false;
+	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
+	if (disk_ring_ask(job->node_id, &ring) != RC_OK)
+		return CHANGE_RUN("systemctl", "try-restart", "qarbd");
+	return CHANGE_RUN("corosync-cfgtool", "-R") && CHANGE_RUN("systemctl", "restart", "qarbd");
+}

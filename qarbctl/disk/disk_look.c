@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a change must know about an arbiter that may be dead. Nothing here ends the program. */
+#include <string.h>
+
+#include "model/timing.h"
+#include "qarbctl/disk/disk.h"
+#include "sys/clock.h"
+
+enum { LOOK_INTERVALS = 3, LOOK_SPARE_MS = 150 };
+
+/* What the last disk_look() has read. */
+static _Alignas(BLKDEV_ALIGN) uint8_t image[HEADWIRE_DISK_SIZE];
+static struct disk_header header;
+
+static bool look_read(const struct config *c, uint32_t arbiter)
+{
+	char path[BLKDEV_PATH_SIZE];
+	enum rc rc;
+	int fd;
+
+	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
+		return false;
+	rc = blkdev_read(fd, image, HEADWIRE_DISK_SIZE, 0);
+	blkdev_close(fd);
+	return rc == RC_OK;
+}
+
+enum disk_service disk_look(const struct config *c, uint32_t arbiter)
+{
+	enum rc rc;
+
+	if (!look_read(c, arbiter))
+		return DISK_UNREACHABLE;
+	rc = headwire_choose(image, &header);
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return DISK_EMPTY;
+	if (headwire_is_retired(&header, c->cluster_name))
+		return DISK_RETIRED;
+	return strcmp(header.cluster_name, c->cluster_name) == 0 ? DISK_IN_SERVICE : DISK_OF_OTHERS;
+}
+
+/* returns: the newest block of a slot, valid until the next call; NULL unless it is the block of
+ * one of these nodes. */
+static const struct slot *look_at_slot(uint32_t index, const struct members *nodes)
+{
+	static struct slot_read newest;
+	uint64_t fingerprint;
+
+	if (slotwire_choose(image + headwire_slot_offset(index, 0), header.facts.uuid, index,
+			    &newest, &fingerprint) != RC_OK)
+		return NULL;
+	return members_contain(nodes, newest.slot.node_id) ? &newest.slot : NULL;
+}
+
+uint32_t disk_find_writer(const struct config *c, uint32_t arbiter, const struct members *nodes)
+{
+	uint32_t interval_ms = c->policy.interval_ms;
+	uint64_t sequence[NODES_MAX] = { 0 };
+	const struct slot *s;
+
+	if (disk_look(c, arbiter) != DISK_IN_SERVICE)
+		return 0;
+	for (uint32_t n = 0; n < NODES_MAX; n++) {
+		s = look_at_slot(n, nodes);
+		if (s == NULL)
+			continue;
+		sequence[n] = s->sequence;
+		interval_ms = max_u32(interval_ms, s->timings.interval_ms);
+	}
+	/* No daemon uses a longer interval, whatever the slot claims. */
+	clock_sleep_ms(LOOK_INTERVALS * min_u32(interval_ms, DEAD_MS_MAX / 3) + LOOK_SPARE_MS);
+	if (disk_look(c, arbiter) != DISK_IN_SERVICE)
+		return 0;
+	for (uint32_t n = 0; n < NODES_MAX; n++) {
+		s = look_at_slot(n, nodes);
+		if (s != NULL && s->sequence != sequence[n])
+			return s->node_id;
+	}
+	return 0;
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the nodes that were off while the arbiters were changed, from either side, and the command
+ * that lets the others go on without such a node. */
+#include "config/confile.h"
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/votes.h"
+#include "qarbctl/status/health.h"
+
+/* A listed node may have been brought up to date by hand. Then it uses the arbiters as we do. */
+static bool seems_outdated(const struct health *h, const struct health_node *n, bool member)
+{
+	if (n->peer->state == SLOT_NEVER || n->peer->config_hash != h->s->arb.policy.hash)
+		return true;
+	return member && (h->this_node->reached & ~n->reached) != 0;
+}
+
+static void find_outdated_nodes(struct health *h)
+{
+	struct members outdated, unretired;
+
+	if (!outdated_load(OUTDATED, &outdated) || h->this_node == NULL)
+		return;
+	(void)outdated_load(OUTDATED_UNRETIRED, &unretired);
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		const struct health_node *n = &h->node[i];
+		bool member = (h->members & slot_bit(i)) != 0;
+
+		if (!members_contain(&outdated, n->node_id) || !seems_outdated(h, n, member))
+			continue;
+		if (member)
+			PROBLEM_RAISE(h, NODE_OUTDATED, .node = n);
+		else if (members_contain(&unretired, n->node_id))
+			PROBLEM_RAISE(h, OLD_ARBITER_AT_LARGE, .node = n);
+		else
+			PROBLEM_RAISE(h, ABSENT_OUTDATED, .node = n);
+	}
+}
+
+/* Only a retired arbiter proves that this node has missed a change. But an arbiter that has not
+ * worked since qarbd started looks just like one that was replaced because it was dead. */
+static void find_own_state(struct health *h)
+{
+	bool suspect = health_has(h, PROBLEM_ARBITER_NOT_SHARED);
+
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
+		if (status_failure(h->s, k) != FAILURE_NONE && h->s->arb.disk[k].beats == 0)
+			suspect = true;
+	if (suspect && h->s->node_count > 1 && !health_has(h, PROBLEM_ARBITER_RETIRED))
+		PROBLEM_RAISE(h, MAYBE_OUTDATED, 0);
+}
+
+void detect_absent(struct health *h)
+{
+	find_outdated_nodes(h);
+	find_own_state(h);
+}
+
+bool health_has_usual_quorum(const struct health *h)
+{
+	static struct config_problems ignored;
+	static struct config_items items;
+	static struct config usual;
+	bool device = status_has_vote(h->s) && status_current(h->s) && h->voters == h->members;
+	const char *path = votes_are_taken() ? CHANGE_ALONE : CTL_CONFIG;
+	char error[CONFIG_LINE_SIZE];
+
+	if (h->missing == 0)
+		return true;
+	ignored.count = ignored.votes = 0;
+	/* Only root may read the saved file. */
+	if (confile_read(path, &items, error, sizeof(error)) != RC_OK ||
+	    config_parse(&items, &usual, &ignored) != RC_OK)
+		return device;
+	return votes_suffice(&usual, &h->s->arb.view.members, device);
+}
+
+static bool lacks_votes(const struct health *h)
+{
+	/* The last node may still have quorum from a long lease. */
+	if (!health_has(h, PROBLEM_ALONE))
+		return !h->s->arb.quorate || h->members == h->self;
+	/* After `alone`, one more member may have failed. */
+	return !h->s->arb.quorate && votes_are_taken() &&
+	       h->s->node[slot_first(h->self)].votes < h->s->quorum_votes;
+}
+
+const char *health_last_resort(const struct health *h)
+{
+	bool without_arbiter = h->lost != 0 && !status_current(h->s);
+
+	if ((h->members & h->self) == 0 || h->missing == 0 ||
+	    health_has(h, PROBLEM_ARBITER_RETIRED))
+		return NULL;
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if ((h->missing & slot_bit(i)) != 0 && h->node[i].reached != 0)
+			return NULL;
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+
+		if (p->id == PROBLEM_ARBITER_EMPTIED && !p->remedy.ready)
+			return status_text("%s with --others-are-off", p->remedy.text);
+	}
+	if (health_has(h, PROBLEM_COLD_START))
+		return "run 'qarbctl alone --others-are-off'";
+	if (without_arbiter && lacks_votes(h))
+		return "run 'qarbctl alone --others-are-off'";
+	return NULL;
+}

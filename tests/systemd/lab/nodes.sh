@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# For scenarios with two to four nodes and without Pacemaker. They need `own-cluster`.
+
+: "${lab:?}" "${conf:?}" "${shared:?}" "${here:?}"
+. "$here/lab/change.sh"
+# shellcheck disable=SC2034 # for install_qarb
+from_source=yes
+
+# each NODE... -- FUNCTION ARGUMENT...: call it for these nodes at the same time. The node is its first argument.
+each() {
+	local -a nodes=() pids=()
+	local node pid result=0
+	while [ "$1" != -- ]; do
+		nodes+=("$1")
+		shift
+	done
+	for node in "${nodes[@]}"; do
+		"$2" "$node" "${@:3}" &
+		pids+=($!)
+	done
+	for pid in "${pids[@]}"; do
+		wait "$pid" || result=1
+	done
+	return $result
+}
+
+# print_conf COUNT QUORUM-LINES TOTEM-LINES
+print_conf() {
+	local i
+	printf 'totem {\n    version: 2\n    cluster_name: lab\n    transport: knet\n    token: 5000\n%b}\nnodelist {\n' "$3"
+	for ((i = 1; i <= $1; i++)); do
+		printf '    node {\n        ring0_addr: %s\n        name: node%d\n        nodeid: %d\n    }\n' \
+			"$(awk -v name="node$i" '$2 == name { print $1 }' "$lab/hosts")" $i $i
+	done
+	printf '}\nquorum {\n    provider: corosync_votequorum\n%b}\nlogging {\n    to_syslog: yes\n}\n' "$2"
+}
+
+# The lines of a corosync-qdevice, whose algorithm `setup` takes over.
+qdevice_lines() {
+	local votes=''
+	[ "$1" = lms ] || votes='        votes: 1\n'
+	echo "    device {\n        model: net\n$votes        net {\n            host: nowhere\n            algorithm: $1\n        }\n    }\n"
+}
+
+prepare_node() {
+	boot "$1" && { on "$1" test -e /usr/sbin/labsampler || { install_qarb "$1" && start_sampler "$1"; }; } &&
+		clear_node "$1" && on "$1" systemctl stop corosync && on "$1" cp /lab/first.conf "$conf"
+}
+
+has_members() { [ "$(on "$1" corosync-quorumtool -l | grep -c '^ *[1-9]')" = "$2" ]; }
+
+# make_nodes COUNT QUORUM-LINES [TOTEM-LINES]: a new cluster of the first nodes, and two empty witnesses.
+make_nodes() {
+	local -a nodes
+	mapfile -t nodes < <(seq -f 'node%g' "$1")
+	print_conf "$1" "$2" "${3:-}" >"$shared/first.conf"
+	step "$1 nodes have qarb and corosync.conf" each "${nodes[@]}" -- prepare_node
+	step "the witnesses are empty" each arbiter arbiter2 -- clear_witness
+	step "they get their command" each arbiter arbiter2 -- add_witness
+	step "corosync starts" each "${nodes[@]}" -- on systemctl enable --now corosync
+	step "all nodes are members" within 60 each "${nodes[@]}" -- has_members "$1"
+	step "they have quorum" within 60 each "${nodes[@]}" -- quorate
+}
+
+watch_quorum() { step "a new record of quorum begins" each "$@" -- forget_quorum; }
+no_loss() { step "no loss of quorum on $*" each "$@" -- kept_quorum; }
+
+# never_quorate NODE: not since its corosync last started.
+never_quorate() {
+	await_sample "$1" && awk '/^U / { had = 0 } /^[QV] .* quorate=1 / { had = 1 } END { exit had }' "$shared/$1.quorum"
+}
+
+# answers STATUS TEXT NODE ARGUMENT...: qarbctl prints the text, and ends with that status.
+answers() {
+	local output status
+	output=$(on "$3" qarbctl "${@:4}" 2>&1)
+	status=$?
+	echo "$output"
+	grep -qF -e "$2" <<<"$output" && [ $status = "$1" ] && told echo "$output" >/dev/null
+}
+
+# start_cut_off NODE: it boots, and reaches the witnesses but no other node. Its corosync starts only after the cut.
+start_cut_off() {
+	step "$1 boots" power_on "$1"
+	step "it is cut off from the other nodes" cables down "$1" 0 1
+	step "its cluster starts" on "$1" systemctl start corosync qarbd
+}
+
+# switch_off NODE MEMBERS: it loses power, and that many members stay. Its cluster will not start with the next boot.
+switch_off() {
+	step "the cluster of $1 is not to start at boot" on "$1" systemctl disable corosync qarbd
+	step "$1 loses power" power_off "$1"
+	step "node1 notices that" within 60 has_members node1 "$2"
+}
+
+has_usual_votes() { on "$1" test ! -e /var/lib/qarb/alone.conf && ! on "$1" grep quorum_votes "$conf"; }
+has_file_of_node1() { [ "$(on node1 cat "$conf")" = "$(on "$1" cat "$conf")" ]; }
+
+# catches_up NODE MEMBERS: it has missed a change, and is a member again.
+catches_up() {
+	step "$1 joins" within 60 has_members node1 "$2"
+	step "health on node1 names the command" within 30 answers 0 "do:      run 'qarbctl arbiter sync'" node1 health
+	step "so does health on $1" within 30 answers 0 "run 'qarbctl arbiter sync'" "$1" health
+	step "that command gives it the vote" answers 0 "$1 is up to date, and has the vote" node1 arbiter sync --yes
+	step "it has the new file" has_file_of_node1 "$1"
+	step "health no longer names the command" within 30 not answers 0 'arbiter sync' node1 health
+}

@@ -1,0 +1,278 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl arbiter` on a mock cluster whose node2 is off, with a fault before each change. */
+#include "fixture_change.h"
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/outdated.h"
+#include "qarbctl/change/votes.h"
+
+#define FILE_WITH(arbiters)                                                                        \
+	"totem {\n cluster_name: lab\n config_version: 7\n}\n"                                     \
+	"nodelist {\n node {\n  name: node1\n  nodeid: 1\n }\n"                                    \
+	" node {\n  name: node2\n  nodeid: 2\n }\n}\n"                                             \
+	"quorum {\n provider: corosync_votequorum\n device {\n  model: qarb\n  timeout: 1125\n"    \
+	"  sync_timeout: 2250\n  qarb {\n" arbiters "  }\n }\n}\n"
+
+#define arbiter(...)                                                                               \
+	mock_run(arbiter_main, (const char *const[]){ "arbiter", "--yes", __VA_ARGS__, NULL })
+#define replace() arbiter("replace", "--others-are-off", "witness:w1", "witness:w3")
+#define undo() mock_run(setup_main, (const char *const[]){ "setup", "--yes", "--undo", NULL })
+#define said(text) (strstr(mock_output, text) != NULL)
+#define demand(condition)                                                                          \
+	do {                                                                                       \
+		if (!(condition))                                                                  \
+			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
+				 mock_output);                                                     \
+	} while (0)
+
+static const char one_witness[] = FILE_WITH("   witness: w1\n");
+static const char three_witnesses[] = FILE_WITH(
+	"   arbiter_w1: witness:w1\n   arbiter_w2: witness:w2\n   arbiter_w4: witness:w4\n");
+
+static uint32_t dead;		/* a bit for the number of each witness that does not answer */
+static bool node2_writes;	/* to the old arbiters */
+static void (*meanwhile)(void); /* happens while the question waits */
+
+enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter);
+uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
+				 const struct members *nodes);
+void __wrap_change_confirm(const struct change_options *o);
+
+enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter)
+{
+	int number = c->arbiter[arbiter].device[strlen("witness:w")] - '0';
+
+	if ((dead >> number & 1) != 0)
+		return DISK_UNREACHABLE;
+	return (mock->retired >> number & 1) != 0 ? DISK_RETIRED : DISK_IN_SERVICE;
+}
+
+uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
+				 const struct members *nodes)
+{
+	(void)c, (void)arbiter;
+	return node2_writes && members_contain(nodes, 2) ? 2 : 0;
+}
+
+void __wrap_change_confirm(const struct change_options *o)
+{
+	(void)o;
+	if (meanwhile != NULL)
+		meanwhile();
+}
+
+static void begin(const char *text)
+{
+	mock_reset(text);
+	mock->lost = true;
+	mock->node[1].qarbd = false;
+	for (int n = 0; n < 2; n++) {
+		mock_put(n, CREDENTIALS_DIR "/w1.psk", "key");
+		mock_put(n, CREDENTIALS_DIR "/w2.psk", "key");
+		mock_put(n, CREDENTIALS_DIR "/w4.psk", "key");
+	}
+	dead = 0;
+	node2_writes = false;
+	meanwhile = NULL;
+}
+
+static void begin_alone(void)
+{
+	static struct node_file file;
+	static struct conf f;
+
+	begin(one_witness);
+	node_parse(&file, one_witness);
+	conf_begin(&f, one_witness);
+	votes_take(&f, &file.config, &(struct members){ 1, { 1 } }, 1);
+	mock_put(0, CHANGE_ALONE, one_witness);
+	mock_put(0, CTL_CONFIG, f.text);
+	(void)snprintf(mock->node[0].loaded, MOCK_TEXT_SIZE, "%s", f.text);
+}
+
+static bool lists_node2(const char *path)
+{
+	return mock_text(0, path) != NULL && strcmp(mock_text(0, path), "2\n") == 0;
+}
+
+static bool has_usual_votes(void)
+{
+	return strstr(mock->node[0].loaded, "votes") == NULL &&
+	       mock_text(0, CHANGE_ALONE) == NULL &&
+	       strcmp(mock->node[0].loaded, mock_text(0, CTL_CONFIG)) == 0;
+}
+
+static bool is_done(void)
+{
+	return mock_votes(0) && strstr(mock->node[0].loaded, "w3") != NULL && has_usual_votes() &&
+	       !change_is_unfinished() && lists_node2(OUTDATED) && mock->retired == (2U & ~dead) &&
+	       strcmp(mock_text(1, CTL_CONFIG), one_witness) == 0;
+}
+
+static bool is_as_before(void)
+{
+	return mock_votes(0) && strcmp(mock->node[0].loaded, one_witness) == 0 &&
+	       has_usual_votes() && mock->retired == 0;
+}
+
+/* What must hold wherever a command ends. */
+static void judge(void)
+{
+	bool has_quorum = mock_votes(0) || strstr(mock->node[0].loaded, "quorum_votes: 2") != NULL;
+
+	demand(has_quorum);
+	if (mock_votes(0) && strstr(mock->node[0].loaded, "w3") != NULL)
+		demand(mock->retired == 2);
+}
+
+static void wake_node2(void)
+{
+	node2_writes = true;
+}
+
+static void let_node2_join(void)
+{
+	mock->lost = false;
+}
+
+static void it_refuses_unless_the_node_is_declared_off_and_silent(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_UNSAFE);
+	demand(said("give --others-are-off"));
+	demand(arbiter("replace", "--others", "witness:w1", "witness:w3") == COMMAND_USAGE);
+	meanwhile = wake_node2;
+	demand(replace() == COMMAND_UNSAFE && said("node2 is not off: it writes to arbiter"));
+	meanwhile = let_node2_join;
+	demand(replace() == COMMAND_UNSAFE && said("node2 has joined"));
+	demand(mock->changes == 0);
+}
+
+static void try_each_change(enum mock_fault fault, bool go_back)
+{
+	int changes;
+
+	begin(one_witness);
+	demand(replace() == COMMAND_DONE && is_done() && !said("cannot be reached"));
+	changes = mock->changes;
+	for (int at = 1; at <= changes; at++) {
+		int code;
+
+		begin(one_witness);
+		mock->fault = fault;
+		mock->fault_at = at;
+		code = replace();
+		judge();
+		if (said("the cluster is as it was before"))
+			demand(code == COMMAND_FAILED && is_as_before());
+		else if (go_back && change_is_unfinished())
+			demand(undo() == COMMAND_DONE && is_as_before());
+		else
+			demand(replace() == COMMAND_DONE && is_done());
+	}
+}
+
+static void a_failure_or_a_signal_brings_the_old_arbiter_back(void **state)
+{
+	(void)state;
+	try_each_change(FAULT_FAIL, false);
+	try_each_change(FAULT_SIGNAL, false);
+}
+
+static void a_killed_change_keeps_quorum_and_can_be_finished_or_undone(void **state)
+{
+	(void)state;
+	try_each_change(FAULT_KILL, false);
+	try_each_change(FAULT_KILL, true);
+}
+
+static void alone_implies_the_option_and_ends_with_the_change(void **state)
+{
+	(void)state;
+	begin_alone();
+	demand(mock_run(setup_main, (const char *const[]){ "setup", "witness:w3", NULL }) ==
+		       COMMAND_UNSAFE &&
+	       said("runs alone"));
+	mock->no_vote = true;
+	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_FAILED);
+	demand(strstr(mock->node[0].loaded, "quorum_votes: 2") != NULL && votes_are_taken());
+	mock->no_vote = false;
+	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE && is_done());
+}
+
+static void kill_the_witness(void)
+{
+	dead = 2;
+}
+
+static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	meanwhile = kill_the_witness;
+	demand(replace() == COMMAND_FAILED && said("the plan does not hold") && is_as_before());
+	kill_the_witness();
+	demand(replace() == COMMAND_DONE && is_done() && lists_node2(OUTDATED_UNRETIRED));
+	demand(said("cannot be reached") &&
+	       strstr(mock_output, "cannot be reached") < strstr(mock_output, "[1/"));
+	/* The warning outlasts the next change. */
+	demand(arbiter("add", "--others-are-off", "witness:w2", "witness:w4") == COMMAND_DONE);
+	demand(lists_node2(OUTDATED_UNRETIRED));
+
+	begin(three_witnesses);
+	dead = 1U << 2;
+	demand(arbiter("remove", "--others-are-off", "w2", "w4") == COMMAND_DONE);
+	demand(!said("cannot be reached") && mock->retired == 1U << 4);
+	begin(three_witnesses);
+	dead = 1U << 2 | 1U << 4;
+	demand(arbiter("remove", "--others-are-off", "w2", "w4") == COMMAND_DONE);
+	demand(said("cannot be reached"));
+}
+
+static void proxmox_gets_the_file_when_the_votes_are_returned(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock_put(0, MOCK_PVE, one_witness);
+	demand(replace() == COMMAND_DONE && has_usual_votes());
+	demand(strcmp(mock_text(0, MOCK_PVE), mock->node[0].loaded) == 0);
+	demand(strstr(mock->log, MOCK_PVE) > strstr(mock->log, "rm -f " CHANGE_ALONE));
+}
+
+static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(replace() == COMMAND_DONE);
+	demand(arbiter("sync") == COMMAND_FAILED && said("ssh fails") && is_done());
+	mock->lost = false;
+	mock_here = 1;
+	demand(arbiter("sync") == COMMAND_DONE && said("Nothing to do"));
+	mock_here = 0;
+	/* It may have a list from an earlier change. */
+	mock_put(1, OUTDATED, "1\n");
+	mock_here = 1;
+	demand(arbiter("sync") == COMMAND_FAILED && said("node2 has missed a change"));
+	mock_here = 0;
+	mock_put(1, OUTDATED, "");
+	demand(is_done());
+	demand(arbiter("sync") == COMMAND_DONE && said("node2 is up to date, and has the vote"));
+	demand(strcmp(mock->node[1].loaded, mock->node[0].loaded) == 0 && mock_votes(1));
+	demand(mock_text(1, CREDENTIALS_DIR "/w3.psk") != NULL && !lists_node2(OUTDATED));
+	demand(arbiter("sync") == COMMAND_DONE && said("Nothing to do"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(it_refuses_unless_the_node_is_declared_off_and_silent),
+		cmocka_unit_test(a_failure_or_a_signal_brings_the_old_arbiter_back),
+		cmocka_unit_test(a_killed_change_keeps_quorum_and_can_be_finished_or_undone),
+		cmocka_unit_test(alone_implies_the_option_and_ends_with_the_change),
+		cmocka_unit_test(the_plan_warns_if_the_old_arbiters_could_still_vote),
+		cmocka_unit_test(proxmox_gets_the_file_when_the_votes_are_returned),
+		cmocka_unit_test(sync_brings_the_node_up_to_date_and_never_spreads_the_old_file),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
