@@ -35,7 +35,8 @@ uint64_t election_due_ms(const struct arb *a)
 	if (a->leader.elect_at_ms != 0 || leader == NULL)
 		return a->leader.elect_at_ms;
 	/* A leader that is known to be live will go on, until it misses its heartbeats. */
-	if (leader->classified && a->now_ms < leader->first_end_ms + 2 * (uint64_t)a->policy.interval_ms)
+	if (leader->classified &&
+	    a->now_ms < leader->first_end_ms + 2 * (uint64_t)a->policy.interval_ms)
 		return 0;
 	return leader->first_end_ms + leader_timeout_ms(a) + back_off_ms(a, 0);
 }
