@@ -49,6 +49,7 @@ class Admin:
             (r"repair the (network|storage) path", lambda h: self.repair("arbiter-path", "cable")),
             (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
             (r"'qarbctl heuristics'", lambda h: self.repair("cable")),
+            (r"boot node\d, and then run", lambda h: self.start(h) | self.type_commands(h)),
             (r"\bboot node\d|^start the cluster on|start corosync and Pacemaker|start the missing nodes", self.start),
             (r"reboot this node|stop and start the cluster on this node", self.reboot),
             (r"back online in Pacemaker", self.bring_online),

@@ -155,9 +155,7 @@ def prepare_machines(c: Cluster) -> None:
     sbin = c.dir / "sbin"
     sbin.mkdir()
     links = {name: c.programs / "release" / name for name in PROGRAMS}
-    # The cluster is not managed by crmsh or pcs, even if this machine has them.
-    links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl",
-                  "crm": Path("/bin/false"), "pcs": Path("/bin/false")})
+    links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl"})
     for name, target in links.items():
         (sbin / name).symlink_to(target)
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
