@@ -97,9 +97,9 @@ quick-sim: $(SIM)
 	@tests/sim/check --quick --jobs $(JOBS) $<
 
 check: host-free
-	$(call cluster-deps,pacemaker headers witness check)
+	$(call cluster-deps,pacemaker headers witness check outcomes)
 	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
-		check-crm,check-vqsim,check-deps,check-qarb-cts,check-judges/check-fuzz check-cts-short
+		check-crm,check-vqsim,check-deps,check-qarb-cts,check-judges/check-fuzz check-cts-short check-outcomes-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
 		crm qarb-cts judges templates two-faults outcomes model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
@@ -156,6 +156,8 @@ check-outcomes: host-free
 	$(call build,demo-build witness)
 	@tests/cts/outcomes/run --jobs $(JOBS) $(if $(RESULTS),--results '$(RESULTS)') $(if $(COMMIT),--commit '$(COMMIT)') \
 		$(or $(SEEDS),kept 1-20)
+check-outcomes-short: host-free lab-build
+	@tests/cts/outcomes/run --jobs 2 PrimaryDies SplitAgainstSmallServices
 check-judges:
 	@tests/cts/outcomes/test-judges
 check-pairs: host-free lab-build
@@ -196,4 +198,4 @@ bench-sim: $(BUILD)/fast/sim
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
-	qarb-cts cts-lab two-faults outcomes judges)
+	qarb-cts cts-lab two-faults outcomes outcomes-short judges)
