@@ -139,8 +139,7 @@ static enum course_end course_turn(struct change *change, const struct change_st
 		return course_undo_try(change, PHASE_TRY);
 	if (!change->job.flags.resumed)
 		return course_undo_from(change, step);
-	/* An earlier run may have done any step. In PHASE_SWITCH, this run has stopped its device.
-	 */
+	/* An earlier run may have done any step. By PHASE_SWITCH, its device is stopped again. */
 	if (step->phase == PHASE_SWITCH)
 		return course_undo_switch(change);
 	return course_undo_try(change, step->phase);

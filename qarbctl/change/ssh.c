@@ -121,7 +121,8 @@ const char *const *ssh_command(const struct ssh_login *login, const char *const 
 	static struct ssh_line line;
 
 	line.count = 0;
-	SSH_ADD(&line, "ssh", "-oConnectTimeout=10", "-oServerAliveInterval=3", "-oLogLevel=ERROR");
+	SSH_ADD(&line, "ssh", "-oServerAliveInterval=3", "-oLogLevel=ERROR");
+	SSH_ADD(&line, login->hurried ? "-oConnectTimeout=2" : "-oConnectTimeout=10");
 	/* ssh_config may have settings that are meant for people. */
 	SSH_ADD(&line, "-T", "-oRemoteCommand=none", "-oClearAllForwardings=yes");
 	if (!login->may_ask)

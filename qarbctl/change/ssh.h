@@ -13,6 +13,7 @@ struct ssh_login {
 	const char *node_name; /* if the machine is a node: for the host keys of Proxmox VE */
 	bool sudo;	       /* the user is not root */
 	bool may_ask;	       /* ssh may ask for a password, or whether to trust a host key */
+	bool hurried;	       /* a new connection gets only a moment */
 	bool shared;	       /* see ssh_share() */
 };
 

@@ -25,15 +25,21 @@ static bool ssh_await_retry(const struct change_node *node)
 static struct task_reply ssh_call(const struct change *change, const struct change_node *node,
 				  const struct task_call *call)
 {
+	struct ssh_login hurried = node->login;
 	struct task_reply reply;
+	uint64_t end_ms;
 
 	if (node == &change->node[change->self])
 		return task_run_here(call);
-	reply = task_run_by_ssh(call, &node->login);
+	/* If the node has died, ssh first waits for the old connection, and then for a new one.
+	 * The others may have no quorum meanwhile. */
+	hurried.hurried = true;
+	reply = task_run_by_ssh(call, &hurried);
+	end_ms = clock_now_ms() + (uint64_t)SSH_RETRIES * SSH_RETRY_MS;
 	for (uint32_t i = 0; i < SSH_RETRIES && reply.result == TASK_UNANSWERED; i++) {
 		if (i == 0 && transport_is_member(node))
 			command_warn("%s: ssh has failed: trying again", node->name);
-		if (!ssh_await_retry(node))
+		if (clock_now_ms() >= end_ms || !ssh_await_retry(node))
 			break;
 		free(reply.text);
 		reply = task_run_by_ssh(call, &node->login);
