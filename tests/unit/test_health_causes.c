@@ -96,8 +96,8 @@ static void an_earlier_daemon_still_shows_an_emptied_witness(void **state)
 {
 	static const char *const texts[] = {
 		"no quorum disk: see qarbctl disk init",
-		"this is not the quorum disk that was used before, so it is ignored until qarbd "
-		"restarts",
+		("this is not the quorum disk that was used before, so it is ignored until qarbd "
+		 "restarts"),
 		"host w1: no such name",
 	};
 	struct lab *l = cluster_new(pair);
