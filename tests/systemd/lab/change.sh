@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For scenarios with the commands that change a cluster: qarbctl setup, arbiter and timing --apply.
+# For scenarios with the commands that change a cluster: qarbctl setup, arbiter, set, undo, remove and timing --apply.
 
 : "${lab:?}" "${conf:?}"
 
@@ -44,6 +44,10 @@ state_of() {
 state() { state_of node1 && state_of node2; }
 remember() { state >"$lab/before"; }
 as_before() { state | diff "$lab/before" -; }
+
+# The keys stay, so that qarb can come back.
+remember_before_setup() { state | grep -v ' /etc/qarb/' >"$lab/before-setup"; }
+as_before_setup() { state | grep -v ' /etc/qarb/' | diff "$lab/before-setup" -; }
 
 same_conf() { [ "$(on node1 cat "$conf")" = "$(on node2 cat "$conf")" ]; }
 is_finished() { ! state | grep -e '^/var/lib/qarb/change' -e maintenance-mode -e masked; }
@@ -131,6 +135,11 @@ interrupt_and_kill() {
 }
 
 has_one() { arrived arbiter.example.org; }
+left_for_qdevice() {
+	step "corosync-qdevice votes on both nodes" both qnetd_votes
+	step "both nodes are as they were before the setup" within 15 as_before_setup
+	steady
+}
 has_three() { arrived arbiter{,2,3}.example.org; }
 
 # power_off_in NODE STEP ARGUMENT...: the node loses power when the command on node1 begins that step.

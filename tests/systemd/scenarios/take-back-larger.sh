@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Three and four nodes, lms and ffsplit: setup, set, undo and remove keep quorum, and leave the old file and the old votes.
+# Needs: own-cluster
+
+. "${here:?}/lab/change.sh"
+. "$here/lab/plain.sh"
+
+settings() { on "$1" grep -v config_version "${conf:?}" && tally "$1"; }
+save_settings() { settings "$1" >"${lab:?}/$1.$2"; }
+has_settings() { settings "$1" | diff "$lab/$1.$2" -; }
+quorum_is() { tally "$1" | grep "^Quorum: $2 "; }
+has_key() { on "$1" corosync-cmapctl -g "quorum.device.qarb.$2" | grep "= $3\$"; }
+drill_is_right() {
+	local plan
+	plan=$(within 20 told on node1 qarbctl drill --dry-run split node3) && grep -E 'The rest should win(,| by size)' <<<"$plan" &&
+		grep '^If Pacemaker runs' <<<"$plan"
+}
+
+# quorum_with ALGORITHM
+quorum_with() { if [ "$1" = lms ]; then echo "${#nodes[@]}"; else echo 3; fi; }
+
+# there_and_back ALGORITHM OTHER-ALGORITHM
+there_and_back() {
+	step "the settings before the setup are saved" each save_settings old
+	step "setup with $1" change setup --algorithm="$1" witness:arbiter.example.org
+	step "all nodes have the vote" each votes
+	step "the quorum is that of $1" each quorum_is "$(quorum_with "$1")"
+	step "a drill names the winner, and no Pacemaker that is not there" drill_is_right
+	step "the settings after the setup are saved" each save_settings new
+
+	step "set chooses $2" change set algorithm="$2"
+	step "the quorum is that of $2" each quorum_is "$(quorum_with "$2")"
+	step "undo, on another node" told on node3 qarbctl undo --yes
+	step "all nodes have the settings of the setup" within 10 each has_settings new
+
+	step "set changes cold_start" change set cold_start=all
+	step "corosync has the key" each has_key cold_start all
+	step "all nodes have the vote" each votes
+	step "remove, on another node" told on node2 qarbctl remove --yes
+	step "all nodes have the old file and the old votes" within 10 each has_settings old
+	step "qarbd has stopped" each stopped qarbd
+	step "no node has lost quorum" each kept_quorum
+}
+
+plain_cluster 3
+there_and_back lms ffsplit
+there_and_back ffsplit lms
+plain_qdevice_cluster 4 ffsplit 1
+there_and_back lms ffsplit
+there_and_back ffsplit lms
+step "corosync-qdevice votes" each qnetd_votes
