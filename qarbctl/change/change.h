@@ -18,6 +18,7 @@
  *   transport_*.c   how a task gets to a node: by ssh, or by commands that meet in corosync
  *   task.c          `qarbctl step`, which does one task on this node; tasks.def lists them
  *   task_*.c        the tasks
+ *   survey.c        what the file does not show: votequorum's options, the lines, Pacemaker
  *   history.c       what a node keeps of finished changes
  *   job.c           what a task is told about the change
  *   votes.c         the votes that a node takes over while others are off

@@ -3,7 +3,9 @@
 #include <ctype.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
+#include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/witnessaddr.h"
 
@@ -36,6 +38,21 @@ void conf_fit_votes(struct conf *f, enum algorithm algorithm)
 		conf_set_number(f, DEVICE "votes", total - 1);
 	else
 		conf_remove(f, DEVICE "votes"); /* corosync derives them */
+}
+
+void conf_set_algorithm(struct conf *f, const char *word)
+{
+	static const char converted[] = "algorithm: ";
+	struct config_problems *notes = &f->notes;
+	uint32_t kept = 0;
+
+	conf_set(f, QARB "algorithm", word);
+	conf_fit_votes(f, strcmp(word, "ffsplit") == 0 ? ALGORITHM_FFSPLIT : ALGORITHM_LMS);
+	/* What the conversion has noted of its own choice is no longer true. */
+	for (uint32_t i = 0; i < min_u32(notes->count, CONFIG_PROBLEMS_MAX); i++)
+		if (strncmp(notes->line[i], converted, strlen(converted)) != 0)
+			memmove(notes->line[kept++], notes->line[i], sizeof(notes->line[i]));
+	notes->count = kept;
 }
 
 static bool conf_has_key_in(const struct conf *f, const char *section)
@@ -79,6 +96,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	bool waits = conf_has(f, "quorum.wait_for_all", "1");
 	/* With two_node, only an administrator who wants a lone node to start writes this. */
 	bool starts = conf_has(f, "quorum.wait_for_all", "0");
+	bool is_proxmox = access(NODE_PVE_CONFIG, F_OK) == 0;
 
 	if (config_has_device(&f->items) && !conf_has(f, DEVICE "model", "net"))
 		COMMAND_FAIL(COMMAND_FAILED,
@@ -93,10 +111,10 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	convert_corosync(&old, &c);
 	convert_finish(&c);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
-		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL)
+		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL && is_proxmox)
 			config_problem(&f->notes,
-				       "heuristic %s: Proxmox VE cannot read a value with blanks. "
-				       "There, put the command into a script.",
+				       "heuristic %s: Proxmox VE cannot read a value with blanks: "
+				       "put the command into a script.",
 				       c.heuristics.check[i].name);
 	if (pacemaker)
 		conf_choose(f, QARB "workload", "auto",

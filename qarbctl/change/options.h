@@ -16,6 +16,8 @@ struct change_options {
 	bool reverts;	      /* the new file takes back the last change, which may be unfinished */
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */
+	/* The plan shows the errors that `qarb-crm check` finds. */
+	bool survey_pacemaker;
 	/* If set, it replaces the new file unless the routers answer on all nodes. */
 	const struct conf *without_routers;
 };

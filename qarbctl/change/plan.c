@@ -14,6 +14,7 @@
 #include "qarbctl/change/operations.h"
 #include "qarbctl/change/steps.h"
 #include "qarbctl/change/votes.h"
+#include "qarbctl/change/survey.h"
 
 /* returns: how many of the old arbiters the new file has. */
 static uint32_t plan_count_staying(const struct job *job)
@@ -144,7 +145,9 @@ static void plan_print_node_warnings(const struct change *change, const struct c
 		(void)printf("warning: %s: its warnings are not known\n", node->name);
 	rest = reply.text;
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
-		if (line[0] != 0)
+		if (strncmp(line, SURVEY_NOTE, strlen(SURVEY_NOTE)) == 0)
+			(void)printf("note: %s: %s\n", node->name, line + strlen(SURVEY_NOTE));
+		else if (line[0] != 0)
 			(void)printf("warning: %s: %s\n", node->name, line);
 	free(reply.text);
 }
@@ -195,6 +198,8 @@ void plan_print(const struct change *change, const struct conf *f)
 		for (uint32_t n = 0; n < change->node_count; n++)
 			plan_print_node_warnings(change, &change->node[n]);
 	}
+	if (change->options->survey_pacemaker)
+		survey_pacemaker(&change->job);
 	cost_print(&change->job);
 	plan_print_risks(&change->job);
 	absent_print_plan(&change->job);

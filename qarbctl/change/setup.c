@@ -14,6 +14,8 @@ static const char setup_help[] =
 	"Make qarb the quorum device of this running cluster.  Run it on one node.\n"
 	"ARBITER is witness:HOST[:PORT][/EXPORT], or a shared disk in /dev/disk/by-id.\n"
 	"\n"
+	"      --algorithm=lms|ffsplit\n"
+	"                        lms: the last node can go on; ffsplit: half of the nodes can\n"
 	"      " PROFILE_OPTION "\n"
 	"                        set the token and the times of this profile\n" CHANGE_HELP
 	"      --undo            take back a change that was not finished\n";
@@ -44,9 +46,10 @@ int setup_main(int argc, char **argv)
 	static struct conf f;
 	struct change_options o = { 0 };
 	struct timing_view times = { .suggest = true };
-	const char *profile = NULL;
+	const char *profile = NULL, *algorithm = NULL;
 	bool is_new, undo = false;
 	const struct command_option options[] = {
+		{ "algorithm", 0, .text = &algorithm },
 		{ "profile", 0, .text = &profile },
 		CHANGE_OPTIONS(o),
 		{ "undo", 0, .flag = &undo },
@@ -56,9 +59,12 @@ int setup_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	times.profile = timing_profile(profile);
-	if (undo ? argc != 0 || profile != NULL : argc == 0)
+	if (undo ? argc != 0 || profile != NULL || algorithm != NULL : argc == 0)
 		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
 						     "'qarbctl setup --help')");
+	if (algorithm != NULL && strcmp(algorithm, "lms") != 0 && strcmp(algorithm, "ffsplit") != 0)
+		return command_refuse(COMMAND_USAGE, "--algorithm=%s: must be lms or ffsplit",
+				      algorithm);
 	change_begin(&f);
 	if (undo)
 		return undo_unfinished(&o, &f);
@@ -75,10 +81,13 @@ int setup_main(int argc, char **argv)
 	conf_use_qarb(&f, CHANGE_ASK("crm_node", "--version"));
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
+	if (algorithm != NULL)
+		conf_set_algorithm(&f, algorithm);
 	if (profile != NULL)
 		timing_write(&f, &times);
 	if (is_new)
 		o.without_routers = gateway_propose(&f);
 	o.repair = true;
+	o.survey_pacemaker = true;
 	return change_apply(&o, &f);
 }

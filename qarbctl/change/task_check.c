@@ -6,6 +6,7 @@
 #include "config/confile.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
+#include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
@@ -149,20 +150,38 @@ static void refuse_unfit_daemon(const struct job *job)
 			     watchdog);
 }
 
-static void refuse_unfit_arbiters(const struct job *job)
+/* returns: the new configuration, with the keys that are not installed yet. */
+static const struct config *with_new_keys(const struct job *job)
 {
 	static struct config c;
 
 	c = job->after.config;
-	for (uint32_t i = 0; i < c.policy.arbiter_count; i++) {
-		struct arbiter_config *a = &c.arbiter[i];
-		bool own = job->flags.resumed || node_has_arbiter(&job->before.config, a);
-
-		/* The key is not installed yet. */
+	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
 		if (task_needs_key(job, i))
-			(void)snprintf(a->key, sizeof(a->key), "%s", ctl_memory_file(job->key[i]));
-		disk_prepare(&c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
+			(void)snprintf(c.arbiter[i].key, sizeof(c.arbiter[i].key), "%s",
+				       ctl_memory_file(job->key[i]));
+	return &c;
+}
+
+static void refuse_unfit_arbiters(const struct job *job)
+{
+	const struct config *c = with_new_keys(job);
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		bool own = job->flags.resumed ||
+			   node_has_arbiter(&job->before.config, &c->arbiter[i]);
+
+		disk_prepare(c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
 	}
+}
+
+static void measure_new_arbiters(const struct job *job, struct config_problems *warnings)
+{
+	const struct config *c = with_new_keys(job);
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		if (!node_has_arbiter(&job->before.config, &c->arbiter[i]))
+			survey_line(c, i, warnings);
 }
 
 static bool passes_qarbctl_check(const char *text)
@@ -179,6 +198,7 @@ bool task_check(const struct job *job)
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	refuse_unfit_daemon(job);
+	survey_require_votequorum(job);
 	refuse_conflict_with_sbd(job);
 	if (job->after.config.policy.end_consensus)
 		refuse_fencing_by_timeout();
@@ -195,6 +215,8 @@ bool task_warn(const struct job *job)
 	warnings.count = 0;
 	(void)!check_warn_of_node(&job->after.config, NULL, true, &warnings);
 	check_patience(job, &warnings);
+	survey_votequorum(job, &warnings);
+	measure_new_arbiters(job, &warnings);
 	confile_show(stderr, "", &warnings);
 	return true;
 }

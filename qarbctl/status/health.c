@@ -9,7 +9,8 @@ static void (*const detectors[])(struct health *) = {
 	detect_nodes,	  detect_arbiters, detect_change,   detect_absent, detect_fencing,
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_cib };
+static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_votequorum,
+							   detect_cib };
 
 static struct health health, *const h = &health;
 

@@ -23,7 +23,9 @@
 #include "fixture_no_sbd.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/change/line.h"
 #include "qarbctl/change/qnetd.h"
+#include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "config/paths.h"
 #include "sys/child.h"
@@ -46,6 +48,7 @@ struct mock_node {
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool router_answers;
+	uint64_t line_us;		 /* how long an arbiter takes to answer */
 	struct quorumstate started_with; /* the options that a reload does not change */
 };
 
@@ -56,6 +59,7 @@ static struct mock {
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
+	bool ignores_quorum; /* in the CIB */
 	bool no_qnetd, qnetd_refuses;
 	bool one_path, no_force_gather; /* of node2 */
 	const char *cib;		/* the configuration, or NULL */
@@ -110,6 +114,8 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 struct paths __wrap_paths_compare(const struct config_items *items, const struct config *c);
 enum rc __wrap_totem_ask_force_gather(void);
 struct quorumstate __wrap_quorumstate_ask(void);
+bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
+void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
 const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
 
 static inline char *mock_text(int node, const char *path)
@@ -544,6 +550,23 @@ const char *__wrap_qnetd_why_unreachable(const char *host, const char *port)
 {
 	(void)host, (void)port;
 	return mock->no_qnetd ? "Connection refused" : NULL;
+}
+
+bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
+{
+	(void)c, (void)arbiter;
+	*reads = (struct disk_latency){ 0 };
+	disk_latency_add(reads, mock->node[mock_here].line_us);
+	return true;
+}
+
+void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
+{
+	(void)config, (void)timeout_ms;
+	c->result = CRMCHECK_DONE;
+	c->finding[0] = (struct crmcheck_finding){ false, "fencing-delay", "a delay", "remove it" };
+	c->finding[1] = (struct crmcheck_finding){ true, "no-quorum-ignore", "ignored", "heed it" };
+	c->count = mock->ignores_quorum ? 2 : 1;
 }
 
 /* A witness opens if the node has its key. */

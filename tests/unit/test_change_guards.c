@@ -266,6 +266,60 @@ static void fast_patient_is_only_for_pairs(void **state)
 					 "the node list has 3: choose fast or default\n");
 }
 
+static void setup_asks_the_running_votequorum(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, ""));
+	mock->node[1].started_with.auto_tie_breaker = true;
+	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && mock->changes == 0);
+	demand(said("node2: corosync still runs with auto_tie_breaker"));
+	begin(FILE_OF("", PAIR, " two_node: 1\n"));
+	demand(setup("--dry-run", "witness:w1") == 0 && !said("keeps wait_for_all"));
+	begin(FILE_OF("", PAIR, " two_node: 1\n wait_for_all: 1\n"));
+	demand(setup("--dry-run", "witness:w1") == 0 && said("node2: corosync keeps wait_for_all"));
+	begin(FILE_OF("", PAIR, ""));
+	mock->node[0].started_with.wait_for_all = true;
+	demand(setup("--dry-run", "witness:w1") == 0 && said("node1: corosync keeps wait_for_all"));
+	demand(!said("node2: corosync keeps"));
+}
+
+static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, ""));
+	mock->ignores_quorum = true;
+	mock->node[0].line_us = 400000;
+	mock->node[1].line_us = 450000;
+	demand(setup("--dry-run", "witness:w1") == 0 && !said("a delay"));
+	demand(said("warning: Pacemaker (no-quorum-ignore): ignored\n  do: heed it\n"));
+	demand(said("\nnote: node1: witness:w1/lab answers in 400.0 ms"));
+	demand(said("\nwarning: node2: witness:w1/lab answers in 450.0 ms") && said("too slow"));
+}
+
+static void setup_takes_an_algorithm(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, " device {\n  model: net\n  net {\n   host: q\n  }\n }\n"));
+	demand(setup("--algorithm=all", "witness:w1") == COMMAND_USAGE && said("lms or ffsplit"));
+	demand(setup("--algorithm=lms", "--undo") == COMMAND_USAGE);
+	demand(setup("--yes", "--algorithm=ffsplit", "witness:w1") == 0 && !said("became lms"));
+	demand(strstr(mock->node[1].loaded, "algorithm: ffsplit") != NULL);
+	demand(strstr(mock->node[1].loaded, "votes: 1") != NULL);
+}
+
+static void only_proxmox_gets_a_note_about_blanks(void **state)
+{
+	static const char text[] = FILE_OF(" config_version: 7\n", PAIR,
+					   " device {\n  model: net\n  heuristics {\n   mode: on\n "
+					   "  exec_a: /bin/a b\n  }\n }\n");
+
+	(void)state;
+	begin(text);
+	demand(setup("--dry-run", "witness:w1") == 0 && !said("Proxmox"));
+	mock_put(0, MOCK_PVE, text);
+	demand(setup("--dry-run", "witness:w1") == 0 && said("Proxmox"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -279,6 +333,10 @@ int main(void)
 		cmocka_unit_test(fast_patient_is_refused_unless_every_node_meets_its_conditions),
 		cmocka_unit_test(the_plan_of_fast_patient_warns_of_short_operations),
 		cmocka_unit_test(fast_patient_is_only_for_pairs),
+		cmocka_unit_test(setup_asks_the_running_votequorum),
+		cmocka_unit_test(setup_shows_the_errors_of_pacemaker_and_a_slow_line),
+		cmocka_unit_test(setup_takes_an_algorithm),
+		cmocka_unit_test(only_proxmox_gets_a_note_about_blanks),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
