@@ -110,9 +110,10 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 	d->hit = split.part[1 - r.winner];
 	d->loses = members_contain(&d->hit, s->arb.node_id);
 	(void)printf(
-		"Drill: cut %s off from the rest of the cluster.\n%s by %s, after about %.1f s.\n",
+		"Drill: cut %s off from the rest of the cluster.\n%s%s%s, after about %.1f s.\n",
 		status_node_name(s, d->node_id),
-		r.winner == 0 ? "It should win" : "The rest should win", status_rank(r.step),
+		r.winner == 0 ? "It should win" : "The rest should win",
+		r.step == RANK_ONLY ? "" : " by ", r.step == RANK_ONLY ? "" : status_rank(r.step),
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
 	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
 	if (!d->loses && fencing_works(&s->arb.evict))
@@ -155,6 +156,24 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 	expect(d, SIGN_DOWN, after_ms + DRILL_FENCING_MS);
 }
 
+/* Without the fence bridge, it is not known whether Pacemaker runs. */
+static void print_fencing(const struct evict_status *e, const char *name)
+{
+	if (!e->bridge || !e->known)
+		(void)printf("If Pacemaker runs, it will FENCE %s, and start its services "
+			     "elsewhere.\n",
+			     name);
+	else if (e->maintenance)
+		(void)puts("Pacemaker is in maintenance mode, and should fence no node.");
+	else if (!e->fencing_enabled)
+		(void)printf(
+			"Fencing is disabled: Pacemaker can start the services of %s elsewhere "
+			"while they STILL RUN there.\n",
+			name);
+	else
+		(void)printf("Pacemaker will FENCE %s, and start its services elsewhere.\n", name);
+}
+
 static void print_plan(struct drill *d, const struct ipc_status *s)
 {
 	(void)snprintf(d->name, sizeof(d->name), "%s",
@@ -165,8 +184,7 @@ static void print_plan(struct drill *d, const struct ipc_status *s)
 	(void)puts(d->loses ? "THIS NODE LOSES. To see the whole result, run the drill on a winner."
 			    : "  throughout  this node keeps its quorum");
 	if (d->fault != FAULT_ARBITER)
-		(void)printf("Pacemaker will FENCE %s, and start its services elsewhere.\n",
-			     d->name);
+		print_fencing(&s->arb.evict, d->name);
 	(void)printf("The fault ends by itself after at most %u s.\n", d->seconds);
 }
 
