@@ -138,16 +138,22 @@ static void refuse_foreign_file(const struct job *job)
 		     path, text != NULL ? diff_describe(text, job->before.text) : "it is missing");
 }
 
+static void refuse_nowayout(const char *watchdog)
+{
+	if (watchdog[0] != 0 && nowayout_is(NULL, watchdog))
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
+			     watchdog);
+}
+
 /* A change that only reloads needs a running qarbd. Any other must be able to stop it. */
 static void refuse_unfit_daemon(const struct job *job)
 {
-	const char *watchdog = job->after.config.watchdog;
-
 	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
-	if (job->flags.pause && watchdog[0] != 0 && nowayout_is(NULL, watchdog))
-		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
-			     watchdog);
+	if (job->flags.pause) {
+		refuse_nowayout(job->before.config.watchdog);
+		refuse_nowayout(job->after.config.watchdog);
+	}
 }
 
 /* returns: the new configuration, with the keys that are not installed yet. */
@@ -195,9 +201,9 @@ static bool passes_qarbctl_check(const char *text)
 bool task_check(const struct job *job)
 {
 	refuse_foreign_file(job);
+	refuse_unfit_daemon(job);
 	if (job_leaves(job))
 		return task_check_leaving(job);
-	refuse_unfit_daemon(job);
 	survey_require_votequorum(job);
 	refuse_conflict_with_sbd(job);
 	if (job->after.config.policy.end_consensus)

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "model/config_key.h"
 #include "model/timing.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/task.h"
@@ -163,6 +164,22 @@ bool task_start(const struct job *job)
 	return true;
 }
 
+/* qarbd takes a reload a moment after corosync, and may refuse it. */
+static bool has_new_words(const struct job *job, const struct policy *running)
+{
+	const struct policy *source = &job_source(job)->config.policy;
+	const struct policy *goal = &job_goal(job)->config.policy;
+
+	FOR_EACH_KEY (k) {
+		if (!k->in_policy || k->type != KEY_WORD)
+			continue;
+		if (config_key_get(k, source) != config_key_get(k, goal) &&
+		    config_key_get(k, running) != config_key_get(k, goal))
+			return false;
+	}
+	return true;
+}
+
 /* returns: why the change is not in force here, or NULL. */
 static const char *why_no_vote(const struct job *job)
 {
@@ -176,6 +193,8 @@ static const char *why_no_vote(const struct job *job)
 	    s->policy.sync_timeout_ms != p->sync_timeout_ms ||
 	    s->policy.end_consensus != p->end_consensus)
 		return "qarbd has not taken the new times";
+	if (r.status.config_refused || !has_new_words(job, &s->policy))
+		return "qarbd has not taken the new settings";
 	if (!s->registered)
 		return "corosync has not registered the quorum device";
 	if (!status_has_vote(&r.status))

@@ -56,11 +56,7 @@ static void refuse_qdevice_with_sbd(const struct job *job, const struct conf *f)
 bool task_check_leaving(const struct job *job)
 {
 	static struct conf f;
-	const char *watchdog = job->before.config.watchdog;
 
-	if (watchdog[0] != 0 && nowayout_is(NULL, watchdog))
-		COMMAND_FAIL(COMMAND_UNSAFE, "%s has nowayout, and resets the node if qarbd stops",
-			     watchdog);
 	if (maintenance_has_agents())
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the resources of ocf:qarb and fence_qarb fail without "

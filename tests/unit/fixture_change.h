@@ -48,6 +48,7 @@ struct mock_node {
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool router_answers;
+	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */
 	struct quorumstate started_with; /* the options that a reload does not change */
 };
@@ -515,6 +516,9 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 		return COMMAND_NOT_RUNNING;
 	node_parse(&loaded, mock->node[mock_here].loaded);
 	s->policy = loaded.config.policy;
+	if (mock->node[mock_here].keeps_cold_start)
+		s->policy.cold_start = COLD_START_ANY;
+	r->status.config_refused = false;
 	s->registered = true;
 	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;
 	s->publication.until_ms = 1;

@@ -214,6 +214,32 @@ static void set_writes_and_removes_keys_with_a_reload(void **state)
 	demand(cluster_has(one_witness) && strstr(mock->log, "systemctl") == NULL);
 }
 
+static void set_ends_only_when_qarbd_has_the_value(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->node[1].keeps_cold_start = true;
+	demand(run(set, "--yes", "cold_start=all") == 1 && said("not taken the new settings"));
+	demand(cluster_has(one_witness));
+}
+
+bool __wrap_nowayout_is(const char *class, const char *device);
+
+bool __wrap_nowayout_is(const char *class, const char *device)
+{
+	(void)class;
+	return strcmp(device, "/dev/watchdog7") == 0;
+}
+
+static void qarbd_is_not_stopped_to_leave_a_watchdog_with_nowayout(void **state)
+{
+	(void)state;
+	begin(FILE_OF(PAIR, QARB_WITH("   witness: w1\n   watchdog: /dev/watchdog7\n")));
+	demand(run(set, "--yes", "watchdog=") == COMMAND_UNSAFE && said("nowayout"));
+	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("nowayout"));
+	demand(mock->changes == 0);
+}
+
 static void the_votes_follow_the_algorithm(void **state)
 {
 	static struct conf f;
@@ -400,6 +426,8 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_file_keeps_its_links_owner_and_group),
 		cmocka_unit_test(set_refuses_bad_input),
 		cmocka_unit_test(set_writes_and_removes_keys_with_a_reload),
+		cmocka_unit_test(set_ends_only_when_qarbd_has_the_value),
+		cmocka_unit_test(qarbd_is_not_stopped_to_leave_a_watchdog_with_nowayout),
 		cmocka_unit_test(the_votes_follow_the_algorithm),
 		cmocka_unit_test(undo_takes_back_the_last_change_once),
 		cmocka_unit_test(undo_keeps_what_others_have_changed),
