@@ -78,8 +78,12 @@ static const char *ending_cause(enum course_end end)
 
 static const char *ending_remedy(const struct change *change)
 {
-	if (change->options->undo || change->job.flags.one_way)
+	if (change->options->undo ||
+	    (change->job.flags.one_way && !job_lowers_quorum(&change->job)))
 		return "run the same command again";
+	/* That command would finish its own work. */
+	if (change->job.flags.reverts)
+		return "run 'qarbctl undo' again, or go back with 'qarbctl setup --undo'";
 	return "run the same command again, or go back with 'qarbctl undo'";
 }
 

@@ -417,6 +417,18 @@ static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **st
 	demand(run(undo, "--yes") == 0 && cluster_has(one_witness));
 }
 
+static void an_unfinished_undo_names_the_way_back(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "evict=off") == 0);
+	mock->fault = FAULT_NODE_LOST;
+	mock->fault_at = mock->changes + 12;
+	demand(run(undo, "--yes") == 1 && said("go back with 'qarbctl setup --undo'"));
+	mock->lost = false;
+	demand(run(setup, "--undo", "--yes") == 0 && loaded("evict: off"));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
@@ -438,6 +450,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(remove_refuses_what_cannot_work),
 		cmocka_unit_test(remove_and_undo_survive_a_fault_at_any_point),
 		cmocka_unit_test(undo_takes_back_an_unfinished_change_before_a_finished_one),
+		cmocka_unit_test(an_unfinished_undo_names_the_way_back),
 	};
 
 	if (argc > 1 && strcmp(argv[1], "--all") == 0)
