@@ -46,7 +46,7 @@ struct history_change history_find(enum history_kind kind)
 	return (struct history_change){ before[kind], after[kind] };
 }
 
-bool history_forget(enum history_kind kind)
+static bool history_forget(enum history_kind kind)
 {
 	return CHANGE_RUN("rm", "-rf", history_directory(kind));
 }
@@ -59,6 +59,14 @@ static bool history_keep(enum history_kind kind, const struct job *job)
 	       change_write(history_path(kind, "after.conf"), job->after.text, 0600);
 }
 
+/* The undo of a removal goes on with the earlier setup, which knows the original device. */
+static bool history_is_setup(const struct job *job)
+{
+	if (job->before.device == NODE_QARB)
+		return false;
+	return !job->flags.reverts || history_find(HISTORY_SETUP).before == NULL;
+}
+
 bool history_add(const struct job *job)
 {
 	const char *old = job->before.text;
@@ -68,9 +76,7 @@ bool history_add(const struct job *job)
 	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", HISTORY) ||
 	    !change_write(history_dated_path(old), old, 0600))
 		return false;
-	if (job->before.device != NODE_QARB && !history_keep(HISTORY_SETUP, job))
-		return false;
-	if (job_leaves(job) && !history_forget(HISTORY_SETUP))
+	if (history_is_setup(job) && !history_keep(HISTORY_SETUP, job))
 		return false;
 	/* A second undo must not make the change again. */
 	if (job->flags.reverts)

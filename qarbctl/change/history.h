@@ -9,7 +9,7 @@
 
 enum history_kind {
 	HISTORY_LAST,  /* the last change, unless that was an undo */
-	HISTORY_SETUP, /* the change that made qarb the device, for as long as it is */
+	HISTORY_SETUP, /* the change that made qarb the device */
 };
 
 /* corosync.conf before and after a change. Both are NULL if the node knows of no such change. */
@@ -19,9 +19,8 @@ struct history_change {
 
 /* The texts are valid until the next call for this kind. */
 struct history_change history_find(enum history_kind kind);
-/* These return whether they succeeded; the reason was printed. Both can be repeated. */
-bool history_forget(enum history_kind kind);
-/* Remember a change that is made, and keep a dated copy of the old file. */
+/* Remember a change that is made, and keep a dated copy of the old file. It can be repeated.
+ * returns: whether it succeeded; the reason was printed. */
 bool history_add(const struct job *job);
 
 #endif

@@ -10,7 +10,7 @@ static const char remove_help[] =
 	"\n"
 	"      --no-device       do not return to corosync-qdevice\n" CHANGE_HELP;
 
-/* An earlier run may have forgotten the setup already.  returns: its new file, or NULL. */
+/* An earlier run may have been on a node with another history.  returns: its new file, or NULL. */
 static const char *remove_unfinished_goal(bool no_device)
 {
 	static struct node_file goal;

@@ -7,6 +7,7 @@
 
 #include <unistd.h>
 
+#include "config/confile.h"
 #include "qarbctl/change/revert.h"
 
 static const char undo_help[] =
@@ -50,12 +51,15 @@ static int undo_finished(struct change_options *o, struct conf *f)
 	node_parse(&present, f->text);
 	if (present.device != after.device)
 		return command_refuse(COMMAND_FAILED,
-				      "the cluster has got another quorum device since the last "
+				      "the cluster has another quorum device than after the last "
 				      "change: the earlier files are in " HISTORY);
 	if (before.device != NODE_QARB)
 		revert_setup(f, last, false);
 	else
 		revert_change(f, last);
+	/* Then there is no plan that would show the notes. */
+	if (node_same(f->text, f->origin))
+		confile_show(stdout, "note: ", &f->notes);
 	o->reverts = true;
 	return change_apply(o, f);
 }

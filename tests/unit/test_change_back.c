@@ -429,6 +429,24 @@ static void an_unfinished_undo_names_the_way_back(void **state)
 	demand(run(setup, "--undo", "--yes") == 0 && loaded("evict: off"));
 }
 
+static void undo_names_the_only_key_if_that_was_edited(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "cold_start=all") == 0);
+	edit("cold_start: all", "cold_start: last");
+	demand(run(undo, "--yes") == 0 && said("cold_start stays as it is") &&
+	       said("Nothing to do"));
+}
+
+static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
+{
+	(void)state;
+	begin_with_setup(qdevice);
+	demand(run(remove, "--yes", "--no-device") == 0 && run(undo, "--yes") == 0);
+	demand(run(remove, "--yes") == 0 && cluster_has(qdevice));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
@@ -451,6 +469,8 @@ int main(int argc, char **argv)
 		cmocka_unit_test(remove_and_undo_survive_a_fault_at_any_point),
 		cmocka_unit_test(undo_takes_back_an_unfinished_change_before_a_finished_one),
 		cmocka_unit_test(an_unfinished_undo_names_the_way_back),
+		cmocka_unit_test(undo_names_the_only_key_if_that_was_edited),
+		cmocka_unit_test(the_undo_of_a_removal_still_knows_the_original_device),
 	};
 
 	if (argc > 1 && strcmp(argv[1], "--all") == 0)
