@@ -40,9 +40,10 @@ def needs_control(run: Outcome) -> bool:
 
 
 def judge_against_control(story: Story, run: Outcome, control: Outcome) -> Iterator[Finding]:
-    """In a split somebody must be fenced. So the number of fenced nodes counts, and not their names."""
+    """In a split somebody must be fenced. So the number of fenced nodes counts, and not their names.
+    A control that fences nobody and ends without a service has spared nothing."""
     ours, theirs = run.healthy_fenced(), control.healthy_fenced()
-    if len(ours) > len(theirs):
+    if len(ours) > len(theirs) and (control.serves or not run.serves):
         yield Finding("worse/fenced", f"qarb has {names(sorted(ours))} fenced, and corosync-qdevice "
                       + (f"only {names(sorted(theirs))}" if theirs else "no running node"))
     seconds = f"{run.seconds_out():.0f} s with qarb, and {control.seconds_out():.0f} s with corosync-qdevice"
