@@ -40,7 +40,7 @@ print_conf() {
 qdevice_lines() {
 	local votes=''
 	[ "$1" = lms ] || votes='        votes: 1\n'
-	echo "    device {\n        model: net\n$votes        net {\n            host: nowhere\n            algorithm: $1\n        }\n    }\n"
+	printf '%s' "    device {\n        model: net\n$votes        net {\n            host: nowhere\n            algorithm: $1\n        }\n    }\n"
 }
 
 prepare_node() {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# One of two nodes is off. Its witness is emptied, restored, rolled back and moved. The node returns cut off, and gets no vote.
+# One of two nodes is off. Its witness is restored, emptied and moved. The node returns cut off, and gets no vote.
 # Needs: own-cluster
 
 . "${here:?}/lab/nodes.sh"
@@ -26,6 +26,7 @@ switch_off node2 1
 step "node1 has quorum" within 60 quorate node1
 step "the option is needed" answers 4 --others-are-off node1 arbiter replace --yes witness witness:arbiter2.example.org
 
+# shellcheck disable=SC2016 # for the shell of the witness
 step "the witness is restored from a backup" with_witness_stopped \
 	'for file in lab.* journal.*; do cp -a $file copy; mv copy $file; done'
 step "health names the command" within 60 answers 0 "$old/lab' with --others-are-off" node1 health
