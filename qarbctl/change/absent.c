@@ -6,6 +6,7 @@
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/change/votes.h"
+#include "qarbctl/disk/disk.h"
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */
@@ -48,6 +49,9 @@ void absent_choose(struct change *change)
 			(void)members_add(&job->absent, node.id);
 	}
 	present = job_present(job);
+	job->flags.dropped = job->flags.resumed &&
+			     outdated_also_in(&job->absent, NODE_SAVED_ABSENT).count !=
+				     job->absent.count;
 	job->flags.too_few = !votes_suffice(&job->after.config, &present, true);
 	job->flags.unretired = task_leaves_old_majority(job);
 	if (job->flags.too_few && access(NODE_PVE_CONFIG, F_OK) == 0)
@@ -70,6 +74,16 @@ static const char *absent_names(const struct job *job)
 
 static void absent_print_danger(const struct job *job)
 {
+	if (job->flags.dropped)
+		(void)puts("warning: a missing node has taken part in this change, and may have "
+			   "taken over "
+			   "votes.\n  They can give it quorum without an arbiter. Keep corosync "
+			   "stopped there until\n  'qarbctl arbiter sync' has succeeded.");
+	if (votes_suffice(&job->after.config, &job->absent, false))
+		(void)puts("warning: the missing nodes have quorum by themselves, without an "
+			   "arbiter. Start "
+			   "corosync\n  on only one of them, and on the next one when it has "
+			   "joined these nodes.");
 	if (!job->flags.unretired)
 		return;
 	(void)printf("warning: the old arbiter cannot be reached, so it is not retired. If it "
@@ -79,6 +93,20 @@ static void absent_print_danger(const struct job *job)
 		     absent_names(job));
 }
 
+static void absent_print_way_back(const struct job *job)
+{
+	const struct config *old = &job->before.config;
+	uint32_t reached = 0;
+
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
+		if (disk_look(old, i) != DISK_UNREACHABLE)
+			reached |= 1U << i;
+	if (!arbiters_are_majority(reached, old->policy.arbiter_count))
+		(void)puts("warning: the old arbiter cannot be reached, so these nodes can lose "
+			   "quorum, and "
+			   "their services\n  stop. To keep quorum, finish the change instead.");
+}
+
 void absent_print_plan(const struct job *job)
 {
 	if (job->absent.count == 0)
@@ -86,6 +114,10 @@ void absent_print_plan(const struct job *job)
 	(void)printf("Left out: %s. If such a node runs, or starts before the change is finished, "
 		     "this destroys\nthe data of the services.\n",
 		     absent_names(job));
+	if (job->flags.back) {
+		absent_print_way_back(job);
+		return;
+	}
 	votes_warn_if_outdated();
 	absent_print_danger(job);
 	if (job->flags.too_few)
@@ -95,7 +127,7 @@ void absent_print_plan(const struct job *job)
 
 void absent_print_rest(const struct job *job)
 {
-	if (job->absent.count != 0 && !node_same(job->before.text, job->after.text))
+	if (job->flags.dropped || !node_same(job->before.text, job->after.text))
 		(void)printf("Not changed: %s. When such a node has booted, run 'qarbctl arbiter "
 			     "sync' here.\n",
 			     absent_names(job));

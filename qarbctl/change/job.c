@@ -14,7 +14,8 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, resumed),	 offsetof(struct job_flags, back),
 	offsetof(struct job_flags, node_lost),	 offsetof(struct job_flags, others_off),
 	offsetof(struct job_flags, too_few),	 offsetof(struct job_flags, unretired),
-	offsetof(struct job_flags, catch_up),	 offsetof(struct job_flags, reverts),
+	offsetof(struct job_flags, catch_up),	 offsetof(struct job_flags, dropped),
+	offsetof(struct job_flags, reverts),
 };
 
 _Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),

@@ -17,6 +17,7 @@ struct job_flags {
 	bool others_off; /* nodes may be left out, and one member takes over their votes */
 	bool too_few;	 /* the others have no quorum even with the device, and keep these votes */
 	bool unretired;	 /* the old arbiters may still give a vote to the nodes that are left out */
+	bool dropped;	 /* one of them took part in an earlier run, and may have done any step */
 	bool catch_up;	 /* the job is for such a node, whose corosync may not be running */
 	/* How it goes. */
 	bool resumed;	/* an earlier run may have done any of the steps */

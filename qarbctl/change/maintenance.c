@@ -21,9 +21,14 @@ bool maintenance_has_agents(void)
 			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
 }
 
+bool maintenance_is_marked(void)
+{
+	return CHANGE_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK);
+}
+
 bool maintenance_is_ours(void)
 {
-	if (CHANGE_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK))
+	if (maintenance_is_marked())
 		return true;
 	if (!CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=off", "--name",
 			"maintenance-mode"))

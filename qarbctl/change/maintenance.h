@@ -9,6 +9,8 @@
 bool maintenance_has_agents(void);
 /* Whether Pacemaker runs, and maintenance mode is off or was switched on by a change. */
 bool maintenance_is_ours(void);
+/* Whether a change has switched it on. */
+bool maintenance_is_marked(void);
 /* returns: whether it was switched; the reason was printed. */
 bool maintenance_on(void);
 bool maintenance_off(void);

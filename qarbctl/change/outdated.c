@@ -52,3 +52,14 @@ struct members outdated_without(const struct members *nodes, uint32_t node_id)
 			(void)members_add(&rest, nodes->node_id[i]);
 	return rest;
 }
+
+struct members outdated_also_in(const struct members *nodes, const char *path)
+{
+	struct members listed, both = { 0 };
+
+	(void)outdated_load(path, &listed);
+	for (uint32_t i = 0; i < nodes->count; i++)
+		if (members_contain(&listed, nodes->node_id[i]))
+			(void)members_add(&both, nodes->node_id[i]);
+	return both;
+}

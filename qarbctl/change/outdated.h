@@ -5,7 +5,7 @@
 
 #include "qarbctl/change/node.h"
 
-/* The nodes that an unfinished change leaves out. */
+/* The nodes that every run of an unfinished change has left out. */
 #define NODE_SAVED_ABSENT NODE_SAVED "/absent"
 /* The nodes that still have an earlier corosync.conf. */
 #define OUTDATED "/var/lib/qarb/outdated"
@@ -17,6 +17,8 @@ bool outdated_load(const char *path, struct members *nodes);
 /* returns: whether the file was written; the reason was printed. */
 bool outdated_save(const char *path, const struct members *nodes);
 
+/* returns: the nodes that are on the list in this file, too. */
+struct members outdated_also_in(const struct members *nodes, const char *path);
 /* returns: the list without this node. */
 struct members outdated_without(const struct members *nodes, uint32_t node_id);
 

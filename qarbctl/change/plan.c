@@ -68,7 +68,8 @@ bool plan_needs_maintenance(const struct job *job)
 	/* Quorum can be lost for a moment when the votes fall, if nodes have returned since. */
 	if (votes_are_taken() && job_present(job).count > 1)
 		return true;
-	return maintenance_has_agents();
+	/* An earlier run may have switched it on for a reason that is gone. */
+	return maintenance_has_agents() || maintenance_is_marked();
 }
 
 /* Then the way back must initialise the old set, too. */
@@ -81,6 +82,9 @@ static bool plan_is_one_way(const struct job *job)
 {
 	const struct config *old = &job->before.config;
 
+	/* That node may return with the new file, and vote with the new arbiters. */
+	if (job->flags.dropped)
+		return true;
 	/* An old file that qarbd refuses may have two_node. */
 	if (job->before.device == NODE_QARB && !job->before.valid)
 		return true;
@@ -159,6 +163,9 @@ static void plan_print_risks(const struct job *job)
 			"note: from step %u on, the change is finished even if a node fails or "
 			"you interrupt it.\n",
 			steps_number(job, steps_first(PHASE_SWITCH)));
+	else if (job->flags.dropped)
+		(void)puts("note: a missing node may already have the new file, so there is no way "
+			   "back.");
 	else if (job->flags.one_way)
 		(void)printf(
 			"note: the old setup is broken: there is no way back from step %u on.\n",
@@ -189,6 +196,7 @@ void plan_print(const struct change *change, const struct conf *f)
 	plan_print_diff(&change->job);
 	if (change->job.flags.back) {
 		(void)puts("Plan: take all nodes back to " NODE_SAVED_OLD ".");
+		absent_print_plan(&change->job);
 		return;
 	}
 	plan_print_steps(change);

@@ -79,7 +79,7 @@ const struct change_step steps[] = {
 		.phase = PHASE_PREPARE,
 		.sentence = "Take over the votes that the members lack without the device",
 		.is_needed = if_others_off,
-		.tasks = { { TASK_TAKE_VOTES, ON_ONE_NODE } },
+		.tasks = { { TASK_RETAKE_VOTES, ON_ALL_NODES }, { TASK_TAKE_VOTES, ON_ONE_NODE } },
 		.undo = { { TASK_RETURN_VOTES, ON_ALL_NODES }, { TASK_PUBLISH_LATE, ON_ONE_NODE } },
 	},
 	{

@@ -13,6 +13,7 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/keys.h"
 #include "qarbctl/change/outdated.h"
+#include "qarbctl/change/ssh.h"
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/change/votes.h"
@@ -36,7 +37,8 @@ static bool sync_node(struct change *change, uint32_t self, uint32_t n)
 	if (!team_pair(change, self, n)) {
 		command_warn("%s: ssh fails. If the node runs, copy " CTL_CONFIG " and the keys in "
 			     "/etc/qarb/tls to it, and run 'corosync-cfgtool -R' and 'systemctl "
-			     "restart qarbd' there",
+			     "restart qarbd' there. Then delete its id from " OUTDATED
+			     " on the other nodes",
 			     name);
 		return false;
 	}
@@ -111,6 +113,7 @@ int sync_nodes(const struct change_options *o)
 	const struct nodelist *nodes = &job->after.cluster.nodes;
 	uint32_t self;
 
+	ssh_check_user(o->ssh_user);
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");

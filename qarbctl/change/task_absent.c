@@ -94,6 +94,14 @@ bool task_take_votes(const struct job *job)
 	return change_write(CTL_CONFIG, f.text, 0644) && CHANGE_RUN("corosync-cfgtool", "-R");
 }
 
+/* A member may have failed since this node took over votes. */
+bool task_retake_votes(const struct job *job)
+{
+	if (!votes_are_taken() || node_same(node_load_conf(CTL_CONFIG), votes_load_usual()))
+		return true;
+	return task_take_votes(job);
+}
+
 bool task_return_votes(const struct job *job)
 {
 	if (!votes_are_taken() || (job->flags.back && access(TOOK_VOTES, F_OK) != 0))
@@ -143,18 +151,17 @@ bool task_reinstate(const struct job *job)
  * in: all, whether every node that was left out belongs on the list. */
 static bool update_list(const struct job *job, const char *path, bool all)
 {
-	struct members listed, next = { 0 };
+	struct members listed, next = all ? job->absent : outdated_also_in(&job->absent, path);
 
 	(void)outdated_load(path, &listed);
-	for (uint32_t i = 0; i < job->absent.count; i++)
-		if (all || members_contain(&listed, job->absent.node_id[i]))
-			(void)members_add(&next, job->absent.node_id[i]);
 	return members_same(&next, &listed) || outdated_save(path, &next);
 }
 
 bool task_list_outdated(const struct job *job)
 {
-	return update_list(job, OUTDATED, !node_same(job->before.text, job->after.text)) &&
+	bool missed = job->flags.dropped || !node_same(job->before.text, job->after.text);
+
+	return update_list(job, OUTDATED, missed) &&
 	       update_list(job, OUTDATED_UNRETIRED, job->flags.unretired);
 }
 
@@ -170,7 +177,7 @@ bool task_publish_late(const struct job *job)
 static bool record_missed_change(const struct job *job)
 {
 	static struct job missed;
-	const char *present = node_load_conf(CTL_CONFIG);
+	const char *present = votes_load_usual();
 
 	if (present == NULL || node_same(present, job->after.text))
 		return true;
@@ -187,7 +194,8 @@ bool task_catch_up(const struct job *job)
 	(void)outdated_load(OUTDATED, &listed);
 	if (members_contain(&listed, job->sender_id))
 		COMMAND_FAIL(COMMAND_UNSAFE,
-			     "%s has missed a change that this node has: run the command here",
+			     "%s has missed a change that this node has: run the command here. If "
+			     "it is up to date, remove " OUTDATED " here",
 			     name_of(job, job->sender_id));
 	if (!record_missed_change(job) || !outdated_save(OUTDATED, &rest) || !task_save(job) ||
 	    !change_write(CTL_CONFIG, job->after.text, 0644))

@@ -63,13 +63,23 @@ static bool restore_key(const struct job *job, uint32_t arbiter)
 
 bool task_record(const struct job *job)
 {
-	return history_add(job);
+	/* The nodes that have taken part are up to date, however they got the file. */
+	return task_list_outdated(job) && history_add(job);
 }
 
 bool task_forget(const struct job *job)
 {
 	(void)job;
 	return CHANGE_RUN("rm", "-rf", NODE_SAVED);
+}
+
+static bool save_absent_nodes(const struct job *job)
+{
+	struct members always = job->absent;
+
+	if (job->flags.resumed)
+		always = outdated_also_in(&job->absent, NODE_SAVED_ABSENT);
+	return outdated_save(NODE_SAVED_ABSENT, &always);
 }
 
 bool task_save(const struct job *job)
@@ -80,7 +90,7 @@ bool task_save(const struct job *job)
 		return false;
 	if (job->flags.reverts && !change_write(NODE_SAVED_REVERTS, "", 0600))
 		return false;
-	if (job->flags.others_off && !outdated_save(NODE_SAVED_ABSENT, &job->absent))
+	if (job->flags.others_off && !save_absent_nodes(job))
 		return false;
 	if (!change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
 	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))

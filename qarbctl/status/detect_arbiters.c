@@ -99,7 +99,7 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 	if (id == PROBLEM_WITNESS_SILENT || id == PROBLEM_DISK_SILENT ||
 	    id == PROBLEM_WITNESS_STOPPED)
 		f.age_ms = n->lost_ms[k];
-	if (id == PROBLEM_ARBITER_EMPTIED)
+	if (id == PROBLEM_ARBITER_EMPTIED || id == PROBLEM_ARBITER_RETIRED)
 		f.detail = "";
 	if (id == PROBLEM_WAIT_LATE_WRITE)
 		f.left_ms = health_late_write_ms(h, k);

@@ -66,6 +66,7 @@ static struct mock {
 	const char *cib;		/* the configuration, or NULL */
 	bool older_release;		/* node2 has 0.3.0 */
 	uint32_t digest;		/* of the last command without ssh */
+	const char *vote_list;		/* the members with their votes, or NULL */
 	uint32_t retired;		/* a bit for the number of each witness */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
@@ -359,7 +360,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		  mock->cib != NULL ? mock->cib : "" },
 		{ "corosync -t", true, "" },
 		{ "cibadmin", mock->agents, "" },
-		{ "corosync-quorumtool -l", true, "" },
+		{ "corosync-quorumtool -l", true, mock->vote_list != NULL ? mock->vote_list : "" },
 		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
 		  "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
@@ -502,7 +503,7 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	*ring = (struct disk_ring){ .runs = true,
 				    .cluster_name = "lab",
 				    .self = (uint32_t)mock_here + 1,
-				    .joined = node_id == 1 || !mock->lost };
+				    .joined = node_id == 1 || (node_id == 2 && !mock->lost) };
 	return RC_OK;
 }
 

@@ -2,15 +2,17 @@
 /* `qarbctl arbiter` on a mock cluster whose node2 is off, with a fault before each change. */
 #include "fixture_change.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/history.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
 
-#define FILE_WITH(arbiters)                                                                        \
+#define FILE_WITH(arbiters) FILE_OF("", "", arbiters)
+#define FILE_OF(nodes, device, arbiters)                                                           \
 	"totem {\n cluster_name: lab\n config_version: 7\n}\n"                                     \
 	"nodelist {\n node {\n  name: node1\n  nodeid: 1\n }\n"                                    \
-	" node {\n  name: node2\n  nodeid: 2\n }\n}\n"                                             \
+	" node {\n  name: node2\n  nodeid: 2\n }\n" nodes "}\n"                                    \
 	"quorum {\n provider: corosync_votequorum\n device {\n  model: qarb\n  timeout: 1125\n"    \
-	"  sync_timeout: 2250\n  qarb {\n" arbiters "  }\n }\n}\n"
+	"  sync_timeout: 2250\n" device "  qarb {\n" arbiters "  }\n }\n}\n"
 
 #define arbiter(...)                                                                               \
 	mock_run(arbiter_main, (const char *const[]){ "arbiter", "--yes", __VA_ARGS__, NULL })
@@ -27,6 +29,12 @@
 static const char one_witness[] = FILE_WITH("   witness: w1\n");
 static const char three_witnesses[] = FILE_WITH(
 	"   arbiter_w1: witness:w1\n   arbiter_w2: witness:w2\n   arbiter_w4: witness:w4\n");
+
+#define TWO_MORE                                                                                   \
+	" node {\n  name: node3\n  nodeid: 3\n }\n node {\n  name: node4\n  nodeid: 4\n }\n"
+static const char four_lms[] = FILE_OF(TWO_MORE, "", "   witness: w1\n");
+static const char four_ffsplit[] = FILE_OF(TWO_MORE, "  votes: 1\n",
+					   "   algorithm: ffsplit\n   witness: w1\n");
 
 static uint32_t dead;		/* a bit for the number of each witness that does not answer */
 static bool node2_writes;	/* to the old arbiters */
@@ -75,18 +83,24 @@ static void begin(const char *text)
 	meanwhile = NULL;
 }
 
-static void begin_alone(void)
+/* in: node, the index of the node on which `alone` was run for these members. */
+static void take_votes(int node, const char *text, struct members members)
 {
 	static struct node_file file;
 	static struct conf f;
 
+	node_parse(&file, text);
+	conf_begin(&f, text);
+	votes_take(&f, &file.config, &members, (uint32_t)node + 1);
+	mock_put(node, CHANGE_ALONE, text);
+	mock_put(node, CTL_CONFIG, f.text);
+	(void)snprintf(mock->node[node].loaded, MOCK_TEXT_SIZE, "%s", f.text);
+}
+
+static void begin_alone(void)
+{
 	begin(one_witness);
-	node_parse(&file, one_witness);
-	conf_begin(&f, one_witness);
-	votes_take(&f, &file.config, &(struct members){ 1, { 1 } }, 1);
-	mock_put(0, CHANGE_ALONE, one_witness);
-	mock_put(0, CTL_CONFIG, f.text);
-	(void)snprintf(mock->node[0].loaded, MOCK_TEXT_SIZE, "%s", f.text);
+	take_votes(0, one_witness, (struct members){ 1, { 1 } });
 }
 
 static bool lists_node2(const char *path)
@@ -262,6 +276,120 @@ static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void 
 	demand(arbiter("sync") == COMMAND_DONE && said("Nothing to do"));
 }
 
+/* Kill `replace` at the first change that has this text.  in: prepare, sets the scene. */
+static void kill_after(void (*prepare)(void), const char *change)
+{
+	const char *found;
+	int at = 1;
+
+	prepare();
+	demand(replace() == COMMAND_DONE);
+	found = strstr(mock->log, change);
+	assert_non_null(found);
+	for (const char *c = mock->log; c < found; c++)
+		at += *c == '\n';
+	prepare();
+	mock->fault = FAULT_KILL;
+	mock->fault_at = at;
+	demand(replace() != COMMAND_DONE);
+	mock->fault_at = 0;
+}
+
+static void begin_with_both(void)
+{
+	begin(one_witness);
+	mock->lost = false;
+	mock->node[1].qarbd = true;
+}
+
+static void a_node_that_has_dropped_out_closes_the_way_back(void **state)
+{
+	(void)state;
+	kill_after(begin_with_both, "node2: systemctl unmask");
+	mock->lost = true;
+	mock->node[1].qarbd = false;
+	mock->no_vote = true;
+	for (int run = 0; run < 2; run++) {
+		demand(replace() == COMMAND_FAILED && !said("as it was before"));
+		demand(strstr(mock->node[0].loaded, "w3") != NULL && mock->retired == 2);
+		demand(undo() == COMMAND_UNSAFE);
+	}
+	mock->no_vote = false;
+	demand(replace() == COMMAND_DONE && lists_node2(OUTDATED));
+	demand(said("may have taken over votes"));
+}
+
+static void it_warns_of_missing_nodes_that_have_quorum_by_themselves(void **state)
+{
+	(void)state;
+	begin(four_lms);
+	demand(replace() == COMMAND_DONE && !said("quorum by themselves"));
+	begin(four_ffsplit);
+	demand(replace() == COMMAND_DONE && votes_are_taken() && !said("vote: YES"));
+	demand(said("quorum by themselves") &&
+	       strstr(mock_output, "quorum by themselves") < strstr(mock_output, "[1/"));
+}
+
+static void begin_with_dead_witness(void)
+{
+	begin(one_witness);
+	kill_the_witness();
+}
+
+static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **state)
+{
+	(void)state;
+	kill_after(begin_with_dead_witness, "systemctl start qarbd");
+	demand(undo() == COMMAND_DONE && said("Left out: node2") && said("can lose quorum"));
+}
+
+static void the_member_that_has_taken_votes_takes_those_that_are_lacking_now(void **state)
+{
+	(void)state;
+	begin(four_lms);
+	mock->lost = false;
+	take_votes(1, four_lms, (struct members){ 3, { 1, 2, 3 } });
+	mock->vote_list = "1 1\n2 2\n";
+	mock->no_vote = true;
+	demand(replace() == COMMAND_FAILED && has_usual_votes());
+	demand(strstr(mock->node[1].loaded, "quorum_votes: 3") != NULL);
+}
+
+static void sync_records_no_votes_that_were_taken_over(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	take_votes(1, one_witness, (struct members){ 1, { 2 } });
+	demand(replace() == COMMAND_DONE);
+	mock->lost = false;
+	demand(arbiter("sync", "--ssh-user=-x") == COMMAND_USAGE);
+	demand(arbiter("sync") == COMMAND_DONE && mock_text(1, CHANGE_ALONE) == NULL);
+	assert_string_equal(mock_text(1, HISTORY "/last/before.conf"), one_witness);
+}
+
+static void begin_alone_with_both(void)
+{
+	begin_with_both();
+	take_votes(0, one_witness, (struct members){ 1, { 1 } });
+}
+
+static void a_second_run_ends_the_maintenance_mode_of_the_first(void **state)
+{
+	(void)state;
+	kill_after(begin_alone_with_both, "systemctl reset-failed");
+	demand(mock->maintenance && !votes_are_taken());
+	demand(replace() == COMMAND_DONE && !mock->maintenance);
+}
+
+static void a_change_of_all_nodes_empties_the_list(void **state)
+{
+	(void)state;
+	begin_with_both();
+	mock_put(0, OUTDATED, "2\n");
+	demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE);
+	demand(!lists_node2(OUTDATED));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -272,6 +400,13 @@ int main(void)
 		cmocka_unit_test(the_plan_warns_if_the_old_arbiters_could_still_vote),
 		cmocka_unit_test(proxmox_gets_the_file_when_the_votes_are_returned),
 		cmocka_unit_test(sync_brings_the_node_up_to_date_and_never_spreads_the_old_file),
+		cmocka_unit_test(a_node_that_has_dropped_out_closes_the_way_back),
+		cmocka_unit_test(it_warns_of_missing_nodes_that_have_quorum_by_themselves),
+		cmocka_unit_test(the_plan_of_an_undo_warns_of_a_dead_arbiter),
+		cmocka_unit_test(the_member_that_has_taken_votes_takes_those_that_are_lacking_now),
+		cmocka_unit_test(sync_records_no_votes_that_were_taken_over),
+		cmocka_unit_test(a_second_run_ends_the_maintenance_mode_of_the_first),
+		cmocka_unit_test(a_change_of_all_nodes_empties_the_list),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
