@@ -147,24 +147,6 @@ bool task_reinstate(const struct job *job)
 	return true;
 }
 
-/* A listed node that has taken part in this change is up to date. One that has not stays listed.
- * in: all, whether every node that was left out belongs on the list. */
-static bool update_list(const struct job *job, const char *path, bool all)
-{
-	struct members listed, next = all ? job->absent : outdated_also_in(&job->absent, path);
-
-	(void)outdated_load(path, &listed);
-	return members_same(&next, &listed) || outdated_save(path, &next);
-}
-
-bool task_list_outdated(const struct job *job)
-{
-	bool missed = job->flags.dropped || !node_same(job->before.text, job->after.text);
-
-	return update_list(job, OUTDATED, missed) &&
-	       update_list(job, OUTDATED_UNRETIRED, job->flags.unretired);
-}
-
 bool task_publish_late(const struct job *job)
 {
 	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);

@@ -61,6 +61,24 @@ static bool restore_key(const struct job *job, uint32_t arbiter)
 	return CHANGE_RUN("cp", copy, path);
 }
 
+/* A listed node that has taken part in this change is up to date. One that has not stays listed.
+ * in: all, whether every node that was left out belongs on the list. */
+static bool update_list(const struct job *job, const char *path, bool all)
+{
+	struct members listed, next = all ? job->absent : outdated_also_in(&job->absent, path);
+
+	(void)outdated_load(path, &listed);
+	return members_same(&next, &listed) || outdated_save(path, &next);
+}
+
+bool task_list_outdated(const struct job *job)
+{
+	bool missed = job->flags.dropped || !node_same(job->before.text, job->after.text);
+
+	return update_list(job, OUTDATED, missed) &&
+	       update_list(job, OUTDATED_UNRETIRED, job->flags.unretired);
+}
+
 bool task_record(const struct job *job)
 {
 	/* The nodes that have taken part are up to date, however they got the file. */
