@@ -64,9 +64,9 @@ void change_begin(struct conf *f)
 	unfinished = change_find_unfinished();
 	if (unfinished.old != NULL)
 		conf_begin(f, unfinished.old);
-	f->origin = strdup(f->text);
-	if (f->origin == NULL)
-		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	free(unfinished.old);
+	free(unfinished.new);
+	f->origin = status_text("%s", f->text);
 }
 
 static int change_nothing_to_do(void)
