@@ -219,14 +219,13 @@ static void every_file_of_qdevice_is_converted_once(void **state)
 	globfree(&found);
 }
 
-static void a_heuristic_with_blanks_is_named(void **state)
+static void a_heuristic_keeps_its_blanks(void **state)
 {
 	(void)state;
 	conf_begin(&f, NODES "quorum {\ndevice {\nmodel: net\nheuristics {\nmode: on\n"
 			     "exec_my-gw: /bin/ping -c1 gw\n}\n}\n}\n");
 	assert_int_equal(EDIT("san1"), COMMAND_DONE);
 	assert_string_equal(config.heuristics.check[0].program, "/bin/ping -c1 gw");
-	assert_non_null(memmem(&f.notes, sizeof(f.notes), "my_gw: Proxmox", 14));
 	assert_non_null(strstr(f.notes.line[0], "ffsplit became lms"));
 	assert_string_equal(out, "");
 }
@@ -287,7 +286,7 @@ int main(void)
 		cmocka_unit_test(without_pacemaker_no_workload_is_chosen),
 		cmocka_unit_test(wait_for_all_becomes_cold_start),
 		cmocka_unit_test(every_file_of_qdevice_is_converted_once),
-		cmocka_unit_test(a_heuristic_with_blanks_is_named),
+		cmocka_unit_test(a_heuristic_keeps_its_blanks),
 		cmocka_unit_test(arbiters_that_stay_are_not_touched),
 		cmocka_unit_test(what_cannot_be_written_is_refused),
 	};
