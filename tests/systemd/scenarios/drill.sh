@@ -19,6 +19,8 @@ steady
 serve_on node1
 for fault in hang split; do
 	step "the cluster is healthy" within 60 eval "on node1 qarbctl health | grep HEALTHY"
+	# Pacemaker stops on a node that is back before it hears of its own fencing.
+	step "node2 will stay off when it is fenced" touch "${shared:?}/node2.off"
 	step "drill $fault node2" drill node1 "$fault" node2
 	step "node2 boots" power_on node2
 	recovers "node1 fences node2" "node2 goes down"
