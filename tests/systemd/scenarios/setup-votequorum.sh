@@ -4,6 +4,7 @@
 # Needs: own-cluster
 
 . "${here:?}/lab/change.sh"
+# shellcheck source=../lab/plain.sh
 . "$here/lab/plain.sh"
 
 says() { told on "$1" qarbctl "${@:3}" | grep -e "$2"; }

@@ -4,6 +4,7 @@
 # Needs: own-cluster
 
 . "${here:?}/lab/change.sh"
+# shellcheck source=../lab/plain.sh
 . "$here/lab/plain.sh"
 
 settings() { on "$1" grep -v config_version "${conf:?}" && tally "$1"; }
