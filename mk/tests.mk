@@ -99,10 +99,10 @@ quick-sim: $(SIM)
 check: host-free
 	$(call cluster-deps,pacemaker headers witness check outcomes)
 	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
-		check-crm,check-vqsim,check-deps,check-qarb-cts,check-judges/check-fuzz check-cts-short check-outcomes-short
+		check-crm,check-vqsim,check-deps,check-qarb-cts,check-judges,check-admin/check-fuzz check-cts-short check-outcomes-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm qarb-cts judges templates two-faults outcomes model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
+		crm qarb-cts judges admin templates two-faults outcomes model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
 		cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
@@ -160,6 +160,8 @@ check-outcomes-short: host-free lab-build
 	@tests/cts/outcomes/run --jobs 2 PrimaryDies SplitAgainstSmallServices
 check-judges:
 	@tests/cts/outcomes/test-judges
+check-admin:
+	@tests/cts/outcomes/test-admin
 check-pairs: host-free lab-build
 	@tests/cts/run --without each
 check-systemd check-pcs: host-free deps
@@ -198,4 +200,4 @@ bench-sim: $(BUILD)/fast/sim
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
-	qarb-cts cts-lab two-faults outcomes outcomes-short judges)
+	qarb-cts cts-lab two-faults outcomes outcomes-short judges admin)

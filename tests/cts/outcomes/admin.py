@@ -16,6 +16,7 @@ from world import CUTS, World
 CALM_SECONDS = 4  # an advice counts when it has been the same for this long
 PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
 START_SECONDS = 15  # for a node that was started to be noticed
+LASTING_SECONDS = 10  # what "if this lasts" means
 MOST_STEPS = 7
 
 
@@ -38,20 +39,25 @@ class Admin:
         # The first row whose words are in the advice says what to do. An action returns whether there was
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
+            (r"^wait for \d", self.wait_out),
+            (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
-            (r"boot the host of|start qarb-witness|'qarb-witness status'", self.look_at_witness),
+            (r"boot the host of|start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
             (r"copy this cluster's key from the host", self.copy_key),
             (r"take load off the line", lambda h: self.repair("slow")),
             (r"repair its fence device|that the fence device of", self.repair_fence_device),
             (r"repair or replace the storage", lambda h: self.repair("storage")),
             (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
             (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),
-            (r"repair the (network|storage) path", lambda h: self.repair("arbiter-path", "cable")),
+            (r"repair the (network|storage) path", self.repair_path),
             (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
-            (r"'qarbctl heuristics'", lambda h: self.repair("cable")),
-            (r"boot node\d, and then run", lambda h: self.start(h) | self.type_commands(h)),
+            (r"'qarbctl heuristics'", lambda h: self.repair("cable", "switch")),
+            (r"boot node\d, and then run", self.boot_and_type),
+            (r"^on a node that took part in the change", self.type_elsewhere),
+            (r"start qarbd on the nodes that 'qarbctl status' names", self.start_qarbd_without_slot),
             (r"\bboot node\d|^start the cluster on|start corosync and Pacemaker|start the missing nodes", self.start),
-            (r"reboot this node|stop and start the cluster on this node", self.reboot),
+            (r"reboot this node", self.reboot),
+            (r"stop and start the cluster on this node", self.restart_cluster),
             (r"back online in Pacemaker", self.bring_online),
             (r"remove the property", self.remove_property),
             (r"run '", self.type_commands),
@@ -117,11 +123,34 @@ class Admin:
             self.desk = node
         return False
 
+    def changes_within(self, seconds: float, health: Health) -> bool:
+        return wait(seconds, lambda: gist(self.ask()) != gist(health), 1)
+
+    def wait_out(self, health: Health) -> bool:
+        """Waiting is not a step, and one wait may follow another."""
+        number, unit = health.advice.split()[2:4]
+        self.changes_within(int(number) * (1 if unit == "s" else 60), health)
+        self.idle = ""
+        return False
+
+    def act_if_it_lasts(self, health: Health) -> bool:
+        if self.changes_within(LASTING_SECONDS, health):
+            self.idle = ""
+            return False
+        if re.search(r"run 'qarbctl status' on node\d", health.advice):
+            return self.change_desk(health)
+        return "run 'systemctl" in health.advice and self.type_commands(health)
+
     def repair(self, *kinds: str) -> bool:
         events = [e for e in self.world.active if e.kind in kinds]
         for event in events:
             self.world.end(event)
         return bool(events)
+
+    def repair_path(self, health: Health) -> bool:
+        if self.repair("arbiter-path", "cable", "switch"):
+            return True
+        return "what 'qarbctl health' names there" in health.advice and self.change_desk(health)
 
     def named_witness(self, health: Health) -> int:
         return next(k for k in range(len(self.story.arbiters))
@@ -152,7 +181,11 @@ class Admin:
     def repair_fence_device(self, health: Health) -> bool:
         """The command after "or" is for those who cannot repair the device."""
         repaired = self.repair("fence-device")
-        return repaired if repaired and "; or " in health.advice else self.type_commands(health)
+        if repaired and "; or " in health.advice:
+            return True
+        if "is powered off" in health.advice:
+            self.world.power_off(self.named_nodes(health.advice))
+        return self.type_commands(health)
 
     def start(self, health: Health) -> bool:
         here = [self.desk] if "this node" in health.advice else []
@@ -160,8 +193,29 @@ class Admin:
         nodes = [n for n in nodes if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
         self.world.start(*nodes)
         # A node that is cut off from everything looks dead. Whoever has just started it reads on there.
-        if nodes and not wait(START_SECONDS, lambda: gist(self.ask()) != gist(health), 1):
+        if nodes and not self.changes_within(START_SECONDS, health):
             self.desk = nodes[0]
+        return bool(nodes)
+
+    def boot_and_type(self, health: Health) -> bool:
+        node = self.named_nodes(health.advice)[0]
+        self.c.lab("lab_power_on", node)
+        wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
+        return self.type_commands(health)
+
+    def type_elsewhere(self, health: Health) -> bool:
+        others = [n for n in self.story.nodes if n != self.desk and self.c.runs(n, "corosync")]
+        if not others:
+            return False
+        self.desk = others[0]
+        return self.type_commands(health)
+
+    def start_qarbd_without_slot(self, health: Health) -> bool:
+        named = re.search(r"no valid slot for these nodes: ([\d, ]+)", self.c.run(self.desk, "qarbctl", "status")[1])
+        nodes = [int(number) for number in re.findall(r"\d+", named[1])] if named else []
+        for node in nodes:
+            self.c.lab("lab_power_on", node)
+            self.c.run(node, "systemctl", "start", "qarbd")
         return bool(nodes)
 
     def check_node(self, health: Health) -> bool:
@@ -179,6 +233,12 @@ class Admin:
         self.world.start(self.desk)
         return True
 
+    def restart_cluster(self, health: Health) -> bool:
+        self.world.note_down([self.desk])
+        self.c.run(self.desk, "systemctl", "stop", "pacemaker", "corosync")
+        self.world.start(self.desk)
+        return True
+
     def bring_online(self, health: Health) -> bool:
         node = self.named_nodes(health.advice)[0]
         if node == self.story.standby:
@@ -191,7 +251,7 @@ class Admin:
         if "on each node" in health.advice:
             nodes = [n for n in self.story.nodes if self.c.pid(n)]
         for command, node in itertools.product(re.findall(r"run '([^']+)'", health.advice), nodes):
-            if re.fullmatch(r"systemctl start .*pacemaker", command):
+            if re.fullmatch(r"systemctl start .*(pacemaker|corosync)", command):
                 self.world.make_ready(node)
             code, said = self.c.run(node, *shlex.split(command), timeout=180, data=b"y\n")
             if code != 0:
