@@ -96,6 +96,7 @@ class Story:
         """The words by which the tables of costs and of expected failures select stories."""
         tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
         tags |= {self.profile, f"{self.count}-nodes", f"networks:{self.networks}", self.setting, *self.arbiters}
+        tags |= {f"{a.kind}:twice" for a, b in zip(self.events, self.events[1:]) if a.kind == b.kind}
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
             tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
