@@ -10,7 +10,7 @@ static void (*const detectors[])(struct health *) = {
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
 static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_votequorum,
-							   detect_cib };
+							   detect_links, detect_cib };
 
 static struct health health, *const h = &health;
 

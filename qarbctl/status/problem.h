@@ -125,6 +125,7 @@ void detect_facts(struct health *h);
 /* These may take long, and find h->verdict as the others have left it. */
 void detect_paths(struct health *h);
 void detect_votequorum(struct health *h);
+void detect_links(struct health *h);
 void detect_cib(struct health *h);
 /* This one replaces all others if qarbd has given no status. */
 void detect_no_status(struct health *h, const struct ctl_reply *reply);

@@ -9,6 +9,7 @@
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/links.h"
 #include "sys/clock.h"
 
 enum { VERSION_OFFSET = 4 }; /* in a message, after its magic number */
@@ -45,6 +46,14 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	(void)node_id;
 	*ring = (struct disk_ring){ .runs = corosync_runs };
 	return RC_GONE;
+}
+
+bool __wrap_links_ask(const struct members *nodes, struct links links[NODES_MAX]);
+
+bool __wrap_links_ask(const struct members *nodes, struct links links[NODES_MAX])
+{
+	memset(links, 0, nodes->count * sizeof(*links));
+	return true;
 }
 
 static bool unfinished;
@@ -272,7 +281,8 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	assert_problem(COMMAND_FAILED, "no-status");
 	assert_int_equal(call(health_main, "health", NULL), COMMAND_FAILED);
 	mock_server_end(pid);
-	assert_non_null(strstr(out, "'journalctl -u qarbd'"));
+	/* A qarbd that hangs has logged nothing. */
+	assert_non_null(strstr(out, "'journalctl -u qarbd' names, and run 'systemctl restart"));
 	pid = mock_server_start(serve_later_version);
 	assert_problem(COMMAND_FAILED, "other-version");
 	mock_server_end(pid);

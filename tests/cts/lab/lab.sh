@@ -64,6 +64,7 @@ lab_defaults()
 	LAB_LISTED=             # nodes in corosync.conf and on the disk; empty: all
 	LAB_TOKEN=1000          # totem token, ms
 	LAB_TRANSPORT=knet      # knet takes node ids below 65536 only; udpu takes all
+	LAB_SECOND_LINK=no      # yes: corosync also uses the network of the fence devices
 	LAB_SLOW_NODE=          # the node whose cable can delay frames (lab_cable_slow)
 	LAB_TOTEM=              # more lines of totem { }
 	LAB_KNET_PING_MS=       # knet_ping_timeout; empty: corosync's default, half the token
