@@ -9,6 +9,7 @@
 
 #include "base/util.h"
 #include "cli/command.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 
 enum {
@@ -34,6 +35,14 @@ static bool find_program(char path[PATH_MAX])
 		return false;
 	memcpy(slash + 1, name, sizeof(name));
 	return true;
+}
+
+/* Nor has it the directory of Pacemaker's tools. */
+static void extend_path(void)
+{
+	const char *path = getenv("PATH");
+
+	(void)setenv("PATH", status_text("%s:/usr/sbin", path != NULL ? path : "/usr/bin:/bin"), 1);
 }
 
 /* in: line, of `qarb-crm check --brief`. */
@@ -64,7 +73,8 @@ static enum crmcheck_result result_of(int code)
 
 void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 {
-	const struct child_options options = { .drop_stderr = true,
+	const struct child_options options = { .prepare = extend_path,
+					       .drop_stderr = true,
 					       .output_max = CRMCHECK_OUTPUT_SIZE,
 					       .timeout_ms = timeout_ms };
 	char path[PATH_MAX], *output = NULL;
@@ -85,4 +95,21 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 	for (char *rest = output; c->result == CRMCHECK_DONE && rest != NULL;)
 		take_line(c, strsep(&rest, "\n"));
 	free(output);
+}
+
+char *crmcheck_state(uint32_t timeout_ms)
+{
+	static const char *const argv[] = {
+		"crm_mon", "-1", "--output-as=xml", "--exclude=all", "--include=nodes,resources",
+		NULL
+	};
+	const struct child_options options = { .prepare = extend_path,
+					       .drop_stderr = true,
+					       .timeout_ms = timeout_ms };
+	char *output = NULL;
+
+	if (child_run(argv, &options, &output) == 0)
+		return output;
+	free(output);
+	return NULL;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs `qarb-crm check` with the rules that can find an error, and those about fence delays. */
+/* Runs `qarb-crm check` with the rules that can find an error, and those about fence delays. Also
+ * runs crm_mon. */
 #ifndef QARBCTL_SHARED_CRMCHECK_H
 #define QARBCTL_SHARED_CRMCHECK_H
 
@@ -31,5 +32,7 @@ struct crmcheck {
 /* in: config, the path of a corosync.conf, or NULL for the usual one; timeout_ms, because
  * Pacemaker's tools may block.  out: c. */
 void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
+/* returns: the XML of crm_mon, for the caller to free; or NULL. */
+char *crmcheck_state(uint32_t timeout_ms);
 
 #endif

@@ -6,11 +6,6 @@
 #include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
-enum {
-	CIB_WAIT_MS = 2000,
-	CIB_KEEP_MS = 5000, /* `monitor` and `health --wait` ask each second */
-};
-
 /* Any other error is PROBLEM_CIB_ERROR, and any other warning is left out. */
 static const struct {
 	const char *rule;
@@ -33,6 +28,12 @@ static enum problem_id problem_of(const struct crmcheck_finding *f)
 	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_NONE;
 }
 
+/* In an emergency the answer must not wait for Pacemaker, and would come last anyway. */
+bool health_may_ask_pacemaker(const struct health *h)
+{
+	return h->s->arb.evict.bridge && h->s->arb.evict.known && h->verdict <= HEALTH_AT_RISK;
+}
+
 void detect_cib(struct health *h)
 {
 	static const char *const failures[] = {
@@ -43,12 +44,11 @@ void detect_cib(struct health *h)
 	static struct crmcheck check;
 	static uint64_t keep_until_ms;
 
-	/* In an emergency the answer must not wait for Pacemaker, and would come last anyway. */
-	if (!h->s->arb.evict.bridge || !h->s->arb.evict.known || h->verdict > HEALTH_AT_RISK)
+	if (!health_may_ask_pacemaker(h))
 		return;
 	if (clock_now_ms() >= keep_until_ms) {
-		crmcheck_run(NULL, CIB_WAIT_MS, &check);
-		keep_until_ms = clock_now_ms() + CIB_KEEP_MS;
+		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, &check);
+		keep_until_ms = clock_now_ms() + HEALTH_CIB_KEEP_MS;
 	}
 	if (check.result != CRMCHECK_DONE)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = failures[check.result]);

@@ -10,7 +10,8 @@ static void (*const detectors[])(struct health *) = {
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
 static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_votequorum,
-							   detect_links, detect_cib };
+							   detect_links, detect_cib,
+							   detect_resources };
 
 static struct health health, *const h = &health;
 
@@ -167,6 +168,13 @@ static void count_survivals(void)
 		h->fatal_arbiters |= would_serve(h->members, 1U << k) ? 0 : 1U << k;
 	h->survives_split = survives_split();
 	h->exposed = h->fatal_nodes != 0 || h->fatal_arbiters != 0;
+}
+
+void health_count_without(uint64_t nodes)
+{
+	h->able &= ~nodes;
+	count_survivals();
+	h->survives_split = false;
 }
 
 /* Derive the verdict from the problems, and withdraw the promises that they void. */

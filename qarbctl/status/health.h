@@ -5,7 +5,11 @@
 
 #include "qarbctl/status/problem.h"
 
-enum { PROBLEMS_MAX = 2 * NODES_MAX };
+enum {
+	PROBLEMS_MAX = 2 * NODES_MAX,
+	HEALTH_CIB_WAIT_MS = 2000, /* for each of Pacemaker's tools */
+	HEALTH_CIB_KEEP_MS = 5000, /* `monitor` and `health --wait` ask each second */
+};
 
 enum health_verdict { HEALTH_HEALTHY = 0, HEALTH_AT_RISK, HEALTH_UNPROTECTED, HEALTH_NO_QUORUM };
 
@@ -56,6 +60,10 @@ void health_emit_without_status(const struct health *h, enum command_form form);
 /* returns: the verdict that this problem alone would give to a node with quorum. */
 enum health_verdict health_verdict_of(const struct health *h, const struct problem *p);
 bool health_has(const struct health *h, enum problem_id id);
+/* For a detector: count again what is survived, because no service can move to these nodes. */
+void health_count_without(uint64_t nodes);
+/* Whether Pacemaker runs on this node, and there is time to ask it. */
+bool health_may_ask_pacemaker(const struct health *h);
 /* Whether a member writes to no arbiter, and gives no reason for that. */
 bool health_writes_nowhere(const struct health *h, const struct health_node *n);
 /* returns: the systemd unit that starts the whole cluster stack of a node. */

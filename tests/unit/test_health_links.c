@@ -6,7 +6,7 @@
 #include "client/peer.h"
 #include "config/confile.h"
 #include "fixture_cluster.h"
-#include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/status/health.h"
 
 #define ONE_LINK "nodelist {\n node {\n  ring0_addr: a\n }\n}\n"
 #define TWO_LINKS "nodelist {\n node {\n  ring0_addr: a\n  ring3_addr: b\n }\n}\n"
@@ -21,7 +21,6 @@ enum rc __wrap_confile_read(const char *path, struct config_items *items, char *
 enum rc __wrap_peer_name_check(const char *name);
 cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
 cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value);
-void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
 {
@@ -61,13 +60,6 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 	return CS_ERR_NOT_EXIST;
 }
 
-void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
-{
-	(void)config;
-	(void)timeout_ms;
-	*c = (struct crmcheck){ .result = CRMCHECK_DONE };
-}
-
 static struct lab *begin(uint32_t nodes, const char *text)
 {
 	memset(&host, 0, sizeof(host));
@@ -83,6 +75,7 @@ static const struct health *assert_problems(struct lab *l, const char *codes)
 	const char *found = "";
 
 	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.bridge = false; /* Pacemaker is not asked */
 	h = health_examine(&shown);
 	for (uint32_t i = 0; i < h->problem_count; i++)
 		found = status_text("%s%s ", found, problem_types[h->problems[i]->id].code);

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds, in the output of crm_mon, the services that Pacemaker would not move. The fence bridge
+ * does not report them, because a node that runs one must not lose a split. */
+#include <libxml/parser.h>
+#include <libxml/xpath.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/status/health.h"
+#include "sys/clock.h"
+
+/* A fence device works without being managed, and an instance of a clone has nowhere to move. */
+#define SERVICES                                                                                   \
+	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
+	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
+#define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
+
+/* returns: the value of an expression, as status_text(). */
+static const char *text_of(xmlXPathContext *x, xmlNode *from, const char *path)
+{
+	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
+	xmlChar *value = xmlXPathCastToString(found);
+	const char *text = status_text("%s", value != NULL ? (const char *)value : "");
+
+	xmlFree(value);
+	xmlXPathFreeObject(found);
+	return text;
+}
+
+static bool holds(xmlXPathContext *x, xmlNode *from, const char *condition)
+{
+	return strcmp(text_of(x, from, status_text("boolean(%s)", condition)), "true") == 0;
+}
+
+static xmlNode *root_of(const xmlXPathContext *x)
+{
+	return xmlDocGetRootElement(x->doc);
+}
+
+/* returns: the members that are in maintenance. Pacemaker has the node IDs of corosync. */
+static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
+{
+	uint64_t found = 0;
+
+	FOR_EACH_SLOT (i, h->members) {
+		struct health_node *n = &h->node[i];
+
+		if (!holds(x, root_of(x),
+			   status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
+			continue;
+		found |= slot_bit(i);
+		/* Otherwise it runs no service, and detect_nodes() has named it. */
+		if (n->peer->unable != UNABLE_NO)
+			continue;
+		n->note = "is in maintenance";
+		PROBLEM_RAISE(h, NODE_UNMANAGED, .node = n);
+	}
+	return found;
+}
+
+static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *service,
+			    uint64_t in_maintenance)
+{
+	const char *name = text_of(x, service, "@id");
+
+	FOR_EACH_SLOT (i, h->members) {
+		const struct problem_facts facts = { .node = &h->node[i], .what = name };
+
+		if (!holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
+			continue;
+		h->fatal_nodes |= slot_bit(i);
+		h->survives_split = false;
+		if ((in_maintenance & slot_bit(i)) != 0)
+			continue;
+		if (holds(x, service, "@failed='true' and @blocked='true'"))
+			problem_raise(h, PROBLEM_RESOURCE_BLOCKED, &facts);
+		else
+			problem_raise(h, PROBLEM_RESOURCE_UNMANAGED, &facts);
+	}
+}
+
+static void check_state(struct health *h, xmlXPathContext *x)
+{
+	uint64_t in_maintenance = check_nodes(h, x);
+	xmlXPathObject *found = xmlXPathEval((const xmlChar *)SERVICES "[@managed='false']", x);
+	int count = found != NULL ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
+
+	if ((h->able & in_maintenance) != 0)
+		health_count_without(in_maintenance);
+	for (int i = 0; i < count; i++)
+		check_unmanaged(h, x, found->nodesetval->nodeTab[i], in_maintenance);
+	/* Some services are left unmanaged on purpose. That is no emergency while others fail
+	 * over. */
+	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
+		h->exposed = true;
+	xmlXPathFreeObject(found);
+}
+
+/* returns: the state of the cluster, or NULL. It is kept for the next calls. */
+static xmlDoc *read_state(void)
+{
+	static xmlDoc *state;
+	static uint64_t keep_until_ms;
+	char *text;
+
+	if (clock_now_ms() < keep_until_ms)
+		return state;
+	xmlFreeDoc(state);
+	state = NULL;
+	text = crmcheck_state(HEALTH_CIB_WAIT_MS);
+	if (text != NULL)
+		state = xmlReadMemory(text, (int)strlen(text), NULL, NULL,
+				      XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+	free(text);
+	keep_until_ms = clock_now_ms() + HEALTH_CIB_KEEP_MS;
+	return state;
+}
+
+void detect_resources(struct health *h)
+{
+	xmlXPathContext *x;
+	xmlDoc *state;
+
+	if (!health_may_ask_pacemaker(h) || health_has(h, PROBLEM_CIB_UNCHECKED))
+		return;
+	state = read_state();
+	x = state != NULL ? xmlXPathNewContext(state) : NULL;
+	if (x != NULL)
+		check_state(h, x);
+	else
+		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "crm_mon has failed");
+	xmlXPathFreeContext(x);
+}

@@ -1,0 +1,23 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The serving node is in maintenance, and then its service is unmanaged: qarbctl health, status and the metrics all say that it would not fail over"
+LAB_DEVICE=qarb
+LAB_BRIDGE=yes
+
+scenario()
+{
+	scene_bridges
+	scene_both_vote
+	lab_expect steady node1 node2
+	scene_health ': HEALTHY' node2
+	lab_in node1 crm_attribute --node node1 --name maintenance --update true
+	scene_health 'UNPROTECTED.* problem: node1 is in maintenance.*not survive: the loss of node1 or node2' node1 node2
+	lab_in node2 crm_attribute --node node1 --name maintenance --delete >/dev/null
+	scene_health ': HEALTHY' node2
+	lab_in node1 crm_resource --resource service --meta --set-parameter is-managed --parameter-value false >/dev/null
+	scene_health 'UNPROTECTED.* problem: service on node1 is not managed.*not survive: the loss of node1 ' node2
+	lab_answers node2 0 'health: UNPROTECTED, service on node1' "$LAB_QARBCTL" status
+	lab_answers node2 0 'qarb_health 2' "$LAB_QARBCTL" status --output-as=prometheus
+	lab_in node1 crm_resource --resource service --meta --delete-parameter is-managed >/dev/null
+	scene_health ': HEALTHY' node1 node2
+}

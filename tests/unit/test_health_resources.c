@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` and the services that Pacemaker would not move. */
+#include "fixture_cluster.h"
+#include "qarbctl/shared/crmcheck.h"
+
+#define RESOURCE(id, agent, more, node)                                                            \
+	"<resource id='" id "' resource_agent='" agent "' " more "><node id='" node "'/></"        \
+										    "resource>"
+#define MANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='true'", node)
+#define UNMANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='false'", node)
+#define INSTANCE(role, node)                                                                       \
+	"<clone>" RESOURCE("pg", "ocf:a:b", "managed='false' role='" role "'", node) "</clone>"
+#define STATE(nodes, resources)                                                                    \
+	"<result><nodes>" nodes "</nodes><resources>" resources "</resources></result>"
+#define NODE1_IN_MAINTENANCE "<node id='1' maintenance='true'/><node id='2' maintenance='false'/>"
+
+static const char *crm_mon;
+
+char *__wrap_crmcheck_state(uint32_t timeout_ms);
+void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
+uint64_t __wrap_clock_now_ms(void);
+void __wrap_detect_links(struct health *h);
+
+char *__wrap_crmcheck_state(uint32_t timeout_ms)
+{
+	assert_in_range(timeout_ms, 1, 2000);
+	return crm_mon != NULL ? strdup(crm_mon) : NULL;
+}
+
+void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
+{
+	(void)config;
+	(void)timeout_ms;
+	*c = (struct crmcheck){ .result = CRMCHECK_DONE };
+}
+
+/* No answer is kept. */
+uint64_t __wrap_clock_now_ms(void)
+{
+	static uint64_t now_ms;
+
+	return now_ms += 60000;
+}
+
+void __wrap_detect_links(struct health *h)
+{
+	(void)h;
+}
+
+static const char *codes_of(const struct health *h)
+{
+	const char *codes = "";
+
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		codes = status_text("%s%s%s", codes, i != 0 ? " " : "",
+				    problem_types[h->problems[i]->id].code);
+	return codes;
+}
+
+static void the_verdict_depends_on_what_would_still_fail_over(void **state)
+{
+	static const struct {
+		uint32_t nodes;
+		enum health_verdict verdict;
+		uint64_t fatal;
+		const char *codes, *state;
+	} cases[] = {
+		{ 2, HEALTH_HEALTHY, 0, "", STATE("", "") },
+		{ 2, HEALTH_HEALTHY, 0, "", STATE("", MANAGED("db", "1")) },
+		{ 2, HEALTH_HEALTHY, 0, "", STATE("", "<resource id='stopped' managed='false'/>") },
+		{ 2, HEALTH_HEALTHY, 0, "", STATE("", INSTANCE("Started", "1")) },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  STATE("", RESOURCE("power", "stonith:a", "managed='false'", "1")) },
+		{ 2, HEALTH_AT_RISK, 2, "resource-unmanaged",
+		  STATE("", "<group>" MANAGED("db", "1") UNMANAGED("web", "2") "</group>") },
+		{ 2, HEALTH_UNPROTECTED, 2, "resource-unmanaged",
+		  STATE("", UNMANAGED("web", "2")) },
+		{ 2, HEALTH_UNPROTECTED, 1, "resource-unmanaged",
+		  STATE("", INSTANCE("Promoted", "1") INSTANCE("Unpromoted", "2")) },
+		{ 2, HEALTH_UNPROTECTED, 1, "resource-blocked",
+		  STATE("", RESOURCE("db", "ocf:a:b",
+				     "managed='false' failed='true' blocked='true'", "1")) },
+		{ 2, HEALTH_UNPROTECTED, 3, "node-unmanaged",
+		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
+		{ 3, HEALTH_AT_RISK, 1, "node-unmanaged",
+		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
+		{ 3, HEALTH_UNPROTECTED, 1, "node-unmanaged",
+		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1")) },
+		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", NULL },
+		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", "<result>" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct lab *l = cluster_new(
+			(struct shape){ .nodes = cases[i].nodes, .arbiters = 1 });
+		const struct health *h;
+
+		crm_mon = cases[i].state;
+		cluster_ask(l, 0, 0);
+		h = health_examine(&shown);
+		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
+		    h->fatal_nodes != cases[i].fatal || h->survives_split != (cases[i].fatal == 0))
+			fail_msg("case %zu: %s, '%s', fatal nodes %u", i, health_titles[h->verdict],
+				 codes_of(h), (unsigned)h->fatal_nodes);
+		free(l);
+	}
+}
+
+static void an_idle_node_in_maintenance_is_reported_once(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	cluster_bridge(l, 0, UNABLE_MAINTENANCE);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	crm_mon = STATE(NODE1_IN_MAINTENANCE, MANAGED("db", "2"));
+	assert_string_equal(codes_of(health_examine(&shown)), "node-maintenance");
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_verdict_depends_on_what_would_still_fail_over),
+		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
