@@ -231,6 +231,13 @@ const struct health *health_examine(const struct ipc_response *r)
 	return conclude();
 }
 
+const struct health *health_glance(const struct ipc_response *r)
+{
+	if (health_judge(r)->verdict <= HEALTH_AT_RISK)
+		PROBLEM_RAISE(h, UNEXAMINED, 0);
+	return conclude();
+}
+
 const struct health *health_without_status(const struct ctl_reply *reply)
 {
 	static struct ipc_response nothing;

@@ -149,6 +149,12 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 	make_texts(h, p, facts);
 }
 
+bool problem_is_gap(enum problem_id id)
+{
+	return id == PROBLEM_UNEXAMINED || id == PROBLEM_CIB_UNCHECKED ||
+	       id == PROBLEM_LINKS_UNCHECKED;
+}
+
 static bool runs_pacemaker(const struct health *h)
 {
 	for (uint32_t i = 0; i < h->problem_count; i++)

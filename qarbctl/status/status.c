@@ -8,10 +8,11 @@
 #include "qarbctl/status/health.h"
 
 static const char status_help[] =
-	"Usage: qarbctl status [--output-as=text|xml|json|env|prometheus]\n"
+	"Usage: qarbctl status [--quick] [--output-as=text|xml|json|env|prometheus]\n"
 	"Show whether this node has the vote, which arbiters grant it and for how long, which\n"
 	"nodes are live, the last decision, the timings and the latencies.\n"
 	"\n"
+	"      --quick           ask only qarbd; the verdict may then be too good\n"
 	"  -o, --output-as=FORM  text (default), xml, json, env or prometheus\n";
 
 static void print_vote(const struct ipc_status *s)
@@ -203,11 +204,11 @@ void status_print_release(const struct ipc_response *r)
 			     "complete the upgrade\n");
 }
 
-void status_print(const struct ipc_response *r)
+void status_print(const struct health *h)
 {
+	const struct ipc_response *r = h->r;
 	const struct ipc_status *s = &r->status;
 	const struct policy *p = &s->arb.policy;
-	const struct health *h = health_judge(r);
 	const struct facts *facts = statusfacts_collect(s);
 
 	if (r->text[0] != 0)
@@ -217,6 +218,9 @@ void status_print(const struct ipc_response *r)
 	(void)printf("health: %s%s%s%s%s\n", health_titles[h->verdict],
 		     h->problem[0] != 0 ? ", " : "", h->problem, h->next[0] != 0 ? "; " : "",
 		     h->next);
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		if (problem_is_gap(h->problems[i]->id))
+			(void)printf("advice: %s\n", h->problems[i]->text);
 	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++)
 		(void)printf("%s: %s\n", fact_level_words[f->level], statusfacts_line(f));
 	print_arbiters(s);
@@ -262,22 +266,34 @@ enum command_form status_parse(const char *name, const char *help, const char *f
 int status_main(int argc, char **argv)
 {
 	static struct ipc_response r;
-	enum command_form form = status_parse("status", status_help,
-					      "text, xml, json, env or prometheus", argc, argv);
-	const struct ctl_reply reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
-	int exit_code = reply.exit_code;
+	enum command_form form = FORM_TEXT;
+	bool quick = false;
+	const struct command_option options[] = {
+		{ "quick", 0, .flag = &quick },
+		{ "output-as", 'o', .form = &form,
+		  .allowed = "text, xml, json, env or prometheus" },
+		{ 0 },
+	};
+	const struct command_line line = { "status", status_help, options, 0, 0, NULL };
+	struct ctl_reply reply;
+	const struct health *h;
+	int exit_code;
 
+	ctl_parse(&line, &argc, &argv);
+	reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
+	exit_code = reply.exit_code;
 	if (form == FORM_PROMETHEUS)
 		status_prometheus_up(exit_code != COMMAND_NOT_RUNNING);
 	if (form == FORM_ENV && exit_code != COMMAND_DONE && exit_code != COMMAND_NOT_PERMITTED)
 		health_emit_without_status(health_without_status(&reply), form);
 	if (exit_code != COMMAND_DONE)
 		return command_refuse(exit_code, "%s", reply.message);
+	h = quick ? health_glance(&r) : health_examine(&r);
 	if (form == FORM_TEXT)
-		status_print(&r);
+		status_print(h);
 	else if (form == FORM_PROMETHEUS)
-		status_prometheus(&r);
+		status_prometheus(h);
 	else
-		status_emit(health_judge(&r), form);
+		status_emit(h, form);
 	return COMMAND_DONE;
 }

@@ -122,13 +122,13 @@ void status_prometheus_up(bool up)
 	NODE_METRIC("up", up, "Whether qarbd is running on this node.")
 }
 
-void status_prometheus(const struct ipc_response *response)
+void status_prometheus(const struct health *h)
 {
-	const struct ipc_status *s = &response->status;
-	bool stale = response->text[0] != 0;
+	const struct ipc_status *s = h->s;
+	bool stale = h->r->text[0] != 0;
 
 	NODE_METRIC(
-		"health", (uint32_t)health_judge(response)->verdict,
+		"health", (uint32_t)h->verdict,
 		"Verdict for the cluster. 0: healthy, 1: at risk, 2: unprotected, 3: no quorum.")
 	NODE_METRIC("stale", stale, "Whether these values are old because the decider hangs.")
 	PRINT_METRICS(ARB_FIELDS, NODE_ROW, r, &s->arb);

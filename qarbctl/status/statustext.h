@@ -48,12 +48,12 @@ void status_emit_nodes(struct emit *e, const char *key, const struct members *no
 void status_emit_times(struct emit *e, const struct policy *p);
 /* The only metric that is printed if the daemon does not run. */
 void status_prometheus_up(bool up);
-void status_prometheus(const struct ipc_response *r);
+void status_prometheus(const struct health *h);
 /* returns: the nodes in a set of slots, or "nobody", as status_text(). node_id is by slot. */
 const char *status_nodes(const uint32_t *node_id, uint64_t set);
 /* Print a line if qarbd is from an earlier release. */
 void status_print_release(const struct ipc_response *r);
-void status_print(const struct ipc_response *r);
+void status_print(const struct health *h);
 
 /* A status has a copy of the decision for each arbiter. The copies differ only if the daemon is of
  * release 0.1.0, where each arbiter had its own decision. */

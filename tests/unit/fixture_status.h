@@ -49,11 +49,11 @@ static inline int show(int argc, char **argv)
 	if (argc > 1 && strcmp(argv[1], "env") == 0)
 		form = FORM_ENV;
 	if (argc > 1 && strcmp(argv[1], "prometheus") == 0)
-		status_prometheus(&shown);
+		status_prometheus(health_judge(&shown));
 	else if (argc == 1 && shown.type == IPC_WHY)
 		why_print(&shown);
 	else if (argc == 1)
-		status_print(&shown);
+		status_print(health_judge(&shown));
 	else if (shown.type == IPC_WHY)
 		why_emit(&shown, form);
 	else

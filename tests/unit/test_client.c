@@ -9,7 +9,7 @@
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/shared/links.h"
+#include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
 enum { VERSION_OFFSET = 4 }; /* in a message, after its magic number */
@@ -46,14 +46,6 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	(void)node_id;
 	*ring = (struct disk_ring){ .runs = corosync_runs };
 	return RC_GONE;
-}
-
-bool __wrap_links_ask(const struct members *nodes, struct links links[NODES_MAX]);
-
-bool __wrap_links_ask(const struct members *nodes, struct links links[NODES_MAX])
-{
-	memset(links, 0, nodes->count * sizeof(*links));
-	return true;
 }
 
 static bool unfinished;
@@ -333,6 +325,39 @@ static void serve_unprotected(void)
 	serve_response();
 }
 
+static bool link_is_dead;
+
+void __wrap_detect_links(struct health *h);
+
+void __wrap_detect_links(struct health *h)
+{
+	if (link_is_dead)
+		PROBLEM_RAISE(h, DEAD_LINK, .value = "1");
+}
+
+static void status_has_the_verdict_of_health_or_says_that_it_has_not(void **state)
+{
+	static const struct {
+		const char *form, *verdict;
+	} rows[] = { { "text", "\nhealth: AT RISK, corosync's link 1" },
+		     { "json", "\"health\": \"at-risk\"" },
+		     { "xml", "at-risk" },
+		     { "env", "qarb_health='at-risk'" },
+		     { "prometheus", "\nqarb_health 1\n" } };
+	pid_t pid = mock_server_start(serve_healthy);
+
+	(void)state;
+	link_is_dead = true;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		assert_int_equal(call(status_main, "status", "-o", rows[i].form, NULL), 0);
+		assert_non_null(strstr(out, rows[i].verdict));
+	}
+	assert_int_equal(call(status_main, "status", "--quick", NULL), 0);
+	assert_non_null(strstr(out, "\nhealth: HEALTHY\nadvice: Pacemaker and corosync were not"));
+	link_is_dead = false;
+	mock_server_end(pid);
+}
+
 static void only_check_and_wait_let_the_verdict_decide_the_exit_status(void **state)
 {
 	static const struct {
@@ -508,6 +533,7 @@ int main(void)
 		cmocka_unit_test(a_terminal_shows_the_state_again_and_again),
 		cmocka_unit_test(health_without_a_daemon_says_what_to_do),
 		cmocka_unit_test(only_check_and_wait_let_the_verdict_decide_the_exit_status),
+		cmocka_unit_test(status_has_the_verdict_of_health_or_says_that_it_has_not),
 		cmocka_unit_test(wait_outlasts_the_start_of_qarbd_and_ends_at_its_limit),
 		cmocka_unit_test(only_a_terminal_gets_colour),
 		cmocka_unit_test(the_daemon_of_the_first_release_is_asked_in_its_version),

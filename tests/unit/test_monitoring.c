@@ -198,7 +198,7 @@ static int show_metrics(int argc, char **argv)
 	(void)argc;
 	(void)argv;
 	status_prometheus_up(true);
-	status_prometheus(&shown);
+	status_prometheus(health_judge(&shown));
 	return 0;
 }
 

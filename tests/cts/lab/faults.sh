@@ -151,7 +151,17 @@ lab_service_runs()
 	[[ $last == *" service start"* ]]
 }
 
-lab_status() { lab_in "$1" "$(lab_program "$1" qarbctl)" status --output-as=json; }
+lab_status()
+{
+	local qarbctl
+	qarbctl=$(lab_program "$1" qarbctl)
+	# An earlier release lacks the option, and never asks Pacemaker.
+	if [[ $("$qarbctl" status --help) == *--quick* ]]; then
+		lab_in "$1" "$qarbctl" status --quick --output-as=json
+	else
+		lab_in "$1" "$qarbctl" status --output-as=json
+	fi
+}
 
 # The node was fenced this many times since the scenario, or its newest round, began. labaudit counts in the
 # same way.

@@ -4,6 +4,8 @@ SCENARIO_TEXT="The serving node is in maintenance, and then its service is unman
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
+status_has() { [[ $(lab_in node2 "$LAB_QARBCTL" status --output-as="$1") == *"$2"* ]]; }
+
 scenario()
 {
 	scene_bridges
@@ -16,8 +18,8 @@ scenario()
 	scene_health ': HEALTHY' node2
 	lab_in node1 crm_resource --resource service --meta --set-parameter is-managed --parameter-value false >/dev/null
 	scene_health 'UNPROTECTED.* problem: service on node1 is not managed.*not survive: the loss of node1 ' node2
-	lab_answers node2 0 'health: UNPROTECTED, service on node1' "$LAB_QARBCTL" status
-	lab_answers node2 0 'qarb_health 2' "$LAB_QARBCTL" status --output-as=prometheus
+	lab_demand 15 reported "status has the same verdict" status_has text 'health: UNPROTECTED, service on node1'
+	lab_demand 15 reported "the metrics have the same verdict" status_has prometheus 'qarb_health 2'
 	lab_in node1 crm_resource --resource service --meta --delete-parameter is-managed >/dev/null
 	scene_health ': HEALTHY' node1 node2
 }

@@ -17,7 +17,7 @@ echo false >"$tmp/maintenance"
 cat >"$tmp/bin/qarbctl" <<-END
 	#!/bin/sh
 	echo "\$*" >>"$tmp/calls"
-	[ "\$*" != "status --output-as=env" ] || cat "$tmp/status"
+	[ "\$*" != "status --quick --output-as=env" ] || cat "$tmp/status"
 	exit "\$(cat "$tmp/code")"
 END
 cat >"$tmp/bin/attrd_updater" <<-END
