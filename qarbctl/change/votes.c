@@ -47,22 +47,21 @@ static void votes_set(struct conf *f, uint32_t node_id, uint32_t votes)
 }
 
 /* The last node gets as many votes as all nodes had, and the device gets none. */
-static void votes_take_from_device(struct conf *f, const struct config *c, uint32_t self)
+static void votes_shift_from_device(struct config *c, uint32_t self)
 {
-	uint32_t total = config_total_votes(c), own = votes_of_node(c, self);
-	uint32_t taken = own != 0 ? total : total + 1;
+	uint32_t total = config_total_votes(c);
 
-	conf_set(f, QARB "cold_start", "any");
-	votes_set(f, self, taken);
-	conf_set(f, DEVICE "votes", "0");
-	if (config_find(&f->items, EXPECTED) != NULL)
-		conf_set_number(f, EXPECTED, total - own + taken);
+	for (uint32_t i = 0; i < c->nodes.count; i++)
+		if (c->nodes.node_id[i] == self)
+			c->nodes.votes[i] = c->nodes.votes[i] != 0 ? total : total + 1;
+	c->device_votes = 0;
+	c->policy.cold_start = COLD_START_ANY;
 }
 
 /* The other members go on with the usual file, so the arbiter can give them quorum. Therefore this
  * node takes only the votes that the partition lacks, and the sum of all votes stays. If the
  * partition splits, this node's side is short of votes again, and needs the arbiter, too. */
-void votes_shift(struct config *c, const struct members *members, uint32_t self)
+static void votes_shift_from_absent(struct config *c, const struct members *members, uint32_t self)
 {
 	uint32_t quorum = votes_quorum(c);
 	uint32_t lacking = quorum - min_u32(votes_of_nodes(c, members), quorum), rest = lacking;
@@ -79,8 +78,16 @@ void votes_shift(struct config *c, const struct members *members, uint32_t self)
 	}
 }
 
-static void votes_take_from_absent(struct conf *f, const struct config *c,
-				   const struct members *members, uint32_t self)
+void votes_shift(struct config *c, const struct members *members, uint32_t self)
+{
+	if (members->count == 1)
+		votes_shift_from_device(c, self);
+	else
+		votes_shift_from_absent(c, members, self);
+}
+
+void votes_take(struct conf *f, const struct config *c, const struct members *members,
+		uint32_t self)
 {
 	static struct config shifted;
 
@@ -89,15 +96,12 @@ static void votes_take_from_absent(struct conf *f, const struct config *c,
 	for (uint32_t i = 0; i < c->nodes.count; i++)
 		if (shifted.nodes.votes[i] != c->nodes.votes[i])
 			votes_set(f, c->nodes.node_id[i], shifted.nodes.votes[i]);
-}
-
-void votes_take(struct conf *f, const struct config *c, const struct members *members,
-		uint32_t self)
-{
-	if (members->count == 1)
-		votes_take_from_device(f, c, self);
-	else
-		votes_take_from_absent(f, c, members, self);
+	if (members->count > 1)
+		return;
+	conf_set(f, QARB "cold_start", "any");
+	conf_set_number(f, DEVICE "votes", shifted.device_votes);
+	if (config_find(&f->items, EXPECTED) != NULL)
+		conf_set_number(f, EXPECTED, config_total_votes(&shifted));
 }
 
 uint32_t votes_find_taker(const struct config *c, uint32_t self)

@@ -15,7 +15,7 @@ bool votes_suffice(const struct config *c, const struct members *nodes, bool dev
  * in: c, what f says; self, the member that takes the votes. */
 void votes_take(struct conf *f, const struct config *c, const struct members *members,
 		uint32_t self);
-/* What that does to the votes of the nodes if there are several members. */
+/* The same edit, of the settings instead of the file. */
 void votes_shift(struct config *c, const struct members *members, uint32_t self);
 /* returns: a member other than self that has taken over votes, or 0.  in: c, the usual file. */
 uint32_t votes_find_taker(const struct config *c, uint32_t self);

@@ -43,18 +43,21 @@ static bool has_shifted_votes(const struct config *usual, const struct members *
 {
 	static struct config c;
 
-	if (votes_suffice(usual, members, false))
+	if (members->count > 1 && votes_suffice(usual, members, false))
 		return false;
 	c = *usual;
 	votes_shift(&c, members, n->node_id);
 	return config_hash(&c) == n->peer->config_hash;
 }
 
-/* The node may have taken the votes for the present members, or before one of them returned. */
-static bool runs_alone_with_others(const struct health *h, const struct config *usual,
-				   const struct health_node *n)
+/* Another node publishes only the hash of its settings. So make the edit of `qarbctl alone` on this
+ * node's settings, and compare. The node may have taken the votes for itself, for the present
+ * members, or before one of them returned. */
+static bool runs_alone(const struct health *h, const struct config *usual,
+		       const struct health_node *n)
 {
 	const struct members *members = &h->s->arb.view.members;
+	const struct members itself = { 1, { n->node_id } };
 
 	for (uint32_t i = 0; i < members->count; i++) {
 		struct members earlier = outdated_without(members, members->node_id[i]);
@@ -62,27 +65,24 @@ static bool runs_alone_with_others(const struct health *h, const struct config *
 		if (members->node_id[i] != n->node_id && has_shifted_votes(usual, &earlier, n))
 			return true;
 	}
-	return has_shifted_votes(usual, members, n);
+	return has_shifted_votes(usual, members, n) || has_shifted_votes(usual, &itself, n);
 }
 
-/* Another node publishes only the hash of its settings. So make the edit of `qarbctl alone` on this
- * node's settings, and compare. */
-static bool runs_alone(const struct health *h, const struct health_node *n)
+static void check_other_nodes(struct health *h)
 {
-	static struct config c;
-	uint32_t total;
+	static struct config usual;
+	uint64_t differing = 0;
 
-	if (!n->peer->live || n->peer->config_hash == h->s->arb.policy.hash || !read_config(&c))
-		return false;
-	if (runs_alone_with_others(h, &c, n))
-		return true;
-	total = config_total_votes(&c);
-	for (uint32_t i = 0; i < c.nodes.count; i++)
-		if (c.nodes.node_id[i] == n->node_id)
-			c.nodes.votes[i] = total + (c.nodes.votes[i] == 0);
-	c.device_votes = 0;
-	c.policy.cold_start = COLD_START_ANY;
-	return config_hash(&c) == n->peer->config_hash;
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (h->node[i].peer->live && h->node[i].peer->config_hash != h->s->arb.policy.hash)
+			differing |= slot_bit(i);
+	differing &= ~h->self;
+	if (differing == 0 || !read_config(&usual))
+		return;
+	FOR_EACH_SLOT (i, differing) {
+		if (runs_alone(h, &usual, &h->node[i]))
+			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+	}
 }
 
 static void check_alone(struct health *h)
@@ -96,9 +96,7 @@ static void check_alone(struct health *h)
 		PROBLEM_RAISE(h, ALONE, .node = h->this_node);
 	else if (holder != NULL)
 		PROBLEM_RAISE(h, DEVICE_WITHOUT_VOTES, .node = h->this_node);
-	for (uint32_t i = 0; i < h->s->node_count; i++)
-		if (&h->node[i] != h->this_node && runs_alone(h, &h->node[i]))
-			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+	check_other_nodes(h);
 }
 
 void detect_change(struct health *h)
