@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the tests of `qarbctl health` share: the files of the node that is asked, and its output. */
+#ifndef QARB_TESTS_FIXTURE_HEALTH_H
+#define QARB_TESTS_FIXTURE_HEALTH_H
+
+#include <errno.h>
+
+#include "config/confile.h"
+#include "fixture_cluster.h"
+#include "qarbctl/change/node.h"
+
+#define NO_ANSWER "no answer: check host and port"
+
+/* The files of the node that is asked. */
+static struct {
+	const char *corosync_conf;
+	bool alone, unfinished;
+} files;
+
+int __real_access(const char *path, int mode);
+int __wrap_access(const char *path, int mode);
+bool __wrap_change_is_unfinished(void);
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
+
+int __wrap_access(const char *path, int mode)
+{
+	if (strcmp(path, CHANGE_ALONE) != 0)
+		return __real_access(path, mode);
+	errno = ENOENT;
+	return files.alone ? 0 : -1;
+}
+
+bool __wrap_change_is_unfinished(void)
+{
+	return files.unfinished;
+}
+
+enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
+{
+	(void)path;
+	if (files.corosync_conf == NULL)
+		return RC_NOTFOUND;
+	return confile_parse(files.corosync_conf, strlen(files.corosync_conf), items, error, size);
+}
+
+static inline int show_health(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(health_judge(&shown), NODES_MAX);
+	return 0;
+}
+
+static inline void health_of(struct lab *l, uint32_t i, uint32_t version)
+{
+	cluster_ask(l, i, version);
+	assert_int_equal(call(show_health, "health", NULL), 0);
+}
+
+/* Corosync drops the node after token + consensus. */
+static inline void power_off(struct lab *l, uint32_t i)
+{
+	uint64_t rest = 0;
+
+	l->node[i].up = false;
+	lab_run(l, timing_detection_ms(&l->policy));
+	for (uint32_t k = 0; k < l->count; k++)
+		rest |= l->node[k].up ? slot_bit(k) : 0;
+	cluster_ring(l, rest);
+}
+
+#endif

@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` puts the right problem first, and advises only commands that would be accepted.
+ */
+#include "fixture_health.h"
+#include "qarbctl/status/health.h"
+
+static void assert_first(const char *code, const char *command)
+{
+	const struct health *h = health_judge(&shown);
+	const char *words = "";
+
+	assert_int_not_equal(h->problem_count, 0);
+	assert_string_equal(problem_types[h->problems[0]->id].code, code);
+	assert_true(h->problems[0]->remedy.ready);
+	for (uint32_t i = 0; i < h->problems[0]->remedy.argc; i++)
+		words = status_text("%s%s%s", words, i != 0 ? " " : "",
+				    h->problems[0]->remedy.argv[i]);
+	assert_string_equal(words, command);
+}
+
+/* The cable is still broken, and the winner serves. */
+static void the_fenced_loser_boots(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 20000);
+	health_of(l, 1, 0);
+	assert_first("split", "");
+	assert_not_printed("whole cluster was down");
+	assert_not_printed("alone");
+	free(l);
+}
+
+static void an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_replace(0, 0);
+	cluster_replace(1, 0);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("arbiter-emptied", "qarbctl arbiter replace w1 witness:w1/web");
+	power_off(l, 1);
+	health_of(l, 0, 0);
+	assert_first("node-absent", "");
+	assert_printed("\nalso:    arbiter w1 is new or was emptied");
+	assert_printed("\n         run 'qarbctl arbiter replace w1 witness:w1/web' with "
+		       "--others-are-off\n");
+	show_all_forms();
+	free(l);
+}
+
+static void assert_no_failover_is_promised(void)
+{
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed(": UNPROTECTED");
+	assert_printed("does not survive: the loss of node1 or node2\n");
+	assert_not_printed(" wins)");
+}
+
+static void pacemaker_must_be_able_to_fail_over(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.fencing_enabled = false;
+	assert_first("no-fencing", "");
+	assert_no_failover_is_promised();
+	shown.status.arb.evict.known = false;
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_HEALTHY);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("maintenance-mode", "crm_attribute --name maintenance-mode --delete");
+	assert_no_failover_is_promised();
+	/* The end of maintenance mode would get this node fenced. */
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 4000);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("arbiter-cut-off", "");
+	free(l);
+}
+
+static void a_ring_that_stands_still_promises_nothing(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.gathers_since_ms = shown.status.arb.now_ms - 3000;
+	assert_first("stands-still", "");
+	assert_no_failover_is_promised();
+	free(l);
+}
+
+static void without_an_able_node_nothing_is_promised(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_bridge(l, 0, UNABLE_STANDBY);
+	cluster_bridge(l, 1, UNABLE_STANDBY);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_first("node-standby", "crm_standby --node node1 --delete");
+	assert_no_failover_is_promised();
+	/* Without Pacemaker, crm_standby finds no CIB on this node. */
+	cluster_bridge(l, 1, UNABLE_STOPPED);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_first("pacemaker-stopped", "systemctl start pacemaker");
+	assert_false(health_judge(&shown)->problems[1]->remedy.ready);
+	assert_no_failover_is_promised();
+	cluster_bridge(l, 0, UNABLE_STOPPED);
+	lab_run(l, 1000);
+	cluster_ask(l, 1, 0);
+	assert_no_failover_is_promised();
+	free(l);
+}
+
+static void fast_patient_is_for_a_pair(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.policy.end_consensus = true;
+	assert_first("no-pair", "qarbctl timing --apply --profile=default");
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_AT_RISK);
+	free(l);
+}
+
+#define PAIR(device, qarb, node1)                                                                  \
+	"totem {\n cluster_name: web\n}\nquorum {\n provider: corosync_votequorum\n device {\n"    \
+	"  model: qarb\n" device "  qarb {\n   witness: w1\n" qarb "  }\n }\n}\nnodelist {\n"      \
+	" node {\n  nodeid: 1\n" node1 " }\n node {\n  nodeid: 2\n }\n}\n"
+
+static uint64_t hash_of(const char *text)
+{
+	static struct config_problems problems;
+	static struct config_items items;
+	static struct config c;
+	char error[CONFIG_LINE_SIZE];
+
+	assert_int_equal(confile_parse(text, strlen(text), &items, error, sizeof(error)), RC_OK);
+	if (config_parse(&items, &c, &problems) != RC_OK)
+		fail_msg("%s", problems.line[0]);
+	return c.policy.hash;
+}
+
+/* Ask node index i, while node1 runs with the first file and node2 with the second. */
+static void ask_with_files(struct lab *l, uint32_t i, const char *const file[2])
+{
+	cluster_ask(l, i, 0);
+	files.corosync_conf = file[i];
+	shown.status.arb.policy.hash = hash_of(file[i]);
+	for (uint32_t k = 0; k < 2; k++)
+		shown.status.arb.disk[0].peer[k].config_hash = hash_of(file[k]);
+	if (strstr(file[i], "quorum_votes: 2") != NULL)
+		shown.status.node[0].votes = 2;
+}
+
+static void after_alone_every_node_asks_for_the_undo(void **state)
+{
+	const char *usual = PAIR("  votes: 1\n", "   cold_start: last\n", "");
+	const char *alone = PAIR("  votes: 0\n", "   cold_start: any\n", "  quorum_votes: 2\n");
+	const char *other = PAIR("  votes: 1\n", "   cold_start: all\n", "");
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	for (uint32_t i = 0; i < 2; i++) {
+		files.alone = i == 0;
+		ask_with_files(l, i, (const char *[]){ alone, usual });
+		assert_first("alone", "qarbctl alone --undo");
+		assert_no_failover_is_promised();
+		assert_printed("\ndo:      on node1, run 'qarbctl alone --undo'\n\n");
+	}
+	/* The undo would say "Nothing to do" about a copy of that file. */
+	ask_with_files(l, 1, (const char *[]){ usual, alone });
+	assert_first("device-without-votes", "");
+	ask_with_files(l, 1, (const char *[]){ other, usual });
+	assert_first("configuration-differs", "");
+	assert_null(health_winner(health_judge(&shown)));
+	/* The undo would be refused, and `alone` is not offered again. */
+	power_off(l, 1);
+	cluster_cut(0, 0, NO_ANSWER);
+	lab_run(l, 40000);
+	files.alone = true;
+	ask_with_files(l, 0, (const char *[]){ alone, usual });
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed("\nalso:    'qarbctl alone' is in force on node1");
+	assert_not_printed("run 'qarbctl alone");
+	memset(&files, 0, sizeof(files));
+	free(l);
+}
+
+static void an_unfinished_change_is_not_healthy(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	files.unfinished = true;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.maintenance = true;
+	assert_first("change-unfinished", "qarbctl setup --undo");
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("node-down", "");
+	files.unfinished = false;
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_fenced_loser_boots),
+		cmocka_unit_test(
+			an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort),
+		cmocka_unit_test(pacemaker_must_be_able_to_fail_over),
+		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
+		cmocka_unit_test(without_an_able_node_nothing_is_promised),
+		cmocka_unit_test(fast_patient_is_for_a_pair),
+		cmocka_unit_test(after_alone_every_node_asks_for_the_undo),
+		cmocka_unit_test(an_unfinished_change_is_not_healthy),
+		cmocka_unit_test(all_answers_match_their_schemas),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
