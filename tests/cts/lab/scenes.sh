@@ -13,7 +13,7 @@ scene_both_vote()
 
 lab_health_says()
 {
-	LAB_HEALTH=$(lab_in "$1" "$LAB_QARBCTL" health) || return
+	LAB_HEALTH=$(lab_in "$1" "$(lab_program "$1" qarbctl)" health) || return
 	[[ $(tr -s ' \n' ' ' <<<"$LAB_HEALTH") =~ $2 ]]
 }
 
