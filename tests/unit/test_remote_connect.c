@@ -48,25 +48,58 @@ static void one_address_that_answers_is_enough(void **state)
 	(void)close(silent);
 }
 
-static void a_dead_address_is_found_while_another_one_works(void **state)
+static void expect_dead_address(const struct shm_disk *disk, const char *why)
 {
-	struct shm_disk disk = { .open = false };
 	struct shm_trouble trouble = { .code = FAILURE_NONE };
 
-	(void)state;
-	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
-		       "witness:127.0.0.1,localhost,127.0.0.3:%u/demo?tls=off", port);
-	start_with_disk(&disk);
 	for (uint64_t beat = 1; trouble.dead_host[0] == 0; beat++) {
 		assert_true(beat < PATIENCE_MS / 50);
-		submit_block(&disk, beat);
+		submit_block(disk, beat);
 		assert_true(ended(&shm->diskio[0].write, PATIENCE_MS));
 		(void)usleep(50000);
 		(void)LATEST_GET(&shm->diskio[0].trouble, &trouble);
 	}
 	assert_string_equal(trouble.dead_host, "127.0.0.3");
-	assert_non_null(strstr(trouble.dead_host_why, "connection refused"));
+	assert_non_null(strstr(trouble.dead_host_why, why));
 	expect_logged("127.0.0.3: this address cannot replace the one in use");
+}
+
+static void start_with_spare_address(struct shm_disk *disk)
+{
+	(void)snprintf(config.arbiter[0].device, sizeof(config.arbiter[0].device),
+		       "witness:127.0.0.1,localhost,127.0.0.3:%u/demo?tls=off", port);
+	start_with_disk(disk);
+}
+
+static void a_dead_address_is_found_while_another_one_works(void **state)
+{
+	struct shm_disk disk = { .open = false };
+
+	(void)state;
+	start_with_spare_address(&disk);
+	expect_dead_address(&disk, "connection refused");
+}
+
+/* The worker is connected before the other server starts, so it cannot choose that one. */
+static void an_address_of_another_server_is_no_spare(void **state)
+{
+	struct shm_disk disk = { .open = false };
+	char number[16];
+	pid_t other;
+
+	(void)state;
+	(void)snprintf(number, sizeof(number), "%u", port);
+	start_with_spare_address(&disk);
+	other = fork();
+	assert_true(other >= 0);
+	if (other == 0) {
+		(void)execlp("nbdkit", "nbdkit", "--exit-with-parent", "--tls=off", "-i",
+			     "127.0.0.3", "-p", number, "memory", "1M", NULL);
+		_exit(127);
+	}
+	expect_dead_address(&disk, "it is another witness");
+	(void)kill(other, SIGKILL);
+	assert_int_equal(waitpid(other, NULL, 0), other);
 }
 
 static void a_host_that_nobody_knows_is_logged(void **state)
@@ -275,6 +308,7 @@ int main(int argc, char **argv)
 		with_witness(why_a_witness_is_not_used_is_logged_in_one_line),
 		with_witness(one_address_that_answers_is_enough),
 		with_witness(a_dead_address_is_found_while_another_one_works),
+		with_witness(an_address_of_another_server_is_no_spare),
 		with_witness(a_host_that_nobody_knows_is_logged),
 		with_witness(a_healthy_start_logs_no_error_while_the_host_is_looked_up),
 		with_witness(a_name_service_that_hangs_is_logged),
