@@ -6,16 +6,17 @@
 . "$here/lab/change.sh"
 # shellcheck disable=SC2034 # for install_qarb
 from_source=yes
+nodes=()
 
 # each NODE... -- FUNCTION ARGUMENT...: call it for these nodes at the same time. The node is its first argument.
 each() {
-	local -a nodes=() pids=()
+	local -a some=() pids=()
 	local node pid result=0
 	while [ "$1" != -- ]; do
-		nodes+=("$1")
+		some+=("$1")
 		shift
 	done
-	for node in "${nodes[@]}"; do
+	for node in "${some[@]}"; do
 		"$2" "$node" "${@:3}" &
 		pids+=($!)
 	done
@@ -24,6 +25,9 @@ each() {
 	done
 	return $result
 }
+
+# all FUNCTION ARGUMENT...: the same for all nodes of make_nodes.
+all() { each "${nodes[@]}" -- "$@"; }
 
 # print_conf COUNT QUORUM-LINES TOTEM-LINES
 print_conf() {
@@ -36,32 +40,42 @@ print_conf() {
 	printf '}\nquorum {\n    provider: corosync_votequorum\n%b}\nlogging {\n    to_syslog: yes\n}\n' "$2"
 }
 
-# The lines of a corosync-qdevice, whose algorithm `setup` takes over.
-qdevice_lines() {
-	local votes=''
-	[ "$1" = lms ] || votes='        votes: 1\n'
-	printf '%s' "    device {\n        model: net\n$votes        net {\n            host: nowhere\n            algorithm: $1\n        }\n    }\n"
-}
-
 prepare_node() {
 	boot "$1" && { on "$1" test -e /usr/sbin/labsampler || { install_qarb "$1" && start_sampler "$1"; }; } &&
-		clear_node "$1" && on "$1" systemctl stop corosync && on "$1" cp /lab/first.conf "$conf"
+		clear_node "$1" && on "$1" sh -c "systemctl stop corosync && systemctl reset-failed && cp /lab/first.conf $conf"
 }
 
 has_members() { [ "$(on "$1" corosync-quorumtool -l | grep -c '^ *[1-9]')" = "$2" ]; }
 
 # make_nodes COUNT QUORUM-LINES [TOTEM-LINES]: a new cluster of the first nodes, and two empty witnesses.
 make_nodes() {
-	local -a nodes
 	mapfile -t nodes < <(seq -f 'node%g' "$1")
 	print_conf "$1" "$2" "${3:-}" >"$shared/first.conf"
-	step "$1 nodes have qarb and corosync.conf" each "${nodes[@]}" -- prepare_node
+	step "$1 nodes have qarb and corosync.conf" all prepare_node
 	step "the witnesses are empty" each arbiter arbiter2 -- clear_witness
 	step "they get their command" each arbiter arbiter2 -- add_witness
-	step "corosync starts" each "${nodes[@]}" -- on systemctl enable --now corosync
-	step "all nodes are members" within 60 each "${nodes[@]}" -- has_members "$1"
-	step "they have quorum" within 60 each "${nodes[@]}" -- quorate
+	step "corosync starts" all on systemctl enable --now corosync
+	step "all nodes are members" within 60 all has_members "$1"
+	step "they have quorum" within 60 all quorate
 }
+
+# make_qdevice_nodes COUNT ALGORITHM [TOTEM-LINES]: the same, with a corosync-qdevice that votes.
+make_qdevice_nodes() {
+	local votes=1 net="            # the third machine\n            tls: off\n            host: arbiter.example.org\n"
+	[ "$2" != lms ] || votes=$(($1 - 1))
+	make_nodes "$1" "    device {\n        votes: $votes\n        model: net\n        net {\n$net            algorithm: $2\n        }\n    }\n" "${3:-}"
+	step "corosync-qnetd runs" on arbiter systemctl start corosync-qnetd
+	step "corosync-qdevice starts" all on systemctl enable --now corosync-qdevice
+	step "it votes" within 90 all qnetd_votes
+}
+
+tally() { on "$1" corosync-quorumtool -s | grep -E '^(Nodes|Expected votes|Total votes|Quorum|Flags):' | tr -s ' '; }
+quorum_is() { tally "$1" | grep "^Quorum: $2 "; }
+has_key() { on "$1" corosync-cmapctl -g "quorum.device.qarb.$2" | grep "= $3\$"; }
+settings() { on "$1" grep -v config_version "$conf" && tally "$1"; }
+# save_settings NODE NAME, has_settings NODE NAME: corosync.conf and the votes.
+save_settings() { settings "$1" >"$lab/$1.$2"; }
+has_settings() { settings "$1" | diff "$lab/$1.$2" -; }
 
 watch_quorum() { step "a new record of quorum begins" each "$@" -- forget_quorum; }
 no_loss() { step "no loss of quorum on $*" each "$@" -- kept_quorum; }

@@ -3,15 +3,8 @@
 # Three and four nodes, lms and ffsplit: setup, set, undo and remove keep quorum, and leave the old file and the old votes.
 # Needs: own-cluster
 
-. "${here:?}/lab/change.sh"
-# shellcheck source=../lab/plain.sh
-. "$here/lab/plain.sh"
+. "${here:?}/lab/nodes.sh"
 
-settings() { on "$1" grep -v config_version "${conf:?}" && tally "$1"; }
-save_settings() { settings "$1" >"${lab:?}/$1.$2"; }
-has_settings() { settings "$1" | diff "$lab/$1.$2" -; }
-quorum_is() { tally "$1" | grep "^Quorum: $2 "; }
-has_key() { on "$1" corosync-cmapctl -g "quorum.device.qarb.$2" | grep "= $3\$"; }
 drill_is_right() {
 	local plan
 	plan=$(within 20 told on node1 qarbctl drill --dry-run split node3) && grep -E 'The rest should win(,| by size)' <<<"$plan" &&
@@ -23,31 +16,32 @@ quorum_with() { if [ "$1" = lms ]; then echo "${#nodes[@]}"; else echo 3; fi; }
 
 # there_and_back ALGORITHM OTHER-ALGORITHM
 there_and_back() {
-	step "the settings before the setup are saved" each save_settings old
+	watch_quorum "${nodes[@]}"
+	step "the settings before the setup are saved" all save_settings old
 	step "setup with $1" change setup --algorithm="$1" witness:arbiter.example.org
-	step "all nodes have the vote" each votes
-	step "the quorum is that of $1" each quorum_is "$(quorum_with "$1")"
+	step "all nodes have the vote" all votes
+	step "the quorum is that of $1" all quorum_is "$(quorum_with "$1")"
 	step "a drill names the winner, and no Pacemaker that is not there" drill_is_right
-	step "the settings after the setup are saved" each save_settings new
+	step "the settings after the setup are saved" all save_settings new
 
 	step "set chooses $2" change set algorithm="$2"
-	step "the quorum is that of $2" each quorum_is "$(quorum_with "$2")"
+	step "the quorum is that of $2" all quorum_is "$(quorum_with "$2")"
 	step "undo, on another node" told on node3 qarbctl undo --yes
-	step "all nodes have the settings of the setup" within 10 each has_settings new
+	step "all nodes have the settings of the setup" within 10 all has_settings new
 
 	step "set changes cold_start" change set cold_start=all
-	step "corosync has the key" each has_key cold_start all
-	step "all nodes have the vote" each votes
+	step "corosync has the key" all has_key cold_start all
+	step "all nodes have the vote" all votes
 	step "remove, on another node" told on node2 qarbctl remove --yes
-	step "all nodes have the old file and the old votes" within 10 each has_settings old
-	step "qarbd has stopped" each stopped qarbd
-	step "no node has lost quorum" each kept_quorum
+	step "all nodes have the old file and the old votes" within 10 all has_settings old
+	step "qarbd has stopped" all stopped qarbd
+	no_loss "${nodes[@]}"
 }
 
-plain_cluster 3
+make_nodes 3 '' '    config_version: 1\n'
 there_and_back lms ffsplit
 there_and_back ffsplit lms
-plain_qdevice_cluster 4 ffsplit 1
+make_qdevice_nodes 4 ffsplit '    config_version: 1\n'
 there_and_back lms ffsplit
 there_and_back ffsplit lms
-step "corosync-qdevice votes" each qnetd_votes
+step "corosync-qdevice votes" all qnetd_votes
