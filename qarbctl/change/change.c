@@ -154,6 +154,8 @@ static bool change_check(struct change *change)
 {
 	if (change->job.absent.count != 0 && !change_all_pass(change, TASK_OTHERS_ARE_OFF))
 		return false;
+	if (job_removed(&change->job).count != 0 && !change_all_pass(change, TASK_REMOVED_ARE_OFF))
+		return false;
 	return change_all_pass(change, change->job.flags.back ? TASK_UNEDITED : TASK_CHECK);
 }
 
@@ -163,6 +165,7 @@ static bool change_check_again(struct change *change, bool maintenance)
 {
 	bool outdated = plan_needs_maintenance(&change->job) != maintenance;
 
+	team_refuse_removed_members(&change->job);
 	if (outdated) {
 		(void)command_refuse(COMMAND_UNSAFE, "maintenance mode or the resources of qarb "
 						     "were changed meanwhile");
@@ -179,6 +182,10 @@ static const char *change_result(const struct job *job)
 		return "qarb is removed: corosync-qdevice votes on all nodes";
 	if (job->after.device == NODE_NO_DEVICE)
 		return "qarb is removed: all nodes have quorum without a device";
+	if (job_added(job).count != 0)
+		return status_text("vote: YES on all members. Now copy /etc/corosync and /etc/qarb "
+				   "to %s, and start its cluster.",
+				   node_name(&job->after, job_added(job).node_id[0]));
 	return "vote: YES on all nodes";
 }
 

@@ -80,10 +80,15 @@ static struct conf_place conf_find_place(struct conf *f, const char *key)
 	return p;
 }
 
+static const char *conf_line_end(const struct conf *f)
+{
+	return strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n";
+}
+
 /* Add the outermost section that the key lacks, or else the key without a value. */
 static void conf_insert(struct conf *f, const struct conf_place *p, const char *key)
 {
-	const char *eol = strstr(f->text, "\r\n") != NULL ? "\r\n" : "\n", *word = key + p->known;
+	const char *eol = conf_line_end(f), *word = key + p->known;
 	const char *lead = p->at != f->text && p->at[-1] != '\n' ? eol : "";
 	const char *indent = status_text("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
 					 p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
@@ -112,4 +117,31 @@ void conf_set(struct conf *f, const char *key, const char *value)
 void conf_set_number(struct conf *f, const char *key, uint32_t value)
 {
 	conf_set(f, key, status_text("%u", value));
+}
+
+static const char *conf_indent_of(const char *line)
+{
+	return status_text("%.*s", (int)strspn(line, " \t"), line);
+}
+
+void conf_add_node(struct conf *f, uint32_t node_id)
+{
+	static const char node[] = "nodelist.node.";
+	struct confile in = confile_begin(f->text, strlen(f->text), &f->items);
+	const char *eol = conf_line_end(f), *outer = "", *inner = "", *at = f->text;
+
+	while (confile_next(&in)) {
+		if (strncmp(in.path, node, strlen(node)) != 0)
+			continue;
+		if (in.mark == ':')
+			inner = conf_indent_of(in.line);
+		if (in.mark == '}') {
+			outer = conf_indent_of(in.line);
+			at = in.line + in.length;
+		}
+	}
+	conf_join(f, (size_t)(at - f->text),
+		  status_text("%snode {%s%snodeid: %u%s%s}%s", outer, eol, inner, node_id, eol,
+			      outer, eol),
+		  at);
 }

@@ -26,6 +26,8 @@ void conf_begin(struct conf *f, const char *text);
 /* Set a key, and add the sections that it needs. Neither text may be a part of f. */
 void conf_set(struct conf *f, const char *key, const char *value);
 void conf_set_number(struct conf *f, const char *key, uint32_t value);
+/* Add a section that has only this id behind the last node. The file must have a node. */
+void conf_add_node(struct conf *f, uint32_t node_id);
 /* Remove a key, or a section with all that is in it. */
 void conf_remove(struct conf *f, const char *path);
 /* The same, and remove each section within the section qarb that is empty then. */
@@ -45,6 +47,7 @@ void conf_set_algorithm(struct conf *f, const char *word);
 void conf_set_times(struct conf *f, const struct policy *p);
 /* returns: the path of `word` in the section of this node, as status_text(). */
 const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word);
+void conf_remove_node(struct conf *f, uint32_t node_id);
 
 /* Set the arbiters. Those that the file already has keep their names and settings.
  * in: arbiters, each a label, a path, witness:HOST, or the name of an arbiter in the file. */

@@ -146,14 +146,24 @@ void conf_use_qarb(struct conf *f, bool pacemaker)
 	}
 }
 
-const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word)
+static const char *conf_node_section(const struct conf *f, uint32_t node_id)
 {
 	const char *id = status_text("%u", node_id);
 
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		if (conf_has(f, status_text("nodelist.node.%u.nodeid", i), id))
-			return status_text("nodelist.node.%u.%s", i, word);
+			return status_text("nodelist.node.%u", i);
 	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
+}
+
+const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word)
+{
+	return status_text("%s.%s", conf_node_section(f, node_id), word);
+}
+
+void conf_remove_node(struct conf *f, uint32_t node_id)
+{
+	conf_remove(f, conf_node_section(f, node_id));
 }
 
 uint32_t conf_find_arbiter(const struct config *c, const char *word)

@@ -78,8 +78,8 @@ bool history_add(const struct job *job)
 		return false;
 	if (history_is_setup(job) && !history_keep(HISTORY_SETUP, job))
 		return false;
-	/* A second undo must not make the change again. */
-	if (job->flags.reverts)
+	/* A second undo must not make the change again. The node list has its own commands. */
+	if (job->flags.reverts || job_resizes(job))
 		return history_forget(HISTORY_LAST);
 	return history_keep(HISTORY_LAST, job);
 }

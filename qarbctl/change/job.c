@@ -43,13 +43,48 @@ bool job_lowers_quorum(const struct job *job)
 	       config_total_votes(&job->after.cluster) == config_total_votes(&job->before.cluster);
 }
 
+static bool job_file_has(const struct node_file *file, uint32_t node_id)
+{
+	for (uint32_t n = 0; n < file->cluster.nodes.count; n++)
+		if (file->cluster.nodes.node_id[n] == node_id)
+			return true;
+	return false;
+}
+
+static struct members job_only_in(const struct node_file *file, const struct node_file *other)
+{
+	const struct nodelist *nodes = &file->cluster.nodes;
+	struct members only = { 0 };
+
+	for (uint32_t n = 0; n < nodes->count; n++)
+		if (!job_file_has(other, nodes->node_id[n]))
+			(void)members_add(&only, nodes->node_id[n]);
+	return only;
+}
+
+struct members job_added(const struct job *job)
+{
+	return job_only_in(job_goal(job), job_source(job));
+}
+
+struct members job_removed(const struct job *job)
+{
+	return job_only_in(job_source(job), job_goal(job));
+}
+
+bool job_resizes(const struct job *job)
+{
+	return job_added(job).count != 0 || job_removed(job).count != 0;
+}
+
 struct members job_present(const struct job *job)
 {
 	const struct nodelist *nodes = &job->after.cluster.nodes;
 	struct members present = { 0 };
 
 	for (uint32_t n = 0; n < nodes->count; n++)
-		if (!members_contain(&job->absent, nodes->node_id[n]))
+		if (job_file_has(&job->before, nodes->node_id[n]) &&
+		    !members_contain(&job->absent, nodes->node_id[n]))
 			(void)members_add(&present, nodes->node_id[n]);
 	return present;
 }

@@ -43,7 +43,12 @@ bool job_leaves(const struct job *job);
 /* Whether fewer nodes have quorum without a device in the new file. A node that drops out may have
  * loaded it. So the others cannot go back, where the device could give them quorum, too. */
 bool job_lowers_quorum(const struct job *job);
-/* returns: the nodes that are not left out. */
+/* returns: the nodes that only the goal has, or that only the source has. They must not run. */
+struct members job_added(const struct job *job);
+struct members job_removed(const struct job *job);
+/* Whether there is any such node. */
+bool job_resizes(const struct job *job);
+/* returns: the nodes that both files have, and that are not left out. */
 struct members job_present(const struct job *job);
 
 /* The flags as one number, which uses at most the lowest JOB_FLAG_BITS bits. */

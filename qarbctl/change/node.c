@@ -168,6 +168,16 @@ const char *node_address(const struct conf *f, uint32_t id)
 	return NULL;
 }
 
+const char *node_name(const struct node_file *f, uint32_t id)
+{
+	const struct config *c = &f->cluster;
+	uint32_t n = 0;
+
+	while (n + 1 < c->nodes.count && c->nodes.node_id[n] != id)
+		n++;
+	return c->node_name[n];
+}
+
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)

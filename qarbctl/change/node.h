@@ -48,6 +48,8 @@ bool node_same(const char *a, const char *b);
 char *node_raise_version(const char *text, const char *present);
 /* returns: ring0_addr of a node, or NULL. */
 const char *node_address(const struct conf *f, uint32_t id);
+/* returns: the name of a node that the file has. */
+const char *node_name(const struct node_file *f, uint32_t id);
 /* Whether c has this arbiter, under any name. */
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
 /* Whether this node can open an arbiter. For a witness, blknet_why() has the reason. */

@@ -52,6 +52,9 @@ static bool plan_needs_restart(const struct job *job)
 	static struct config_problems ignored;
 	const struct config *old = &job->before.config, *new = &job->after.config;
 
+	/* Without the device, the members could lack the quorum of the longer node list. */
+	if (job_resizes(job))
+		return false;
 	/* Two nodes must not vote while they count in different ways. */
 	if (job_leaves(job) || job->before.device_votes != job->after.device_votes)
 		return true;
@@ -60,9 +63,21 @@ static bool plan_needs_restart(const struct job *job)
 	return new->watchdog[0] != 0 && config_watchdog_ms(new) > config_watchdog_ms(old);
 }
 
+/* In a reload, the votes of the device and the quorum change one after the other. */
+static bool plan_reload_drops_quorum(const struct job *job)
+{
+	uint32_t nodes = min_u32(config_total_votes(&job->before.cluster),
+				 config_total_votes(&job->after.cluster));
+	uint32_t device = min_u32(job->before.device_votes, job->after.device_votes);
+
+	return job_resizes(job) && nodes + device < max_u32(job->before.quorum, job->after.quorum);
+}
+
 /* Without qarbd these agents fail, and Pacemaker would move services. */
 bool plan_needs_maintenance(const struct job *job)
 {
+	if (plan_reload_drops_quorum(job))
+		return maintenance_is_ours();
 	if (!job->flags.pause || !maintenance_is_ours())
 		return false;
 	/* Quorum can be lost for a moment when the votes fall, if nodes have returned since. */
@@ -170,7 +185,13 @@ static void plan_print_risks(const struct job *job)
 		(void)printf(
 			"note: the old setup is broken: there is no way back from step %u on.\n",
 			steps_number(job, steps_first(PHASE_SWITCH)));
-	if (job->flags.pause)
+	if (job_removed(job).count != 0)
+		(void)printf("warning: %s keeps the old corosync.conf, and must never start "
+			     "corosync with it.\n",
+			     node_name(&job->before, job_removed(job).node_id[0]));
+	if (plan_reload_drops_quorum(job))
+		(void)puts("Quorum can be lost for a moment in the reload.");
+	else if (job->flags.pause)
 		(void)puts(
 			"Quorum and services stay, if no node fails while the device is stopped.");
 	else

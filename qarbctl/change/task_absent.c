@@ -40,24 +40,15 @@ bool task_leaves_old_majority(const struct job *job)
 	return arbiters_are_majority(unreached, old->policy.arbiter_count);
 }
 
-static const char *name_of(const struct job *job, uint32_t node_id)
-{
-	const struct config *c = &job->after.cluster;
-	uint32_t n = 0;
-
-	while (n + 1 < c->nodes.count && c->nodes.node_id[n] != node_id)
-		n++;
-	return c->node_name[n];
-}
-
 /* qarbd cannot be asked, because it may not be running, or may have put an arbiter out of use. */
-static void refuse_writers(const struct job *job, const struct config *c, uint32_t arbiter)
+static void refuse_writers(const struct job *job, const struct members *nodes,
+			   const struct config *c, uint32_t arbiter)
 {
-	uint32_t writer = disk_find_writer(c, arbiter, &job->absent);
+	uint32_t writer = disk_find_writer(c, arbiter, nodes);
 
 	if (writer != 0)
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s is not off: it writes to arbiter %s",
-			     name_of(job, writer), c->arbiter[arbiter].name);
+			     node_name(job_source(job), writer), c->arbiter[arbiter].name);
 }
 
 bool task_others_are_off(const struct job *job)
@@ -68,13 +59,23 @@ bool task_others_are_off(const struct job *job)
 	for (uint32_t i = 0; i < job->absent.count; i++)
 		if (disk_ring_ask(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
 			COMMAND_FAIL(COMMAND_UNSAFE, "%s has joined: run the command again",
-				     name_of(job, job->absent.node_id[i]));
+				     node_name(&job->after, job->absent.node_id[i]));
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
-		refuse_writers(job, old, i);
+		refuse_writers(job, &job->absent, old, i);
 	/* A node that has dropped out of an earlier run may use the new arbiters. */
 	for (uint32_t i = 0; job->flags.resumed && i < new->policy.arbiter_count; i++)
 		if (!node_has_arbiter(old, &new->arbiter[i]))
-			refuse_writers(job, new, i);
+			refuse_writers(job, &job->absent, new, i);
+	return true;
+}
+
+bool task_removed_are_off(const struct job *job)
+{
+	const struct config *c = &job_source(job)->config;
+	struct members removed = job_removed(job);
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		refuse_writers(job, &removed, c, i);
 	return true;
 }
 
@@ -178,7 +179,7 @@ bool task_catch_up(const struct job *job)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s has missed a change that this node has: run the command here. If "
 			     "it is up to date, remove " OUTDATED " here",
-			     name_of(job, job->sender_id));
+			     node_name(&job->after, job->sender_id));
 	if (!record_missed_change(job) || !outdated_save(OUTDATED, &rest) || !task_save(job) ||
 	    !change_write(CTL_CONFIG, job->after.text, 0644))
 		return false;

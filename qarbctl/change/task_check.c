@@ -11,6 +11,7 @@
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/timing/patient.h"
 
 static bool file_is_of_cluster(const char *cluster)
@@ -156,6 +157,18 @@ static void refuse_unfit_daemon(const struct job *job)
 	}
 }
 
+/* The node that comes or goes does not run, so the members may need the device for quorum. */
+static void refuse_resize_without_quorum(const struct job *job)
+{
+	struct members present = job_present(job);
+
+	if (!quorumstate_ask().device_votes)
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node lacks the vote: see 'qarbctl health'");
+	if (!votes_suffice(&job->after.config, &present, true))
+		COMMAND_FAIL(COMMAND_UNSAFE, "the members would lose quorum until the new node has "
+					     "joined: give it fewer votes");
+}
+
 /* returns: the new configuration, with the keys that are not installed yet. */
 static const struct config *with_new_keys(const struct job *job)
 {
@@ -205,6 +218,8 @@ bool task_check(const struct job *job)
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	survey_require_votequorum(job);
+	if (job_resizes(job))
+		refuse_resize_without_quorum(job);
 	refuse_conflict_with_sbd(job);
 	if (job->after.config.policy.end_consensus)
 		refuse_fencing_by_timeout();

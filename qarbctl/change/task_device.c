@@ -195,6 +195,8 @@ static const char *why_no_vote(const struct job *job)
 		return "qarbd has not taken the new times";
 	if (r.status.config_refused || !has_new_words(job, &s->policy))
 		return "qarbd has not taken the new settings";
+	if (r.status.node_count != job_goal(job)->cluster.nodes.count)
+		return "qarbd has not taken the new node list";
 	if (!s->registered)
 		return "corosync has not registered the quorum device";
 	if (!status_has_vote(&r.status))

@@ -26,19 +26,36 @@ static struct change_node *team_add(struct change *change, uint32_t n)
 	return &change->node[at];
 }
 
+void team_refuse_removed_members(const struct job *job)
+{
+	struct members removed = job_removed(job);
+
+	for (uint32_t i = 0; i < removed.count; i++) {
+		const struct change_node node = { .id = removed.node_id[i] };
+
+		if (transport_is_member(&node))
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "%s is a member: stop the cluster and qarbd there, and run "
+				     "this command on another node",
+				     node_name(job_source(job), node.id));
+	}
+}
+
 bool team_gather(struct change *change)
 {
+	struct members present = job_present(&change->job);
 	const struct nodelist *nodes = &change->job.after.cluster.nodes;
 	const char *hint = change->options->of_arbiters
 				   ? " (if it is switched off, give --others-are-off)"
 				   : "";
 
+	team_refuse_removed_members(&change->job);
 	change->cluster = change->job.after.cluster;
 	change->node_count = 0;
 	for (uint32_t n = 0; n < nodes->count; n++) {
 		const struct change_node *node;
 
-		if (members_contain(&change->job.absent, nodes->node_id[n]))
+		if (!members_contain(&present, nodes->node_id[n]))
 			continue;
 		node = team_add(change, n);
 		if (!transport_is_member(node))

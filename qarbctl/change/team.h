@@ -18,7 +18,9 @@ enum team_result {
 	TEAM_NODE_LOST, /* one more node has dropped out; the others may have left the task out */
 };
 
-/* List the nodes of the new file that are not left out, or end the program unless all of them are
+/* End the program if a node that the goal no longer has is a member. */
+void team_refuse_removed_members(const struct job *job);
+/* List the nodes of job_present(), or end the program unless all of them are
  * members. It also keeps a second command from running on this node. returns: whether a command
  * already runs on another node. */
 bool team_gather(struct change *change);

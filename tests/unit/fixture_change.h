@@ -520,6 +520,7 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	if (mock->node[mock_here].keeps_cold_start)
 		s->policy.cold_start = COLD_START_ANY;
 	r->status.config_refused = false;
+	r->status.node_count = loaded.config.nodes.count;
 	s->registered = true;
 	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;
 	s->publication.until_ms = 1;

@@ -25,6 +25,14 @@ add_witness() {
 		follow doc/install.md "$1" '^qarb-witness add '
 }
 
+# add_node3 ARGUMENT...: as doc/procedures.md says, up to its start. The arguments are for `qarbctl node add`.
+add_node3() {
+	step "node3 boots" boot node3
+	step "it gets qarb" install_qarb node3
+	step "one command adds it" told follow doc/procedures.md node1 '^qarbctl node add ' "--yes $*"
+	step "it gets the files" follow doc/procedures.md node1 '^scp '
+}
+
 # ---- the state of the cluster
 
 # Everything that a change touches on a node, without the times and counters.

@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# On a cluster of pcs or crmsh, qarbctl adds and removes a node with two votes. The service goes on, and nobody is fenced.
+# Needs: no-device
+
+. "${here:?}/lab/change.sh"
+
+links=(node3)
+[ "${tool:?}" != pcs ] || links=(10.77.0.7 10.78.0.7)
+is_online() { on node1 crm_mon -1 | grep "Online: .* $1 "; }
+
+set_up_witness
+add_node3 --votes=2 "${links[@]}"
+step "it starts" on node3 systemctl start pacemaker qarbd
+step "it has the vote" within 90 votes node3
+step "Pacemaker takes it" within 120 is_online node3
+steady
+step "its cluster stops" on node3 sh -c 'systemctl stop pacemaker && systemctl stop qarbd qarb-fence-bridge corosync'
+step "one command removes it" typed doc/procedures.md '^qarbctl node remove '
+step "Pacemaker forgets it" follow doc/procedures.md node1 '^crm_node --remove '
+step "nothing of the change is left over" is_finished
+step "the cluster is healthy" told on node1 qarbctl health --wait=60
+step "node3 is switched off" power_off node3
+undisturbed 'node3 goes down'
