@@ -41,8 +41,10 @@ bool conf_has_qarb(const struct conf *f);
 void conf_use_qarb(struct conf *f, bool pacemaker);
 /* Give the device the votes that an algorithm needs with this node list. */
 void conf_fit_votes(struct conf *f, enum algorithm algorithm);
-/* Set the algorithm and its votes.  in: word, lms or ffsplit. */
-void conf_set_algorithm(struct conf *f, const char *word);
+/* Read a value of the key `algorithm`.  out: algorithm, only if the result is true. */
+bool conf_read_algorithm(const char *word, enum algorithm *algorithm);
+/* Set the algorithm and its votes. */
+void conf_set_algorithm(struct conf *f, enum algorithm algorithm);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
 /* returns: the path of `word` in the section of this node, as status_text(). */

@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "config/config_parser.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/witnessaddr.h"
@@ -40,14 +41,24 @@ void conf_fit_votes(struct conf *f, enum algorithm algorithm)
 		conf_remove(f, DEVICE "votes"); /* corosync derives them */
 }
 
-void conf_set_algorithm(struct conf *f, const char *word)
+bool conf_read_algorithm(const char *word, enum algorithm *algorithm)
+{
+	uint32_t value = config_find_word(KEY_algorithm, word, strlen(word));
+
+	if (value > config_keys[KEY_algorithm].max)
+		return false;
+	*algorithm = (enum algorithm)value;
+	return true;
+}
+
+void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
 {
 	static const char converted[] = "algorithm: ";
 	struct config_problems *notes = &f->notes;
 	uint32_t kept = 0;
 
-	conf_set(f, QARB "algorithm", word);
-	conf_fit_votes(f, strcmp(word, "ffsplit") == 0 ? ALGORITHM_FFSPLIT : ALGORITHM_LMS);
+	conf_set(f, QARB "algorithm", config_key_word(KEY_algorithm, algorithm));
+	conf_fit_votes(f, algorithm);
 	/* What the conversion has noted of its own choice is no longer true. */
 	for (uint32_t i = 0; i < min_u32(notes->count, CONFIG_PROBLEMS_MAX); i++)
 		if (strncmp(notes->line[i], converted, strlen(converted)) != 0)

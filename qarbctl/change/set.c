@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbctl set: changes keys of the section qarb on all nodes. */
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
 #include "model/config_key.h"
@@ -16,12 +15,23 @@ static const char set_help[] =
 	"KEY= removes a key or a section.  A key in a section has dots: heuristics.NAME.program.\n"
 	"\n" CHANGE_HELP;
 
+/* Whether the word begins with names that are joined by dots, and an equals sign. */
+static bool set_begins_with_key(const char *word)
+{
+	for (;; word++) {
+		size_t length = strspn(word, LETTERS_AND_DIGITS "_-");
+
+		if (length == 0)
+			return false;
+		word += length;
+		if (word[0] != '.')
+			return word[0] == '=';
+	}
+}
+
 static void set_require_syntax(const char *word)
 {
-	size_t length = strspn(word, LETTERS_AND_DIGITS "._-");
-
-	if (length == 0 || word[length] != '=' || word[0] == '.' || word[length - 1] == '.' ||
-	    memmem(word, length, "..", 2) != NULL)
+	if (!set_begins_with_key(word))
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "'%s': must be KEY=VALUE or KEY=, with a key of qarb.conf(5)", word);
 	if (strpbrk(word, " \t") != NULL && access(NODE_PVE_CONFIG, F_OK) == 0)
@@ -37,6 +47,7 @@ static void set_one(struct conf *f, const char *word)
 	int key_length = (int)(value - 1 - word);
 	const char *key = status_text(QARB "%.*s", key_length, word);
 	uint32_t keys_before = f->items.count;
+	enum algorithm algorithm = ALGORITHM_LMS;
 
 	if (value[0] != 0) {
 		conf_set(f, key, value);
@@ -45,9 +56,11 @@ static void set_one(struct conf *f, const char *word)
 		if (f->items.count == keys_before)
 			command_warn("%.*s is not set", key_length, word);
 	}
-	if (strcmp(key, QARB "algorithm") == 0)
-		conf_fit_votes(f, strcasecmp(value, "ffsplit") == 0 ? ALGORITHM_FFSPLIT
-								    : ALGORITHM_LMS);
+	if (strcmp(key, QARB "algorithm") != 0)
+		return;
+	/* The check of the whole file refuses a wrong word. */
+	if (value[0] == 0 || conf_read_algorithm(value, &algorithm))
+		conf_fit_votes(f, algorithm);
 }
 
 int set_main(int argc, char **argv)

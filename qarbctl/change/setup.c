@@ -47,6 +47,7 @@ int setup_main(int argc, char **argv)
 	struct change_options o = { 0 };
 	struct timing_view times = { .suggest = true };
 	const char *profile = NULL, *algorithm = NULL;
+	enum algorithm chosen = ALGORITHM_LMS;
 	bool is_new, undo = false;
 	const struct command_option options[] = {
 		{ "algorithm", 0, .text = &algorithm },
@@ -59,10 +60,12 @@ int setup_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	times.profile = timing_profile(profile);
-	if (undo ? argc != 0 || profile != NULL || algorithm != NULL : argc == 0)
+	if (undo == (argc != 0))
 		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
 						     "'qarbctl setup --help')");
-	if (algorithm != NULL && strcmp(algorithm, "lms") != 0 && strcmp(algorithm, "ffsplit") != 0)
+	if (undo && (profile != NULL || algorithm != NULL))
+		return command_refuse(COMMAND_USAGE, "--undo takes no --profile or --algorithm");
+	if (algorithm != NULL && !conf_read_algorithm(algorithm, &chosen))
 		return command_refuse(COMMAND_USAGE, "--algorithm=%s: must be lms or ffsplit",
 				      algorithm);
 	change_begin(&f);
@@ -82,7 +85,7 @@ int setup_main(int argc, char **argv)
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
 	if (algorithm != NULL)
-		conf_set_algorithm(&f, algorithm);
+		conf_set_algorithm(&f, chosen);
 	if (profile != NULL)
 		timing_write(&f, &times);
 	if (is_new)
