@@ -107,22 +107,28 @@ static void alone_require_others_off(const struct ipc_status *s)
 			     taker);
 }
 
+static bool alone_sees_vote_of(const struct ipc_status *s, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
+		const struct peer_status *p = disk_status_peer(&s->arb.disk[i], node_id);
+
+		if (p == NULL || !status_usable(s, i))
+			continue;
+		if (p->available && p->cast == CAST_GRANT)
+			return true;
+	}
+	return false;
+}
+
 /* Each member counts the votes of the device only if it has the vote itself. */
 static bool alone_all_have_vote(const struct ipc_status *s)
 {
 	const struct members *members = &s->arb.view.members;
 
 	for (uint32_t n = 0; n < members->count; n++) {
-		bool casts = members->node_id[n] == s->arb.node_id;
+		uint32_t id = members->node_id[n];
 
-		for (uint32_t i = 0; i < s->arb.arbiter_count && !casts; i++) {
-			const struct peer_status *p = disk_status_peer(&s->arb.disk[i],
-								       members->node_id[n]);
-
-			casts = p != NULL && status_usable(s, i) && p->available &&
-				p->cast == CAST_GRANT;
-		}
-		if (!casts)
+		if (id != s->arb.node_id && !alone_sees_vote_of(s, id))
 			return false;
 	}
 	return status_has_vote(s);
@@ -221,17 +227,33 @@ static bool alone_has_taken_votes(uint32_t self)
 	       strcmp(now != NULL ? now : "1", then != NULL ? then : "1") != 0;
 }
 
+/* Whether the device could give the members quorum, unless cold_start withholds its vote. */
+static bool alone_device_suffices(const struct ipc_status *s)
+{
+	if (!status_current(s) || !s->fitness.fit)
+		return false;
+	return votes_suffice(&config, &s->arb.view.members, true);
+}
+
+/* Quorum can outlast the arbiter for outage_ms. That does not count. */
+static bool alone_has_lasting_quorum(const struct ipc_status *s)
+{
+	if (!s->arb.quorate)
+		return false;
+	return alone_device_suffices(s) || votes_suffice(&config, &s->arb.view.members, false);
+}
+
 static int alone_begin(const struct change_options *o, const struct ipc_status *s, bool saved)
 {
 	const struct members *members = &s->arb.view.members;
-	bool can_vote = status_current(s) && s->fitness.fit &&
-			votes_suffice(&config, members, true);
 
 	alone_require_others_off(s);
-	if (s->arb.quorate && !saved && (can_vote || votes_suffice(&config, members, false)))
-		return puts("Nothing to do: this node has quorum.") < 0;
+	if (!saved && alone_has_lasting_quorum(s)) {
+		(void)puts("Nothing to do: this node has quorum.");
+		return COMMAND_DONE;
+	}
 	conf_begin(&edited, usual.text);
-	if (can_vote && !alone_has_taken_votes(s->arb.node_id)) {
+	if (alone_device_suffices(s) && !alone_has_taken_votes(s->arb.node_id)) {
 		conf_set(&edited, QARB "cold_start", "any");
 		return alone_run(o, LIFT_COLD_START, *members);
 	}

@@ -169,9 +169,33 @@ static bool record_missed_change(const struct job *job)
 	return history_add(&missed);
 }
 
+/* Keep the old file in the history, and install the new one and the keys. */
+static bool take_missed_files(const struct job *job)
+{
+	struct members rest = outdated_without(&job->absent, job->node_id);
+
+	if (!record_missed_change(job))
+		return false;
+	if (!outdated_save(OUTDATED, &rest))
+		return false;
+	if (!task_save(job))
+		return false;
+	return change_write(CTL_CONFIG, job->after.text, 0644);
+}
+
+/* The node may have died while it ran alone, or in the middle of a change. */
+static bool forget_earlier_commands(const struct job *job)
+{
+	if (!CHANGE_RUN("rm", "-f", CHANGE_ALONE))
+		return false;
+	if (!task_forget(job))
+		return false;
+	return CHANGE_RUN("systemctl", "unmask", "qarbd");
+}
+
 bool task_catch_up(const struct job *job)
 {
-	struct members listed, rest = outdated_without(&job->absent, job->node_id);
+	struct members listed;
 	struct disk_ring ring;
 
 	(void)outdated_load(OUTDATED, &listed);
@@ -180,12 +204,7 @@ bool task_catch_up(const struct job *job)
 			     "%s has missed a change that this node has: run the command here. If "
 			     "it is up to date, remove " OUTDATED " here",
 			     node_name(&job->after, job->sender_id));
-	if (!record_missed_change(job) || !outdated_save(OUTDATED, &rest) || !task_save(job) ||
-	    !change_write(CTL_CONFIG, job->after.text, 0644))
-		return false;
-	/* It may have died while it ran alone, or in the middle of a change. */
-	if (!CHANGE_RUN("rm", "-f", CHANGE_ALONE) || !task_forget(job) ||
-	    !CHANGE_RUN("systemctl", "unmask", "qarbd"))
+	if (!take_missed_files(job) || !forget_earlier_commands(job))
 		return false;
 	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
 	if (disk_ring_ask(job->node_id, &ring) != RC_OK)
