@@ -167,15 +167,27 @@ static bool task_find_answer(const char *output, const char *const words[],
 	return false;
 }
 
-/* in: code and output, of a call of ssh that has brought no answer. */
-static enum task_result task_explain_silence(int code, const char *output)
+/* A forced command or a broken shell ends in the same way, whatever it is asked to run. */
+static bool task_reaches_qarbctl(const struct ssh_login *login)
+{
+	static const char *const command[] = { "qarbctl", "--version", NULL };
+	const struct child_options o = { .timeout_ms = TASK_SPARE_MS, .interrupt = &change_signal };
+	char *output;
+	int code = child_run(ssh_command(login, command), &o, &output);
+
+	free(output);
+	return code == COMMAND_DONE;
+}
+
+/* in: code, of a call of ssh that has brought no answer. */
+static enum task_result task_explain_silence(int code, const struct ssh_login *login)
 {
 	if (code == CHILD_INTERRUPTED)
 		return TASK_FAILED;
 	if (code == SSH_FAILED || code < 0)
 		return TASK_UNANSWERED;
-	/* Every release refuses with this code, and in a line that begins with its name. */
-	if (code == COMMAND_USAGE && strstr(output, "qarbctl: ") != NULL)
+	/* Every release refuses with this code. */
+	if (code == COMMAND_USAGE && task_reaches_qarbctl(login))
 		return TASK_OTHER_RELEASE;
 	return TASK_NOT_RUN;
 }
@@ -203,5 +215,5 @@ struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh
 	/* The administrator has ended the task. What the shell has printed is of no interest. */
 	if (code == CHILD_INTERRUPTED)
 		output[0] = 0;
-	return (struct task_reply){ task_explain_silence(code, output), output };
+	return (struct task_reply){ task_explain_silence(code, login), output };
 }

@@ -55,6 +55,16 @@ static void a_forced_command_is_never_taken_for_qarbctl(void **state)
 	}
 }
 
+static void a_forced_command_that_speaks_like_qarbctl_is_no_other_release(void **state)
+{
+	(void)state;
+	begin();
+	mock->forced_output = "qarbctl: not allowed for this key\n";
+	mock->forced_code = COMMAND_USAGE;
+	demand(setup("witness:w1") == COMMAND_FAILED && mock->changes == 0);
+	demand(said("node2: not allowed for this key") && !said("release"));
+}
+
 static void the_answer_to_another_task_or_from_another_node_does_not_count(void **state)
 {
 	(void)state;
@@ -189,6 +199,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_forced_command_is_never_taken_for_qarbctl),
+		cmocka_unit_test(a_forced_command_that_speaks_like_qarbctl_is_no_other_release),
 		cmocka_unit_test(the_answer_to_another_task_or_from_another_node_does_not_count),
 		cmocka_unit_test(a_chatty_shell_disturbs_nothing),
 		cmocka_unit_test(another_user_logs_in_and_uses_sudo),
