@@ -9,6 +9,8 @@
 #include "qarbctl/change/votes.h"
 #include "sys/clock.h"
 
+#define TWO_NODE "quorum.two_node"
+
 /* A key that works is never replaced. */
 bool task_needs_key(const struct job *job, uint32_t arbiter)
 {
@@ -165,6 +167,25 @@ bool task_write(const struct job *job)
 	return true;
 }
 
+static bool has_two_node(const struct node_file *file)
+{
+	static struct conf f;
+
+	conf_begin(&f, file->text);
+	return config_find(&f.items, TWO_NODE) != NULL;
+}
+
+/* A running sbd follows a new value of two_node, but misses that a reload deletes the key. It would
+ * go on needing both nodes, and reset the one that survives. */
+static bool announce_end_of_two_node(void)
+{
+	if (!CHANGE_RUN("corosync-cmapctl", "-s", TWO_NODE, "u8", "0"))
+		return false;
+	/* Without ssh, the reload of another node may have deleted it already. */
+	(void)CHANGE_ASK("corosync-cmapctl", "-d", TWO_NODE);
+	return true;
+}
+
 /* Every node reloads, but the result is only that of the node that asks. Up to corosync 3.1.10, a
  * reload derives knet's timers from the previous token. So a new token needs a second reload. */
 bool task_reload(const struct job *job)
@@ -172,5 +193,9 @@ bool task_reload(const struct job *job)
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
 	    !CHANGE_RUN("corosync-cfgtool", "-R"))
 		return false;
-	return CHANGE_RUN("corosync-cfgtool", "-R");
+	if (!CHANGE_RUN("corosync-cfgtool", "-R"))
+		return false;
+	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
+		return announce_end_of_two_node();
+	return true;
 }

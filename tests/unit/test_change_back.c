@@ -65,6 +65,20 @@ static int count_dated_copies(int node, const char *text)
 	return count;
 }
 
+static void sbd_is_shown_that_two_node_has_ended(void **state)
+{
+	(void)state;
+	begin(two_node);
+	demand(run(setup, "--yes", "witness:w1") == 0);
+	for (int n = 1; n <= 2; n++)
+		demand(strstr(mock->log,
+			      status_text("node%d: corosync-cfgtool -R \n"
+					  "node%d: corosync-cmapctl -s quorum.two_node u8 0 \n",
+					  n, n)));
+	mock->log[0] = 0;
+	demand(run(remove, "--yes") == 0 && strstr(mock->log, "cmapctl") == NULL);
+}
+
 static void the_plan_shows_the_diff_and_the_cost(void **state)
 {
 	(void)state;
@@ -450,6 +464,7 @@ static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(sbd_is_shown_that_two_node_has_ended),
 		cmocka_unit_test(the_plan_shows_the_diff_and_the_cost),
 		cmocka_unit_test(each_change_that_is_made_leaves_a_dated_copy),
 		cmocka_unit_test(a_file_that_differs_is_refused_with_its_line),
