@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the nodes that are missing, do not run qarbd, have no vote, or cannot run resources. */
+#include <string.h>
+
 #include "qarbctl/status/health.h"
 
 /* The last column of the table of nodes. */
@@ -98,6 +100,12 @@ static bool has_lost_to_missing(const struct health *h)
 	return h->missing != 0 && (reason == REASON_COLD_START || reason == REASON_NOT_GRANTED);
 }
 
+/* The check that the key `gateway` adds has that name. */
+static bool gateway_fails(const struct health *h)
+{
+	return strstr(status_text(", %s,", h->s->failing), ", gateway,") != NULL;
+}
+
 void detect_nodes(struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
@@ -106,6 +114,8 @@ void detect_nodes(struct health *h)
 		PROBLEM_RAISE(h, DECIDER_HANGS, .what = h->r->text);
 	if (a->evict.poisoned)
 		PROBLEM_RAISE(h, POISONED, .node = h->this_node);
+	if ((h->missing != 0 || h->lost != 0) && gateway_fails(h))
+		PROBLEM_RAISE(h, GATEWAY_LOST, .node = h->this_node);
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
 		struct health_node *n = &h->node[i];
 		bool member = (h->members & slot_bit(i)) != 0;

@@ -12,14 +12,16 @@ uint64_t health_unfenced(const struct health *h)
 }
 
 /* Does Pacemaker wait for this fencing? A failure from before the node fell silent belongs to an
- * earlier loss of that node. */
+ * earlier loss of that node. If its qarbd still writes, the time of the loss is not known. */
 static bool blocks_recovery(const struct health *h, uint32_t i, const struct failed_fencing *f)
 {
 	const struct peer_status *p = h->node[i].peer;
 
 	if ((health_unfenced(h) & slot_bit(i)) == 0)
 		return false;
-	return p->live || p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
+	if (p->live || p->at_work)
+		return true;
+	return p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
 }
 
 static void check_fencing(struct health *h, const struct failed_fencing *f)

@@ -328,6 +328,50 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 	free(l);
 }
 
+static void a_node_without_corosync_waits_for_its_fencing_too(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	struct peer_status *node2 = &shown.status.arb.disk[0].peer[1];
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	node2->at_work = true;
+	node2->silent_ms = 50;
+	memset(&node2->ring, 0, sizeof(node2->ring));
+	assert_non_null(find(assert_first("fencing-fails", "--confirm"), "peer-without-corosync"));
+	free(l);
+}
+
+static void fail_checks(const char *names)
+{
+	shown.status.fitness = (struct fitness){ .count = 2, .known = true };
+	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "%s", names);
+}
+
+static void a_lost_gateway_comes_before_what_it_may_cause(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	fail_checks("gateway");
+	assert_first("not-fit", "qarbctl heuristics");
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	fail_checks("space, gateway");
+	assert_non_null(find(assert_first("gateway-lost", "on node1, repair"), "fencing-fails"));
+	fail_checks("gateway2, no-gateway");
+	assert_first("fencing-fails", "--confirm");
+	free(l);
+}
+
 static struct {
 	int code;
 	const char *output;
@@ -458,6 +502,8 @@ int main(void)
 		cmocka_unit_test(the_grace_after_a_shared_outage_has_its_countdown),
 		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
+		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
+		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
 		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
 		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
 		cmocka_unit_test(health_does_not_wait_for_pacemaker),
