@@ -51,6 +51,45 @@ static void refuse_writers(const struct job *job, const struct members *nodes,
 			     node_name(job_source(job), writer), c->arbiter[arbiter].name);
 }
 
+/* A disk without a header gives no vote, and may hold something else by now. An empty witness is
+ * retired all the same, so that the node that returns is not told to initialise it. */
+static bool needs_retiring(const struct config *old, uint32_t arbiter)
+{
+	enum disk_service service = disk_look(old, arbiter);
+
+	if (service == DISK_EMPTY)
+		return witnessaddr_is(old->arbiter[arbiter].device);
+	return service == DISK_IN_SERVICE;
+}
+
+/* Storage that is only full may still take the write. */
+static bool takes_no_writes(const struct ipc_disk *d)
+{
+	if (d->storage != STORAGE_WORKS && d->storage != STORAGE_FULL)
+		return true;
+	return d->failure_code == FAILURE_READ_ONLY;
+}
+
+/* Otherwise the change would fail only after it has taken over the votes and stopped the device. */
+static void refuse_unwritable_arbiters(const struct job *job)
+{
+	static struct ipc_response r;
+	const struct config *old = &job->before.config;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return;
+	for (uint32_t i = 0; i < old->policy.arbiter_count; i++) {
+		if (!goes(job, i) || !takes_no_writes(&r.status.disk[i]))
+			continue;
+		if (needs_retiring(old, i))
+			COMMAND_FAIL(
+				COMMAND_UNSAFE,
+				"arbiter %s answers, but cannot be written, so it cannot be "
+				"retired: repair it or switch it off, and run the command again",
+				old->arbiter[i].name);
+	}
+}
+
 bool task_others_are_off(const struct job *job)
 {
 	const struct config *old = &job->before.config, *new = &job->after.config;
@@ -66,6 +105,8 @@ bool task_others_are_off(const struct job *job)
 	for (uint32_t i = 0; job->flags.resumed && i < new->policy.arbiter_count; i++)
 		if (!node_has_arbiter(old, &new->arbiter[i]))
 			refuse_writers(job, &job->absent, new, i);
+	if (!job->flags.back)
+		refuse_unwritable_arbiters(job);
 	return true;
 }
 
@@ -109,17 +150,6 @@ bool task_return_votes(const struct job *job)
 		return true;
 	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) &&
 	       CHANGE_RUN("corosync-cfgtool", "-R") && CHANGE_RUN("rm", "-f", CHANGE_ALONE);
-}
-
-/* A disk without a header gives no vote, and may hold something else by now. An empty witness is
- * retired all the same, so that the node that returns is not told to initialise it. */
-static bool needs_retiring(const struct config *old, uint32_t arbiter)
-{
-	enum disk_service service = disk_look(old, arbiter);
-
-	if (service == DISK_EMPTY)
-		return witnessaddr_is(old->arbiter[arbiter].device);
-	return service == DISK_IN_SERVICE;
 }
 
 bool task_retire(const struct job *job)

@@ -68,6 +68,7 @@ static struct mock {
 	uint32_t digest;		/* of the last command without ssh */
 	const char *vote_list;		/* the members with their votes, or NULL */
 	uint32_t retired;		/* a bit for the number of each witness */
+	enum storage_state storage;	/* of the first arbiter */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */
@@ -522,6 +523,7 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	if (mock->node[mock_here].keeps_cold_start)
 		s->policy.cold_start = COLD_START_ANY;
 	r->status.config_refused = false;
+	r->status.disk[0].storage = mock->storage;
 	r->status.node_count = loaded.config.nodes.count;
 	s->registered = true;
 	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;

@@ -219,6 +219,16 @@ static void kill_the_witness(void)
 	dead = 2;
 }
 
+static void an_arbiter_that_cannot_be_written_is_refused_before_the_first_step(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->storage = STORAGE_READ_ONLY;
+	demand(replace() == COMMAND_UNSAFE && said("switch it off") && mock->changes == 0);
+	kill_the_witness();
+	demand(replace() == COMMAND_DONE && is_done() && said("cannot be reached"));
+}
+
 static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **state)
 {
 	(void)state;
@@ -397,6 +407,8 @@ int main(void)
 		cmocka_unit_test(a_failure_or_a_signal_brings_the_old_arbiter_back),
 		cmocka_unit_test(a_killed_change_keeps_quorum_and_can_be_finished_or_undone),
 		cmocka_unit_test(alone_implies_the_option_and_ends_with_the_change),
+		cmocka_unit_test(
+			an_arbiter_that_cannot_be_written_is_refused_before_the_first_step),
 		cmocka_unit_test(the_plan_warns_if_the_old_arbiters_could_still_vote),
 		cmocka_unit_test(proxmox_gets_the_file_when_the_votes_are_returned),
 		cmocka_unit_test(sync_brings_the_node_up_to_date_and_never_spreads_the_old_file),
