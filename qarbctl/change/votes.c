@@ -104,13 +104,8 @@ void votes_take(struct conf *f, const struct config *c, const struct members *me
 		conf_set_number(f, EXPECTED, config_total_votes(&shifted));
 }
 
-uint32_t votes_find_taker(const struct config *c, uint32_t self)
+uint32_t votes_parse_taker(char *rest, const struct config *c, uint32_t self)
 {
-	char *rest;
-
-	if (!CHANGE_RUN("corosync-quorumtool", "-l", "-i"))
-		command_exit(COMMAND_FAILED);
-	rest = change_output;
 	/* The line of a member begins with its id and its votes. The device has the id 0. */
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		uint32_t id = (uint32_t)strtoul(line, &line, 10);
@@ -119,6 +114,13 @@ uint32_t votes_find_taker(const struct config *c, uint32_t self)
 			return id;
 	}
 	return 0;
+}
+
+uint32_t votes_find_taker(const struct config *c, uint32_t self)
+{
+	if (!CHANGE_RUN(VOTES_LIST_COMMAND))
+		command_exit(COMMAND_FAILED);
+	return votes_parse_taker(change_output, c, self);
 }
 
 void votes_warn_if_outdated(void)

@@ -19,6 +19,9 @@ void votes_take(struct conf *f, const struct config *c, const struct members *me
 void votes_shift(struct config *c, const struct members *members, uint32_t self);
 /* returns: a member other than self that has taken over votes, or 0.  in: c, the usual file. */
 uint32_t votes_find_taker(const struct config *c, uint32_t self);
+/* The same, from the output of this command.  in: rest, which is overwritten. */
+#define VOTES_LIST_COMMAND "corosync-quorumtool", "-l", "-i"
+uint32_t votes_parse_taker(char *rest, const struct config *c, uint32_t self);
 /* Warn in a plan if this node has missed a change, because the others then write elsewhere. */
 void votes_warn_if_outdated(void);
 

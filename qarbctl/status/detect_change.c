@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what the commands of qarbctl have left behind: `alone`, and an unfinished change. */
 #include <errno.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "config/confile.h"
@@ -8,6 +9,9 @@
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/status/health.h"
+#include "sys/child.h"
+
+enum { TAKER_WAIT_MS = 1000 };
 
 /* returns: the node that has the votes of the device in this node's configuration, or NULL.
  * Corosync derives the device's votes only if each node has one, so with unequal votes 0 is really
@@ -104,4 +108,25 @@ void detect_change(struct health *h)
 	check_alone(h);
 	if (change_is_unfinished())
 		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
+}
+
+/* Without the arbiters, only corosync shows that another member has taken votes. */
+void detect_taker(struct health *h)
+{
+	static const char *const argv[] = { VOTES_LIST_COMMAND, NULL };
+	static struct config usual;
+	const struct child_options options = { .drop_stderr = true, .timeout_ms = TAKER_WAIT_MS };
+	char *list = NULL;
+	uint32_t taker = 0;
+
+	if (status_current(h->s) || (h->members & ~h->self) == 0 || health_has(h, PROBLEM_ALONE) ||
+	    !read_config(&usual))
+		return;
+	if (child_run(argv, &options, &list) >= 0)
+		taker = votes_parse_taker(list, &usual, h->s->arb.node_id);
+	free(list);
+	FOR_EACH_SLOT (i, h->members) {
+		if (h->node[i].node_id == taker)
+			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+	}
 }

@@ -77,7 +77,8 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	struct problem_facts f = { .node = n, .what = n->note, .value = health_cluster_unit(h) };
 	bool off = id == PROBLEM_NODE_LEFT || id == PROBLEM_NODE_DOWN;
 
-	if (n->reached == 0 && n->lost_ms[0] != UINT64_MAX)
+	/* Without the arbiters, the silence of a node may be only theirs. */
+	if (id != PROBLEM_NODE_ABSENT && n->reached == 0 && n->lost_ms[0] != UINT64_MAX)
 		f.age_ms = n->peer->silent_ms;
 	if (id == PROBLEM_SPLIT && n->vote == ANSWER_YES)
 		f.detail = "that side has the vote, and may fence this node";

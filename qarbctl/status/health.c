@@ -9,9 +9,9 @@ static void (*const detectors[])(struct health *) = {
 	detect_nodes,	  detect_arbiters, detect_change,   detect_absent, detect_fencing,
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_paths, detect_votequorum,
-							   detect_links, detect_cib,
-							   detect_resources };
+static void (*const slow_detectors[])(struct health *) = { detect_taker,      detect_paths,
+							   detect_votequorum, detect_links,
+							   detect_cib,	      detect_resources };
 
 static struct health health, *const h = &health;
 
@@ -233,8 +233,8 @@ const struct health *health_examine(const struct ipc_response *r)
 
 const struct health *health_glance(const struct ipc_response *r)
 {
-	if (health_judge(r)->verdict <= HEALTH_AT_RISK)
-		PROBLEM_RAISE(h, UNEXAMINED, 0);
+	(void)health_judge(r);
+	PROBLEM_RAISE(h, UNEXAMINED, 0);
 	return conclude();
 }
 

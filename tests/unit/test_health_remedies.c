@@ -3,6 +3,7 @@
  */
 #include "fixture_health.h"
 #include "qarbctl/status/health.h"
+#include "sys/child.h"
 
 static void assert_first(const char *code, const char *command)
 {
@@ -201,6 +202,36 @@ static void after_alone_every_node_asks_for_the_undo(void **state)
 	free(l);
 }
 
+static const char *quorumtool;
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	assert_string_equal(argv[0], "corosync-quorumtool");
+	assert_in_range(o->timeout_ms, 1, 1000);
+	*output = strdup(quorumtool);
+	return 0;
+}
+
+static void alone_on_another_member_is_seen_without_the_arbiter(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_cut(0, 0, NO_ANSWER);
+	cluster_cut(1, 0, NO_ANSWER);
+	lab_run(l, 40000);
+	cluster_ask(l, 1, 0);
+	files.corosync_conf = PAIR("  votes: 1\n", "", "");
+	quorumtool = "Nodeid Votes Name\n 1 1 a\n 2 1 b (local)\n 0 1 Qdevice\n";
+	assert_false(health_has(health_examine(&shown), PROBLEM_ALONE));
+	quorumtool = "Nodeid Votes Name\n 1 2 a\n 2 1 b (local)\n 0 1 Qdevice\n";
+	assert_string_equal(health_examine(&shown)->advice, "on node1, run 'qarbctl alone --undo'");
+	memset(&files, 0, sizeof(files));
+	free(l);
+}
+
 static void an_unfinished_change_is_not_healthy(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -229,6 +260,7 @@ int main(void)
 		cmocka_unit_test(without_an_able_node_nothing_is_promised),
 		cmocka_unit_test(fast_patient_is_for_a_pair),
 		cmocka_unit_test(after_alone_every_node_asks_for_the_undo),
+		cmocka_unit_test(alone_on_another_member_is_seen_without_the_arbiter),
 		cmocka_unit_test(an_unfinished_change_is_not_healthy),
 		cmocka_unit_test(all_answers_match_their_schemas),
 	};
