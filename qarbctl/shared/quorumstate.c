@@ -10,21 +10,24 @@
 /* corosync answers no request while it synchronises a new membership. */
 enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
 
-static unsigned int quorumstate_flags(void)
+/* returns: whether corosync has answered. */
+static bool quorumstate_flags(unsigned int *flags)
 {
 	struct votequorum_info info;
 	votequorum_handle_t handle;
 	cs_error_t error = CS_ERR_TRY_AGAIN;
 
 	if (votequorum_initialize(&handle, NULL) != CS_OK)
-		return 0;
+		return false;
 	for (int i = 0; i < QUORUMSTATE_TRIES && error == CS_ERR_TRY_AGAIN; i++) {
 		if (i > 0)
 			clock_sleep_ms(QUORUMSTATE_PAUSE_MS);
 		error = votequorum_getinfo(handle, 0, &info); /* 0 is this node */
 	}
 	(void)votequorum_finalize(handle);
-	return error == CS_OK ? info.flags : 0;
+	if (error == CS_OK)
+		*flags = info.flags;
+	return error == CS_OK;
 }
 
 struct quorumstate quorumstate_ask(void)
@@ -32,9 +35,11 @@ struct quorumstate quorumstate_ask(void)
 	const unsigned int voting = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
 				    VOTEQUORUM_INFO_QDEVICE_ALIVE |
 				    VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
-	unsigned int flags = quorumstate_flags();
+	unsigned int flags = 0;
+	bool answers = quorumstate_flags(&flags);
 
 	return (struct quorumstate){
+		.answers = answers,
 		.quorate = (flags & VOTEQUORUM_INFO_QUORATE) != 0,
 		.device_votes = (flags & voting) == voting,
 		.two_node = (flags & VOTEQUORUM_INFO_TWONODE) != 0,

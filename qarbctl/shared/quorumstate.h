@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 struct quorumstate {
+	bool answers;
 	bool quorate;
 	bool device_votes; /* a quorum device votes for this node */
 	bool two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale;

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds out why qarbd gives no status, from corosync.conf and from corosync. */
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "config/confile.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/outdated.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/health.h"
 
 #define PACEMAKER_PROGRAM "/usr/sbin/pacemakerd"
@@ -42,6 +45,44 @@ static bool check_file(struct health *h)
 	return true;
 }
 
+/* returns: the names of the nodes that are not members, or "". During a change the file may be
+ * one that qarbd would refuse, so only the node list is read. */
+static const char *missing_nodes(void)
+{
+	static struct config_items items;
+	char error[CONFIG_LINE_SIZE];
+	const char *names = "";
+
+	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+		return "";
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		const char *id = config_find(&items, status_text("nodelist.node.%u.nodeid", i));
+		const char *name = config_find(&items, status_text("nodelist.node.%u.name", i));
+		struct disk_ring ring;
+
+		if (id == NULL || disk_ring_ask((uint32_t)strtoul(id, NULL, 10), &ring) != RC_OK ||
+		    ring.joined)
+			continue;
+		names = status_text("%s%s%s", names, names[0] != 0 ? " and " : "",
+				    name != NULL ? name : status_text("node %s", id));
+	}
+	return names;
+}
+
+/* A change stops qarbd on all nodes. If a node dies then, the others may lose quorum. */
+static void check_change(struct health *h)
+{
+	const char *missing = access(NODE_SAVED_ABSENT, F_OK) != 0 ? missing_nodes() : "";
+	struct quorumstate quorum = quorumstate_ask();
+
+	if (missing[0] != 0)
+		PROBLEM_RAISE(h, CHANGE_STRANDED, .value = missing);
+	else
+		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
+	if (quorum.answers && !quorum.quorate)
+		PROBLEM_RAISE(h, NO_QUORUM, .detail = "this node has no quorum");
+}
+
 void detect_no_status(struct health *h, const struct ctl_reply *reply)
 {
 	bool stopped = reply->exit_code == COMMAND_NOT_RUNNING;
@@ -50,7 +91,7 @@ void detect_no_status(struct health *h, const struct ctl_reply *reply)
 	if (reply->other_version)
 		PROBLEM_RAISE(h, OTHER_VERSION, 0);
 	else if (change_is_unfinished() && corosync_runs())
-		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
+		check_change(h);
 	else if ((stopped || reply->waits) && check_file(h))
 		return;
 	else if ((stopped || reply->waits) && !corosync_runs())

@@ -245,7 +245,7 @@ const struct health *health_without_status(const struct ctl_reply *reply)
 	*h = (struct health){ .r = &nothing, .s = &nothing.status, .exposed = true };
 	detect_no_status(h, reply);
 	(void)conclude();
-	/* Whether this node has quorum is not known. */
-	h->verdict = HEALTH_UNPROTECTED;
+	/* The empty status says nothing about quorum. */
+	h->verdict = health_has(h, PROBLEM_NO_QUORUM) ? HEALTH_NO_QUORUM : HEALTH_UNPROTECTED;
 	return h;
 }

@@ -9,6 +9,7 @@
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
@@ -29,6 +30,7 @@ enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_i
 /* What `health` finds on this machine if qarbd gives no status. NULL: there is no file. */
 static const char *corosync_conf;
 static bool corosync_runs = true;
+static uint32_t node_off;
 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
@@ -43,9 +45,15 @@ enum rc __wrap_confile_read(const char *path, struct config_items *items, char *
 
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 {
-	(void)node_id;
-	*ring = (struct disk_ring){ .runs = corosync_runs };
-	return RC_GONE;
+	*ring = (struct disk_ring){ .runs = corosync_runs, .joined = node_id != node_off };
+	return corosync_runs ? RC_OK : RC_GONE;
+}
+
+struct quorumstate __wrap_quorumstate_ask(void);
+
+struct quorumstate __wrap_quorumstate_ask(void)
+{
+	return (struct quorumstate){ .answers = true, .quorate = node_off == 0 };
 }
 
 static bool unfinished;
@@ -278,6 +286,25 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	pid = mock_server_start(serve_later_version);
 	assert_problem(COMMAND_FAILED, "other-version");
 	mock_server_end(pid);
+}
+
+static void a_change_that_has_lost_a_node_gets_no_command_that_would_refuse(void **state)
+{
+	(void)state;
+	unfinished = true;
+	corosync_conf = "nodelist {\n node {\n  nodeid: 7\n  name: a\n }\n"
+			" node {\n  nodeid: 8\n  name: b\n }\n}\n";
+	assert_problem(COMMAND_NOT_RUNNING, "change-unfinished");
+	node_off = 8;
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(out, "cannot go on without b\ndo:      boot b and"));
+	assert_non_null(strstr(out, "this node has no quorum"));
+	assert_null(strstr(out, "--undo"));
+	assert_int_equal(call(health_main, "health", "-o", "env", NULL), COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(out, "qarb_health='no-quorum'"));
+	unfinished = false;
+	node_off = 0;
+	corosync_conf = NULL;
 }
 
 /* One node that has the vote of one arbiter. */
@@ -532,6 +559,7 @@ int main(void)
 		cmocka_unit_test(a_monitor_needs_a_terminal_or_shows_one_frame),
 		cmocka_unit_test(a_terminal_shows_the_state_again_and_again),
 		cmocka_unit_test(health_without_a_daemon_says_what_to_do),
+		cmocka_unit_test(a_change_that_has_lost_a_node_gets_no_command_that_would_refuse),
 		cmocka_unit_test(only_check_and_wait_let_the_verdict_decide_the_exit_status),
 		cmocka_unit_test(status_has_the_verdict_of_health_or_says_that_it_has_not),
 		cmocka_unit_test(wait_outlasts_the_start_of_qarbd_and_ends_at_its_limit),
