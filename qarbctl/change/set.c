@@ -41,6 +41,19 @@ static void set_require_syntax(const char *word)
 			     word);
 }
 
+/* These keys are outside the section qarb, and must change together. */
+static void set_refuse_times(const char *word)
+{
+	static const char *const keys[] = { "timeout=", "sync_timeout=", "token=", "consensus=" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
+		if (strncmp(word, keys[i], strlen(keys[i])) == 0)
+			COMMAND_FAIL(
+				COMMAND_USAGE,
+				"'%s': not a key of the section qarb: use 'qarbctl timing --apply'",
+				word);
+}
+
 static void set_one(struct conf *f, const char *word)
 {
 	const char *value = strchr(word, '=') + 1;
@@ -74,8 +87,10 @@ int set_main(int argc, char **argv)
 	};
 
 	ctl_parse(&line, &argc, &argv);
-	for (int i = 0; i < argc; i++)
+	for (int i = 0; i < argc; i++) {
 		set_require_syntax(argv[i]);
+		set_refuse_times(argv[i]);
+	}
 	change_begin(&f);
 	if (!conf_has_qarb(&f))
 		return command_refuse(COMMAND_FAILED,

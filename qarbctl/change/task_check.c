@@ -134,8 +134,9 @@ static void refuse_foreign_file(const struct job *job)
 		return;
 	text = node_load(path);
 	COMMAND_FAIL(COMMAND_UNSAFE,
-		     "%s differs from the other copies (%s): copy the right one to all nodes, and "
-		     "reload it",
+		     "%s differs from the other copies (%s): if a node was off during a change, "
+		     "run 'qarbctl arbiter sync' on one that was not; otherwise copy the right one "
+		     "to all nodes, and reload it",
 		     path, text != NULL ? diff_describe(text, job->before.text) : "it is missing");
 }
 

@@ -65,6 +65,18 @@ static int count_dated_copies(int node, const char *text)
 	return count;
 }
 
+static void a_refusal_names_the_real_mistake_and_the_right_command(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(set, "--yes", "algorithm=FFSPLIT") == COMMAND_FAILED);
+	demand(said("must be one of lms, ffsplit") && !said("votes ="));
+	demand(run(set, "--yes", "timeout=5000") == COMMAND_USAGE && said("timing --apply"));
+	mock_put(1, CTL_CONFIG, FILE_OF(PAIR, QARB_WITH("   witness: w2\n")));
+	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("'qarbctl arbiter sync'"));
+	demand(mock->changes == 0);
+}
+
 static void sbd_is_shown_that_two_node_has_ended(void **state)
 {
 	(void)state;
@@ -464,6 +476,7 @@ static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_refusal_names_the_real_mistake_and_the_right_command),
 		cmocka_unit_test(sbd_is_shown_that_two_node_has_ended),
 		cmocka_unit_test(the_plan_shows_the_diff_and_the_cost),
 		cmocka_unit_test(each_change_that_is_made_leaves_a_dated_copy),
