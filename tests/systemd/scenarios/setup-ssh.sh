@@ -54,6 +54,9 @@ limit_logins() {
 
 logins() { logged node2 ssh 'Accepted publickey for admin' | wc -l; }
 ssh_has_ended() { ! on node1 sh -c 'pgrep -ax ssh || ls /run/qarbctl-ssh-*'; }
+# A command that an earlier scenario has killed leaves its connection open for a while, and the next command uses it.
+# shellcheck disable=SC2016 # for the shell of the node
+close_connections() { on "$1" sh -c 'for socket in /run/qarbctl-ssh-*; do ssh -O exit -S "$socket" any || true; done'; }
 
 end_connection() {
 	local pid
@@ -83,6 +86,7 @@ meanwhile() {
 	[ "$(<"$lab/second")" = 4 ]
 }
 
+step "no earlier login lasts" both close_connections
 step "the witness gets its command" add_witness arbiter
 remember
 for code in 142 0; do
