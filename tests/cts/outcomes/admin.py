@@ -9,9 +9,11 @@ import time
 from typing import Callable
 
 from cluster import wait
+from commands import last_line
 from install import WITNESS_STATE
 from outcome import Health
-from world import CUTS, World
+from story import CUTS
+from world import World
 
 CALM_SECONDS = 4  # an advice counts when it has been the same for this long
 PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
@@ -96,6 +98,33 @@ class Admin:
             self.follow(health)
         raise DeadEnd(f"circle: {MOST_STEPS} steps do not lead to HEALTHY")
 
+    def try_last_resorts(self) -> None:
+        """For now nothing can be repaired, so only the advice for that case is followed. These are no steps."""
+        health = self.await_calm()
+        if health.last_resort:
+            self.resort_to(health.last_resort)
+            if not wait(PATIENCE_SECONDS, self.has_quorum, 1):
+                raise DeadEnd(f"no-effect: the last resort \"{health.last_resort}\" gives no quorum")
+            wait(PATIENCE_SECONDS, lambda: self.world.users.serving() or "powered off" in self.ask().advice, 1)
+            health = self.await_calm()
+        confirmation = re.search(r"make sure that [^;]* powered off.*", health.advice)
+        if confirmation and not self.world.users.serving():
+            self.resort_to(confirmation[0])
+            wait(PATIENCE_SECONDS, self.world.users.serving)
+
+    def resort_to(self, advice: str) -> None:
+        self.note(f"nothing can be repaired, so the administrator follows health on node{self.desk}: {advice}")
+        command = re.search(r"run '([^']+)'(?: with (--\S+))?", advice)
+        if command is None:
+            raise DeadEnd(f"unclear: nobody can follow \"{advice}\"")
+        self.world.switch_off_missing()
+        code, said = self.c.run(self.desk, *shlex.split(" ".join(command.groups(""))), timeout=180, data=b"y\n")
+        if code != 0:
+            raise DeadEnd(f"refused: health advises \"{advice}\", and the command says: {last_line(said)}")
+
+    def has_quorum(self) -> bool:
+        return re.search(r"^Quorate: +Yes", self.c.run(self.desk, "corosync-quorumtool", "-s")[1], re.M) is not None
+
     def follow(self, health: Health) -> None:
         self.note(f"health on node{self.desk} says: {health.problem}; do: {health.advice}")
         action = next((a for words, a in self.actions if re.search(words, health.advice)), None)
@@ -153,8 +182,10 @@ class Admin:
         return "what 'qarbctl health' names there" in health.advice and self.change_desk(health)
 
     def named_witness(self, health: Health) -> int:
-        return next(k for k in range(len(self.story.arbiters))
-                    if re.search(rf"host of {self.story.arbiter_name(k)}\b", health.advice))
+        for k, name in enumerate(self.c.arbiter_names):
+            if name and re.search(rf"host of {name}\b", health.advice):
+                return k
+        raise DeadEnd(f"unclear: the cluster has no such witness: \"{health.advice}\"")
 
     def look_at_witness(self, health: Health) -> bool:
         """Whoever cannot log in to the witness finds out why. Otherwise only the advice and its status lead on."""

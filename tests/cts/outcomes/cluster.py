@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import time
 from pathlib import Path
@@ -18,6 +19,7 @@ PATH = "/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin"
 CLIENTS, SECOND = 77, 78  # the networks 10.77.0.0 and 10.78.0.0
 BRIDGE = 0  # stands for the client and the router in the first network, and for the fence devices in the second
 TIMED_OUT = 124
+ARBITER_IDS = {"qnetd": 99, "witness": 98, "witness2": 97, "witness3": 96}
 
 Machine = Union[int, str]  # the number of a node, or the name of another machine
 Cut = tuple[int, int, int]  # in this network, nothing goes from one machine's id to another's
@@ -36,7 +38,17 @@ def name_of(machine: Machine) -> str:
 
 
 def id_of(machine: Machine) -> int:
-    return machine if isinstance(machine, int) else {"qnetd": 99, "witness": 98, "witness2": 97}[machine]
+    return machine if isinstance(machine, int) else ARBITER_IDS[machine]
+
+
+def lab_names(kinds: list[str]) -> list[str]:
+    """What the lab calls these disks and witnesses."""
+    earlier = [kinds[:k].count(kind) for k, kind in enumerate(kinds)]
+    return [f"disk{n}" if kind == "disk" else f"witness{n + 1 if n else ''}" for kind, n in zip(kinds, earlier)]
+
+
+def hosts_among(arbiters: list[str]) -> list[str]:
+    return [a for a in arbiters if a and not a.startswith("disk")]
 
 
 def wait(seconds: float, condition: Callable[[], object], step: float = 0.25) -> bool:
@@ -53,6 +65,11 @@ class Cluster:
 
     def __init__(self, story: Story, programs: Path, control: bool) -> None:
         self.story, self.programs, self.control = story, programs, control
+        self.kinds = story.arbiters + ["witness"] * story.new_witnesses()
+        self.all_arbiters = ["qnetd"] if control else lab_names(self.kinds)
+        # Those that the cluster has now. A new one takes the place of one that has gone, which else stays empty.
+        self.arbiters = self.all_arbiters[:len(story.arbiters)]
+        self.arbiter_names = [story.arbiter_name(k) for k in range(len(self.arbiters))]
         self.dir = Path("/nonexistent")
         self.env = {"PATH": PATH, "LC_ALL": "C", "LAB_BUILD": str(BUILD), "TMPDIR": os.environ.get("TMPDIR", "/tmp"),
                     "QARB_SBINDIR": str(programs / "release"), "LAB_WITNESS": str(programs / "witness/qarb-witness")}
@@ -64,7 +81,7 @@ class Cluster:
         story = self.story
         words = [f"LAB_NODES={story.count}"]
         if not self.control:
-            words.append(f"LAB_ARBITERS={','.join(story.arbiters)}")
+            words.append(f"LAB_ARBITERS={','.join(self.kinds)}")
             if story.has("arbiter-off") or story.has("arbiter-path"):
                 words.append("LAB_DISK=faulty")
         if story.has("slow"):
@@ -90,21 +107,39 @@ class Cluster:
 
     def arbiter(self, index: int) -> str:
         """The lab's name of an arbiter; empty if it does not exist."""
-        if self.control:
-            return "qnetd" if index == 0 else ""
-        kind = self.story.arbiters[index]
-        earlier = self.story.arbiters[:index].count(kind)
-        return f"disk{earlier}" if kind == "disk" else f"witness{earlier + 1 if earlier else ''}"
+        return self.arbiters[index] if index < len(self.arbiters) else ""
 
     def arbiter_hosts(self) -> list[str]:
-        return [a for a in map(self.arbiter, range(len(self.story.arbiters))) if a and not a.startswith("disk")]
+        return hosts_among(self.arbiters)
 
-    def arbiter_network(self, index: int) -> int:
-        """A disk always has a path of its own."""
-        return CLIENTS if self.story.networks == "one" and self.story.arbiters[index] == "witness" else SECOND
+    def network_of(self, arbiter: str) -> int:
+        """A disk always has a path of its own. A new witness stands where the first arbiter does."""
+        index = self.all_arbiters.index(arbiter)
+        kind = self.story.arbiters[index if index < len(self.story.arbiters) else 0]
+        return CLIENTS if self.story.networks == "one" and kind == "witness" else SECOND
+
+    def address_of(self, host: str) -> str:
+        return f"10.{self.network_of(host)}.0.{id_of(host)}"
 
     def arbiter_address(self, index: int) -> str:
-        return f"10.{self.arbiter_network(index)}.0.{id_of(self.arbiter(index))}"
+        return self.address_of(self.arbiter(index))
+
+    def device_of(self, arbiter: str) -> str:
+        """The name of an arbiter in a command."""
+        return f"/dev/disk/by-id/lab-{arbiter}" if arbiter.startswith("disk") else f"witness:{self.address_of(arbiter)}"
+
+    def read_arbiters(self, node: int) -> None:
+        """Learn from a node's corosync.conf what a command has done to the arbiters."""
+        text = self.run(node, "cat", "/etc/corosync/corosync.conf")[1]
+        keys = {word.removeprefix("witness:"): name
+                for name, word in re.findall(r"^\s*(?:arbiter_)?((?:witness|disk)\w*): *(\S+)", text, re.M)}
+        names = {a: keys.get(self.device_of(a).removeprefix("witness:"), "") for a in self.all_arbiters}
+        if not any(names.values()):
+            return
+        new = [a for a in self.all_arbiters if names[a] and a not in self.arbiters]
+        places = [a if names.get(a) else new.pop(0) if new else "" for a in self.arbiters]
+        self.arbiters = places + new
+        self.arbiter_names = [names.get(a, "") for a in self.arbiters]
 
     def pid(self, machine: Machine) -> int:
         """The first process of a machine, or 0 if it has no power."""

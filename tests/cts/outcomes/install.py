@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from client import ADDRESS, Users
-from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, id_of, wait
+from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
@@ -28,6 +28,23 @@ wal_retrieve_retry_interval = 1s
 log_min_messages = fatal
 include '../node.conf'
 """
+# sbd gets no watchdog device. It ends its own machine with reboot(2), and the machine is a pid namespace.
+SBD_SETTINGS = """
+SBD_WATCHDOG_DEV=/dev/null
+SBD_PACEMAKER=yes
+SBD_STARTMODE=always
+SBD_DELAY_START=no
+SBD_TIMEOUT_ACTION=noflush,reboot
+SBD_MOVE_TO_ROOT_CGROUP=no
+SBD_SYNC_RESOURCE_STARTUP=yes
+"""
+
+
+def watchdog_seconds(c: Cluster) -> int:
+    """sbd's default, if that is longer than the device's sync_timeout. That of corosync-qdevice is 30 s."""
+    if not c.story.sbd:
+        return 0
+    return 35 if c.control else 5
 
 
 def postgres_programs() -> Path:
@@ -99,9 +116,10 @@ def quorum_lines(c: Cluster) -> str:
     if not c.control:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
     # The manual of corosync-qdevice recommends ffsplit only for an even number of nodes.
-    even = c.story.count % 2 == 0
-    return section("device", "model: net", "votes: 1" if even else "", section(
-        "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if even else 'lms'}"))
+    ffsplit = c.story.count % 2 == 0 or c.story.begins_by_setting("algorithm=ffsplit")
+    device = section("device", "model: net", "votes: 1" if ffsplit else "", section(
+        "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}"))
+    return f"wait_for_all: 1\n{device}" if c.story.begins_by_setting("cold_start=all") else device
 
 
 def corosync_conf(c: Cluster) -> str:
@@ -135,8 +153,12 @@ def cib(c: Cluster) -> bytes:
                                           for tag in ("resources", "constraints", "cluster_property_set"))
     for part in (resources, constraints):
         part[:] = database.findall(f"{part.tag}/*")
-    power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type="fence_ipmitool")
-    add_pairs(power, "instance_attributes", "power", {"pcmk_host_list": " ".join(f"node{n}" for n in story.nodes)})
+    if story.sbd:
+        add_pairs(properties, "cluster_property_set", "lab",
+                  {"have-watchdog": "true", "stonith-watchdog-timeout": str(2 * watchdog_seconds(c))})
+    else:
+        power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type="fence_ipmitool")
+        add_pairs(power, "instance_attributes", "power", {"pcmk_host_list": " ".join(f"node{n}" for n in story.nodes)})
     for i, node in enumerate(story.small):
         ET.SubElement(resources, "primitive", {"class": "ocf"}, id=f"small{i}", provider="pacemaker", type="Dummy")
         ET.SubElement(constraints, "rsc_location", id=f"small{i}-at", rsc=f"small{i}", node=f"node{node}", score="50")
@@ -163,6 +185,8 @@ def prepare_machines(c: Cluster) -> None:
     if c.story.router:
         (c.dir / "router").write_text(ROUTER)
     c.on_switch(CLIENTS, "sh", "-ec", f"ip link set br0 address 02:00:00:00:77:fa; ip addr add {ROUTER}/24 dev br0")
+    if c.story.sbd and not Path("/usr/sbin/sbd").exists():
+        raise Broken("sbd is not installed: run tests/deps/deps.sh outcomes")
     shutil.copy(HERE / "rc.local", c.dir)
     for node in c.story.nodes:
         c.must(node, "/run/lab/rc.local")
@@ -183,9 +207,7 @@ def take_snapshot(c: Cluster, machine: Machine, *directories: str) -> None:
 def run_setup(c: Cluster) -> str:
     """Returns the profile that is in force. If `setup` refuses a profile, the administrator does without."""
     story = c.story
-    arbiters = [f"witness:{c.arbiter_address(k)}" if kind == "witness" else f"/dev/disk/by-id/lab-{c.arbiter(k)}"
-                for k, kind in enumerate(story.arbiters)]
-    setup = ["qarbctl", "setup", "--yes", *arbiters]
+    setup = ["qarbctl", "setup", "--yes", *map(c.device_of, c.arbiters)]
     if story.profile != "default":
         code, said = c.run(story.desk, *setup, f"--profile={story.profile}", timeout=120)
         if code == 0:
@@ -217,7 +239,7 @@ def install(c: Cluster, users: Users) -> str:
     story = c.story
     prepare_machines(c)
     archive, configuration = empty_database(c), cib(c)
-    for host in c.arbiter_hosts():
+    for host in hosts_among(c.all_arbiters):
         start_arbiter(c, host)
         if not c.control:
             c.must(host, "qarb-witness", "add", "lab")
@@ -228,6 +250,9 @@ def install(c: Cluster, users: Users) -> str:
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
         if c.control:
             c.must(node, "systemctl", "enable", "corosync-qdevice")
+        if story.sbd:
+            c.path(node, "/etc/default/sbd").write_text(f"{SBD_SETTINGS}SBD_WATCHDOG_TIMEOUT={watchdog_seconds(c)}\n")
+            c.must(node, "systemctl", "enable", "sbd")
         if story.autostart:
             c.must(node, "systemctl", "enable", "corosync")
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The three judges. They know what happened to the cluster and what its users saw, and no rule of qarb."""
+"""The judges. They know what happened to the cluster and what its users saw, and no rule of qarb."""
 from __future__ import annotations
 
 import itertools
@@ -13,6 +13,7 @@ from story import Story, names
 
 HERE = Path(__file__).resolve().parent
 MOST_STEPS = 3
+REFUSED = 4  # the exit code of qarbctl
 # A wait counts as a stop of the service from this length on. Shorter ones also come from a busy machine.
 STOP_SECONDS = 4
 # With these properties Pacemaker itself is unsafe, or does nothing. qarb can only warn of them.
@@ -56,11 +57,12 @@ def judge_against_control(story: Story, run: Outcome, control: Outcome) -> Itera
 
 
 def judge_promise(story: Story, run: Outcome) -> Iterator[Finding]:
-    health, event = Health(run.health_last), story.events[-1]
+    health, event = Health(run.health_last), story.faults()[-1]
     if event.seconds:
         return
+    arbiter = run.arbiter_names[event.arbiter] if run.arbiter_names else story.arbiter_name(event.arbiter)
     promised = (event.kind in ("power", "stop") and health.survives_loss(f"node{event.nodes[0]}")
-                or event.kind == "arbiter-off" and health.survives_loss(story.arbiter_name(event.arbiter))
+                or event.kind == "arbiter-off" and health.survives_loss(arbiter)
                 or event.kind == "split" and health.survives_split())
     if promised and not run.serves:
         yield Finding("health/survives", "health said that the cluster survives this, but the service stays down: "
@@ -81,12 +83,21 @@ def judge_advice(run: Outcome) -> Iterator[Finding]:
         yield Finding("health/no-service", "health says HEALTHY after the repair, but the service stays down")
 
 
+def judge_commands(story: Story, run: Outcome) -> Iterator[Finding]:
+    """Before any fault, a command may refuse to begin, but nothing may fail."""
+    if story.events[0] != story.command():
+        return
+    for i, (words, code, said) in enumerate(run.commands):
+        if code != 0 and (code != REFUSED or i > 0):
+            yield Finding("command/failed", f"before any fault, '{words}' exits with {code}: {said}")
+
+
 def was_warned(story: Story, run: Outcome) -> bool:
     return story.setting in RECKLESS and not Health(run.health_first).healthy
 
 
 def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Finding]:
-    findings = [*judge_promise(story, run), *judge_advice(run)]
+    findings = [*judge_promise(story, run), *judge_advice(run), *judge_commands(story, run)]
     if was_warned(story, run):
         return findings
     return [*judge_safety(story, run), *(judge_against_control(story, run, control) if control else []), *findings]

@@ -24,7 +24,10 @@ class Outcome:
     harms: list[tuple[float, int]] = field(default_factory=list)  # the story made a node unfit to be the primary
     commits: int = 0
     health_first: str = ""  # what `qarbctl health` printed before the first event
-    health_last: str = ""  # and before the last one, if it had time to notice all earlier ones
+    health_last: str = ""  # and before the last fault, if it had time to notice all earlier events
+    arbiter_names: list[str] = field(default_factory=list)  # as they were then
+    # The commands of the story: (the words, the exit code, the last line).
+    commands: list[tuple[str, int, str]] = field(default_factory=list)
     steps: list[str] = field(default_factory=list)  # the advice that was followed
     dead_end: str = ""  # why the advice did not lead to HEALTHY: a code, a colon, and a sentence
     down_at_dead_end: bool = False  # a node did not run the cluster then
@@ -54,6 +57,7 @@ class Health:
         self.text = text
         self.healthy = re.search(r"^cluster .*: HEALTHY", text, re.M) is not None
         self.problem, self.advice, self.next = (self.paragraph(head) for head in ("problem:", "do:", "next:"))
+        self.last_resort = self.paragraph("last resort.*\n")
         self.survives = self.paragraph("survives one of:", "\n")
 
     def paragraph(self, head: str, joint: str = " ") -> str:

@@ -10,9 +10,10 @@ from pathlib import Path
 from admin import Admin, DeadEnd
 from client import Commit, Users
 from cluster import CLIENTS, Broken, Cluster, wait
-from install import install
+from commands import type_command
+from install import install, watchdog_seconds
 from outcome import Outcome
-from story import Event, Story
+from story import COMMANDS, Event, Story
 from world import World
 
 # How long after an event `health` can be expected to know of it. Nothing monitors a fence device here.
@@ -29,6 +30,8 @@ ending = threading.Event()
 
 def watch_seconds(story: Story, event: Event) -> float:
     """How long the cluster is watched after the beginning or end of an event."""
+    if event.kind in COMMANDS:
+        return 5
     if event.kind in SLOW_EVENTS and not event.seconds:
         return 36
     return {"default": 10 + story.count, "fast": 7 + story.count, "fast-patient": 27}[story.profile]
@@ -81,26 +84,41 @@ class Play:
         return not self.endings and all(self.now() - at >= NOTICE_SECONDS.get(e.kind, USUAL_NOTICE_SECONDS)
                                         for at, e in self.changes)
 
+    def hear_promise(self) -> None:
+        """A slow answer must not part two faults by much more than in the control."""
+        serving, timeout = self.users.serving(), 6 if len(self.story.faults()) > 1 else 15
+        self.outcome.health_last = self.c.run(serving, "qarbctl", "health", timeout=timeout)[1] if serving else ""
+        self.outcome.arbiter_names = list(self.c.arbiter_names)
+
+    def command(self, event: Event) -> None:
+        for words, code, said in type_command(self.world, event, self.outcome.profile):
+            self.outcome.commands.append((words, code, said))
+            self.note(f"'{words}' exits with {code}: {said}")
+        if event is self.story.events[0]:
+            self.world.prepare()  # the arbiter may be another one now
+
     def tell(self) -> None:
         for event in self.story.events:
             self.pass_time(self.now() + event.after)
-            if event is self.story.events[-1] and not self.c.control and self.health_can_know():
-                serving = self.users.serving()
-                self.outcome.health_last = self.c.run(serving, "qarbctl", "health", timeout=2)[1] if serving else ""
+            if event is self.story.faults()[-1] and not self.c.control and self.health_can_know():
+                self.hear_promise()
             self.note(self.story.describe_event(event))
-            self.world.begin(event)
+            if event.kind in COMMANDS:
+                self.command(event)
+            else:
+                self.world.begin(event)
             self.changes.append((self.now(), event))
             if event.seconds:
                 self.endings.append((self.now() + event.seconds, event))
         self.pass_time(max((at for at, _ in self.endings), default=0))
-        self.sleep(max(at + watch_seconds(self.story, e) for at, e in self.changes))
+        self.sleep(max(at + watch_seconds(self.story, e) for at, e in self.changes) + watchdog_seconds(self.c))
 
     def await_fencing(self) -> None:
         """On a busy machine, Pacemaker may not have done yet what it has decided."""
         def is_due(node: int) -> bool:
             state = self.c.execute([*self.c.inside(node), "crm_mon", "-1", "--output-as=xml"], timeout=10)[1]
             return 'with_quorum="true"' in state and 'unclean="true"' in state
-        wait(FENCING_SECONDS, lambda: not any(map(is_due, self.story.nodes)), 2)
+        wait(FENCING_SECONDS + watchdog_seconds(self.c), lambda: not any(map(is_due, self.story.nodes)), 2)
 
     def await_service(self, seconds: float) -> bool:
         end = self.now() + seconds
@@ -130,6 +148,8 @@ class Play:
 
     def repair(self) -> None:
         try:
+            if self.story.beyond_repair:
+                self.admin.try_last_resorts()
             self.admin.repair_cluster()
             self.outcome.serves_when_healthy = self.await_service(RECOVERY_SECONDS) or not self.admin.ask().healthy
         except DeadEnd as error:

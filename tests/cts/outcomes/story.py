@@ -6,7 +6,7 @@ import hashlib
 import json
 import random
 from dataclasses import asdict, dataclass, field, replace
-from typing import Any, Callable, Iterable, TypeVar
+from typing import Any, Callable, Iterable, Optional, TypeVar
 
 T = TypeVar("T")
 
@@ -43,6 +43,24 @@ SENTENCES = {
     "restore-arbiter": "{arbiter} is {what}",
     "restore-node": "{nodes} is shut down, {what}, and started",
 }
+# The events in which the administrator types qarbctl. A story has at most one, before or after its faults.
+COMMANDS = {
+    "set": "the administrator sets {what}",
+    "set-undo": "the administrator sets {what}, and takes that back",
+    "replace": "the administrator replaces {arbiter} by a new witness, which takes its part in the story",
+    "add": "the administrator adds two witnesses",
+    "add-remove": "the administrator adds two witnesses, and removes them",
+    "remove-two": "the administrator removes all arbiters but the first",
+    "setup-again": "the administrator removes qarb, and sets it up again",
+    "replace-off": "the administrator keeps the missing nodes off, and replaces {arbiter} by a new witness",
+    "alone": "the administrator keeps the missing nodes off, and lets the others go on alone",
+    "alone-undo": "the administrator keeps the missing nodes off, lets the others go on alone, and takes that back",
+}
+WITH_A_NODE_DOWN = ("replace-off", "alone", "alone-undo")
+NEW_WITNESSES = {"replace": 1, "replace-off": 1, "add": 2, "add-remove": 2}
+CUTS = ("split", "one-way", "partial", "cable", "switch")
+# A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
+RARE_FIELDS = ("sbd", "beyond_repair")
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -75,6 +93,8 @@ class Story:
     autostart: bool = False  # corosync and the quorum device start at boot
     desk: int = 1  # the node on which the administrator prefers to work
     events: list[Event] = field(default_factory=list)
+    sbd: bool = False  # the nodes have no fence device, but sbd without a disk
+    beyond_repair: bool = False  # what has failed cannot be repaired until the last resort has been tried
 
     @property
     def nodes(self) -> list[int]:
@@ -92,6 +112,36 @@ class Story:
     def has(self, kind: str) -> bool:
         return any(e.kind == kind for e in self.events)
 
+    def faults(self) -> list[Event]:
+        return [e for e in self.events if e.kind not in COMMANDS]
+
+    def command(self) -> Optional[Event]:
+        return next((e for e in self.events if e.kind in COMMANDS), None)
+
+    def without_command(self) -> Story:
+        first, *rest = self.faults()
+        return replace(self, events=[replace(first, after=0), *rest])
+
+    def begins_by_setting(self, what: str) -> bool:
+        return self.events[0].kind == "set" and self.events[0].what == what
+
+    def new_witnesses(self) -> int:
+        return sum(NEW_WITNESSES.get(e.kind, 0) for e in self.events)
+
+    def missing(self) -> list[int]:
+        """The nodes on which the faults end the cluster, and do not start it again."""
+        missing: set[int] = set()
+        for event in self.events:
+            if event.kind.endswith("-all"):
+                missing = set(self.nodes) - set(event.nodes)
+            elif event.kind in ("power", "stop") or event.what == "corosync":
+                missing |= set(event.nodes)
+        return sorted(missing)
+
+    def kept_off(self) -> list[int]:
+        """The nodes that no fence device can start again."""
+        return self.missing() if self.beyond_repair or any(map(self.has, WITH_A_NODE_DOWN)) else []
+
     def tags(self) -> set[str]:
         """The words by which the tables of costs and of expected failures select stories."""
         tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
@@ -100,7 +150,7 @@ class Story:
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
             tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
-        return tags | {name for name in ("broken", "standby", "heavy", "router") if getattr(self, name)}
+        return tags | {name for name in ("broken", "standby", "heavy", "router", *RARE_FIELDS) if getattr(self, name)}
 
     def describe_cluster(self) -> list[str]:
         arbiters = ", ".join(self.arbiter_name(k) for k in range(len(self.arbiters)))
@@ -111,15 +161,18 @@ class Story:
                     (self.broken, f"The replica on node{self.broken} is broken"),
                     (self.standby, f"node{self.standby} is in standby"),
                     (self.heavy, f"node{self.heavy} has two votes"),
-                    (self.autostart, "Corosync starts at boot")]
+                    (self.autostart, "Corosync starts at boot"),
+                    (self.sbd, "The nodes have no fence device, but sbd without a disk"),
+                    (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried")]
         lines += [text for present, text in optional if present]
         if self.setting:
             lines.append(PROPERTIES[self.setting][1])
         return [line + "." for line in lines]
 
     def describe_event(self, event: Event) -> str:
-        text = SENTENCES[event.kind].format(nodes=names(event.nodes), what=event.what,
-                                            arbiter=f"arbiter {self.arbiter_name(event.arbiter)}")
+        sentence = {**SENTENCES, **COMMANDS}[event.kind]
+        text = sentence.format(nodes=names(event.nodes), what=event.what,
+                               arbiter=f"arbiter {self.arbiter_name(event.arbiter)}")
         return text + (f" for {event.seconds:g} s" if event.seconds else "")
 
     def describe(self) -> list[str]:
@@ -129,7 +182,8 @@ class Story:
         return lines
 
     def dump(self) -> str:
-        return json.dumps(asdict(self), indent=1) + "\n"
+        fields = {name: value for name, value in asdict(self).items() if value or name not in RARE_FIELDS}
+        return json.dumps(fields, indent=1) + "\n"
 
     def digest(self) -> str:
         return hashlib.sha256(self.dump().encode()).hexdigest()[:12]
@@ -255,7 +309,7 @@ class Chooser:
         return self.dice.weighted({make: weight for weight, make in table})()
 
 
-def generate(seed: int) -> Story:
+def choose_faults(seed: int) -> Story:
     story = choose_cluster(Dice(f"cluster {seed}"))
     dice = Dice(f"events {seed}")
     chooser = Chooser(dice, story)
@@ -270,3 +324,64 @@ def generate(seed: int) -> Story:
             event = replace(event, after=dice.one([65] if events[0].kind == "storage" else [1, 3, 7, 12, 12, 30]))
         events.append(event)
     return replace(story, events=events)
+
+
+def suits_sbd(story: Story) -> bool:
+    """The control needs a much longer watchdog timeout, which rides out more. So only lasting faults are fair."""
+    kinds = ("power", "split", "cable", "kill", "stop", "arbiter-off", "arbiter-path")
+    return not story.setting and all(e.kind in kinds and not e.seconds for e in story.events)
+
+
+def has_a_node_down(story: Story) -> bool:
+    """Some nodes are missing, and the administrator can be sure which."""
+    doubtful = (*CUTS, "pause", "hang", "slow")
+    return 0 < len(story.missing()) < story.count and not any(map(story.has, doubtful))
+
+
+def may_need_last_resort(story: Story) -> bool:
+    kinds = ("arbiter-off", "arbiter-path", "storage", "restore-arbiter", "fence-device", "stop-all", "power-all")
+    return has_a_node_down(story) and any(e.kind in kinds and not e.seconds for e in story.events)
+
+
+def put_first(story: Story, command: Event, after: float) -> Story:
+    first, *rest = story.events
+    return replace(story, events=[command, replace(first, after=after), *rest])
+
+
+def put_last(story: Story, command: Event, after: float) -> Story:
+    """Nothing can end a fault while the command runs. So it comes when those that end have ended."""
+    left = 0.0
+    for event in story.events:
+        left = max(left - event.after, event.seconds)
+    return replace(story, events=[*story.events, replace(command, after=max(after, left + 3))])
+
+
+def choose_command(dice: Dice, story: Story) -> Story:
+    """A command that wants all nodes. After the faults, it may have to refuse."""
+    first = dice.chance(45 if not story.missing() and not any(map(story.has, CUTS)) else 90)
+    single = len(story.arbiters) == 1
+    changeable = not story.has("slow")  # only the first arbiter has a line that can be delayed
+    kind = dice.weighted({
+        "set": 5, "set-undo": 3, "setup-again": 4 * first, "replace": 4 * changeable,
+        "add": 2 * (changeable and single), "add-remove": 2 * (changeable and single),
+        "remove-two": 12 * (not single and all(e.arbiter == 0 for e in story.events))})
+    what = dice.weighted({"tie_breaker=highest": 1, "poll_ahead=off": int(story.profile == "default"),
+                          "cold_start=all": 1, "cold_start=any": 1, "algorithm=ffsplit": 3 * (not story.heavy)})
+    command = Event(kind, what=what if kind in ("set", "set-undo") else "")
+    return (put_first if first else put_last)(story, command, dice.one([1, 3, 12, 12]))
+
+
+def generate(seed: int) -> Story:
+    """Each later choice has dice of its own, so that it leaves the earlier ones as they are."""
+    story = choose_faults(seed)
+    if suits_sbd(story) and Dice(f"sbd {seed}").chance(33):
+        return replace(story, sbd=True)
+    if may_need_last_resort(story) and Dice(f"repair {seed}").chance(40):
+        return replace(story, beyond_repair=True)
+    dice = Dice(f"commands {seed}")
+    if may_need_last_resort(story):
+        return put_last(story, Event(dice.one(list(WITH_A_NODE_DOWN))), dice.one([12, 20]))
+    if has_a_node_down(story) and dice.chance(35):
+        # The others have quorum, so `alone` would have nothing to do.
+        return put_last(story, Event("replace-off"), dice.one([12, 20]))
+    return choose_command(dice, story) if dice.chance(35) else story

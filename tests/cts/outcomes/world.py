@@ -9,12 +9,12 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable, Iterable
 
 from client import Users
-from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, id_of
+from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, hosts_among, id_of
 from install import WITNESS_STATE, copy_database, recover_database, start_arbiter, take_snapshot
 from story import Event
 
 NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
-CUTS = ("split", "one-way", "partial", "cable", "switch")
+ARBITER_FAULTS = ("arbiter-off", "arbiter-path", "storage")
 
 
 def both_ways(networks: Iterable[int], these: Iterable[int], those: Iterable[int]) -> set[Cut]:
@@ -27,6 +27,7 @@ class World:
         self.active: list[Event] = []
         self.cuts: set[Cut] = set()
         self.failed_paths: set[str] = set()
+        self.discarded: list[str] = []  # arbiters that were broken when they were replaced
         self.links = [CLIENTS, SECOND] if self.story.networks == "two-links" else [CLIENTS]
         # When the story ended the cluster on a node (True), or started it (False).
         self.downs: list[tuple[float, int, bool]] = []
@@ -62,6 +63,7 @@ class World:
                 shutil.copy(self.c.dir / f"ram/{host}.img", self.c.dir / f"ram/{host}.snapshot")
 
     def begin(self, event: Event) -> None:
+        self.keep_off(self.story.kept_off())
         actions = self.actions.get(event.kind, ())
         if len(actions) != 1:
             self.active.append(event)
@@ -87,7 +89,7 @@ class World:
 
     def cuts_of(self, event: Event) -> set[Cut]:
         rest = [n for n in self.story.nodes if n not in event.nodes]
-        everybody = [BRIDGE, *self.story.nodes, *map(id_of, self.c.arbiter_hosts())]
+        everybody = [BRIDGE, *self.story.nodes, *map(id_of, hosts_among(self.c.all_arbiters))]
         if event.kind == "split":
             return both_ways(self.links, event.nodes, rest)
         if event.kind == "one-way":
@@ -100,7 +102,7 @@ class World:
             return both_ways([CLIENTS], nodes, everybody) | fencing
         host = self.c.arbiter(event.arbiter)
         if event.kind == "arbiter-path" and host in self.c.arbiter_hosts():
-            return both_ways([self.c.arbiter_network(event.arbiter)], event.nodes, [id_of(host)])
+            return both_ways([self.c.network_of(host)], event.nodes, [id_of(host)])
         return set()
 
     def delay(self, ms: str) -> None:
@@ -118,7 +120,8 @@ class World:
 
     def reaches_arbiters(self, node: int) -> bool:
         lost = {e.arbiter for e in self.active if e.kind == "arbiter-path" and node in e.nodes}
-        return not self.suffers(node, "hang") and 2 * len(lost) < len(self.story.arbiters)
+        count = len(self.story.arbiters) if self.c.control else sum(map(bool, self.c.arbiters))
+        return not self.suffers(node, "hang") and 2 * len(lost) < count
 
     def is_harmed(self, node: int) -> bool:
         """Is the node paused, cut off from its clients, or on the side of a cut that any quorum may give up?"""
@@ -145,8 +148,20 @@ class World:
         if powered:
             self.c.lab("lab_power_off_all", *powered)
 
+    def keep_off(self, nodes: list[int]) -> None:
+        """Until somebody starts such a node, its fence device only switches it off."""
+        for node in nodes:
+            (self.c.dir / f"node{node}.stays-off").touch()
+
+    def switch_off_missing(self) -> None:
+        """What the manual asks for before --others-are-off."""
+        missing = [n for n in self.story.nodes if not self.c.runs(n, "corosync")]
+        self.keep_off(missing)
+        self.power_off(missing)
+
     def make_ready(self, node: int) -> None:
         """What comes before the start of Pacemaker: a node that is off boots, and its data is made usable."""
+        (self.c.dir / f"node{node}.stays-off").unlink(missing_ok=True)
         self.c.lab("lab_power_on", node)
         primary = self.users.serving()
         if primary != node and not self.c.runs(node, "pacemaker"):
@@ -217,12 +232,25 @@ class World:
     # ---- arbiters
 
     def update_paths(self) -> None:
-        disks = [(e, self.c.arbiter(e.arbiter)) for e in self.active if e.kind in ("arbiter-off", "arbiter-path")]
+        disks = [(e.nodes, self.c.arbiter(e.arbiter)) for e in self.active if e.kind in ("arbiter-off", "arbiter-path")]
+        disks += [([], arbiter) for arbiter in self.discarded]
         failed = {f"node{n}" if disk == "disk0" else f"node{n}@{disk}"
-                  for e, disk in disks if disk.startswith("disk") for n in e.nodes or self.story.nodes}
+                  for nodes, disk in disks if disk.startswith("disk") for n in nodes or self.story.nodes}
         for path in failed ^ self.failed_paths:
             self.c.lab("lab_disk_fail" if path in failed else "lab_disk_repair", path)
         self.failed_paths = failed
+
+    def follow_arbiters(self, node: int) -> None:
+        """The faults of an arbiter go with it. It then stays off, as the plan asks if it was not retired."""
+        before = list(self.c.arbiters)
+        self.c.read_arbiters(node)
+        gone = [k for k, arbiter in enumerate(before) if arbiter != self.c.arbiter(k)]
+        faults = [e for e in self.active if e.kind in ARBITER_FAULTS and e.arbiter in gone]
+        self.discarded += {before[e.arbiter] for e in faults}
+        for host in hosts_among(self.discarded):
+            self.c.lab("lab_kill_node", host)
+        self.active = [e for e in self.active if e not in faults]
+        self.update()
 
     def crash(self, host: str) -> None:
         """A filesystem that has failed cannot be crashed again."""
