@@ -139,7 +139,9 @@ int sync_nodes(const struct change_options *o)
 	if (!task_list_outdated(job))
 		return COMMAND_FAILED;
 	if (job->absent.count != 0)
-		return command_refuse(COMMAND_FAILED, "not every node is up to date: run this "
-						      "command again when the rest has booted");
+		return command_refuse(
+			COMMAND_FAILED,
+			"not every node is up to date: run this "
+			"command again when the rest has booted, or the cause above is removed");
 	return COMMAND_DONE;
 }

@@ -2,10 +2,12 @@
 /* The tasks that check a node. They change nothing. */
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "config/confile.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
+#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
@@ -116,10 +118,26 @@ static const char *foreign_file(const struct job *job)
 	return NULL;
 }
 
+/* A node that died in a change still has it, although the others have ended it without that node.
+ * They may have retired the arbiters of its old file. */
+static void refuse_undo_of_ended_change(const struct job *job)
+{
+	struct members present = job_present(job), missed = outdated_also_in(&present, OUTDATED);
+
+	if (missed.count != 0 && access(NODE_SAVED_OLD, F_OK) != 0)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "this node has ended the change without %s: run 'qarbctl arbiter "
+			     "sync' on %s",
+			     node_name(&job->after, missed.node_id[0]),
+			     node_name(&job->after, job->node_id));
+}
+
 bool task_unedited(const struct job *job)
 {
 	const char *path = foreign_file(job);
 
+	if (job->flags.back)
+		refuse_undo_of_ended_change(job);
 	if (path != NULL)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s was edited meanwhile, and the plan would overwrite that", path);

@@ -329,6 +329,24 @@ static void a_node_that_has_dropped_out_closes_the_way_back(void **state)
 	demand(said("may have taken over votes"));
 }
 
+static void a_node_that_returns_cannot_undo_what_the_others_have_finished(void **state)
+{
+	int changes, code;
+
+	(void)state;
+	kill_after(begin_with_both, "node2: systemctl unmask");
+	mock->lost = true;
+	mock->node[1].qarbd = false;
+	demand(replace() == COMMAND_DONE);
+	mock->lost = false;
+	changes = mock->changes;
+	mock_here = 1;
+	code = undo();
+	mock_here = 0;
+	demand(code == COMMAND_UNSAFE && said("run 'qarbctl arbiter sync' on node1"));
+	demand(mock->changes == changes && arbiter("sync") == COMMAND_DONE);
+}
+
 static void it_warns_of_missing_nodes_that_have_quorum_by_themselves(void **state)
 {
 	(void)state;
@@ -413,6 +431,7 @@ int main(void)
 		cmocka_unit_test(proxmox_gets_the_file_when_the_votes_are_returned),
 		cmocka_unit_test(sync_brings_the_node_up_to_date_and_never_spreads_the_old_file),
 		cmocka_unit_test(a_node_that_has_dropped_out_closes_the_way_back),
+		cmocka_unit_test(a_node_that_returns_cannot_undo_what_the_others_have_finished),
 		cmocka_unit_test(it_warns_of_missing_nodes_that_have_quorum_by_themselves),
 		cmocka_unit_test(the_plan_of_an_undo_warns_of_a_dead_arbiter),
 		cmocka_unit_test(the_member_that_has_taken_votes_takes_those_that_are_lacking_now),
