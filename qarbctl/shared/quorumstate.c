@@ -11,7 +11,7 @@
 enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
 
 /* returns: whether corosync has answered. */
-static bool quorumstate_flags(unsigned int *flags)
+static bool quorumstate_flags(uint32_t node_id, unsigned int *flags)
 {
 	struct votequorum_info info;
 	votequorum_handle_t handle;
@@ -22,7 +22,7 @@ static bool quorumstate_flags(unsigned int *flags)
 	for (int i = 0; i < QUORUMSTATE_TRIES && error == CS_ERR_TRY_AGAIN; i++) {
 		if (i > 0)
 			clock_sleep_ms(QUORUMSTATE_PAUSE_MS);
-		error = votequorum_getinfo(handle, 0, &info); /* 0 is this node */
+		error = votequorum_getinfo(handle, node_id, &info);
 	}
 	(void)votequorum_finalize(handle);
 	if (error == CS_OK)
@@ -30,13 +30,13 @@ static bool quorumstate_flags(unsigned int *flags)
 	return error == CS_OK;
 }
 
-struct quorumstate quorumstate_ask(void)
+struct quorumstate quorumstate_of(uint32_t node_id)
 {
 	const unsigned int voting = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
 				    VOTEQUORUM_INFO_QDEVICE_ALIVE |
 				    VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
 	unsigned int flags = 0;
-	bool answers = quorumstate_flags(&flags);
+	bool answers = quorumstate_flags(node_id, &flags);
 
 	return (struct quorumstate){
 		.answers = answers,
@@ -48,4 +48,9 @@ struct quorumstate quorumstate_ask(void)
 		.last_man_standing = (flags & VOTEQUORUM_INFO_LAST_MAN_STANDING) != 0,
 		.allow_downscale = (flags & VOTEQUORUM_INFO_ALLOW_DOWNSCALE) != 0,
 	};
+}
+
+struct quorumstate quorumstate_ask(void)
+{
+	return quorumstate_of(0);
 }

@@ -4,6 +4,7 @@
 #define QARBCTL_SHARED_QUORUMSTATE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct quorumstate {
 	bool answers;
@@ -14,5 +15,7 @@ struct quorumstate {
 
 /* returns: all false if corosync does not answer. */
 struct quorumstate quorumstate_ask(void);
+/* The same, but device_votes is that of a member. 0 is this node. */
+struct quorumstate quorumstate_of(uint32_t node_id);
 
 #endif

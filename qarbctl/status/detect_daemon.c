@@ -45,38 +45,51 @@ static bool check_file(struct health *h)
 	return true;
 }
 
-/* returns: the names of the nodes that are not members, or "". During a change the file may be
- * one that qarbd would refuse, so only the node list is read. */
-static const char *missing_nodes(void)
+struct others {
+	const char *missing; /* the names of the nodes that are not members, or "" */
+	const char *voter;   /* a member for which a quorum device votes, or NULL */
+};
+
+/* During a change the file may be one that qarbd would refuse, so only the node list is read. */
+static struct others ask_about_others(void)
 {
 	static struct config_items items;
 	char error[CONFIG_LINE_SIZE];
-	const char *names = "";
+	struct others o = { .missing = "" };
 
 	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
-		return "";
+		return o;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const char *id = config_find(&items, status_text("nodelist.node.%u.nodeid", i));
+		const char *text = config_find(&items, status_text("nodelist.node.%u.nodeid", i));
 		const char *name = config_find(&items, status_text("nodelist.node.%u.name", i));
+		uint32_t id = text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
 		struct disk_ring ring;
 
-		if (id == NULL || disk_ring_ask((uint32_t)strtoul(id, NULL, 10), &ring) != RC_OK ||
-		    ring.joined)
+		if (id == 0 || disk_ring_ask(id, &ring) != RC_OK)
 			continue;
-		names = status_text("%s%s%s", names, names[0] != 0 ? " and " : "",
-				    name != NULL ? name : status_text("node %s", id));
+		name = name != NULL ? status_text("%s", name) : status_text("node %u", id);
+		if (!ring.joined)
+			o.missing = o.missing[0] != 0 ? status_text("%s and %s", o.missing, name)
+						      : name;
+		else if (o.voter == NULL && quorumstate_of(id).device_votes)
+			o.voter = name;
 	}
-	return names;
+	return o;
 }
 
-/* A change stops qarbd on all nodes. If a node dies then, the others may lose quorum. */
+/* A change stops qarbd on all nodes. If a node dies then, the others may lose quorum, or end the
+ * change without it. */
 static void check_change(struct health *h)
 {
-	const char *missing = access(NODE_SAVED_ABSENT, F_OK) != 0 ? missing_nodes() : "";
-	struct quorumstate quorum = quorumstate_ask();
+	struct quorumstate quorum = quorumstate_of(0);
+	struct others others = { .missing = "" };
 
-	if (missing[0] != 0)
-		PROBLEM_RAISE(h, CHANGE_STRANDED, .value = missing);
+	if (quorum.answers)
+		others = ask_about_others();
+	if (others.voter != NULL && !quorum.device_votes)
+		PROBLEM_RAISE(h, CHANGE_BEHIND, .value = others.voter);
+	else if (others.missing[0] != 0 && access(NODE_SAVED_ABSENT, F_OK) != 0)
+		PROBLEM_RAISE(h, CHANGE_STRANDED, .value = others.missing);
 	else
 		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
 	if (quorum.answers && !quorum.quorate)

@@ -30,7 +30,7 @@ enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_i
 /* What `health` finds on this machine if qarbd gives no status. NULL: there is no file. */
 static const char *corosync_conf;
 static bool corosync_runs = true;
-static uint32_t node_off;
+static uint32_t node_off, voter = UINT32_MAX;
 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
@@ -49,11 +49,13 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 	return corosync_runs ? RC_OK : RC_GONE;
 }
 
-struct quorumstate __wrap_quorumstate_ask(void);
+struct quorumstate __wrap_quorumstate_of(uint32_t node_id);
 
-struct quorumstate __wrap_quorumstate_ask(void)
+struct quorumstate __wrap_quorumstate_of(uint32_t node_id)
 {
-	return (struct quorumstate){ .answers = true, .quorate = node_off == 0 };
+	return (struct quorumstate){ .answers = true,
+				     .quorate = node_off == 0,
+				     .device_votes = node_id == voter };
 }
 
 static bool unfinished;
@@ -295,6 +297,9 @@ static void a_change_that_has_lost_a_node_gets_no_command_that_would_refuse(void
 	corosync_conf = "nodelist {\n node {\n  nodeid: 7\n  name: a\n }\n"
 			" node {\n  nodeid: 8\n  name: b\n }\n}\n";
 	assert_problem(COMMAND_NOT_RUNNING, "change-unfinished");
+	voter = 8;
+	assert_problem(COMMAND_NOT_RUNNING, "change-behind");
+	voter = UINT32_MAX;
 	node_off = 8;
 	assert_int_equal(call(health_main, "health", NULL), COMMAND_NOT_RUNNING);
 	assert_non_null(strstr(out, "cannot go on without b\ndo:      boot b and"));
