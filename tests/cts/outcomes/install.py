@@ -117,9 +117,8 @@ def quorum_lines(c: Cluster) -> str:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
     # The manual of corosync-qdevice recommends ffsplit only for an even number of nodes.
     ffsplit = c.story.count % 2 == 0 or c.story.begins_by_setting("algorithm=ffsplit")
-    device = section("device", "model: net", "votes: 1" if ffsplit else "", section(
+    return section("device", "model: net", "votes: 1" if ffsplit else "", section(
         "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}"))
-    return f"wait_for_all: 1\n{device}" if c.story.begins_by_setting("cold_start=all") else device
 
 
 def corosync_conf(c: Cluster) -> str:

@@ -365,8 +365,11 @@ def choose_command(dice: Dice, story: Story) -> Story:
         "set": 5, "set-undo": 3, "setup-again": 4 * first, "replace": 4 * changeable,
         "add": 2 * (changeable and single), "add-remove": 2 * (changeable and single),
         "remove-two": 12 * (not single and all(e.arbiter == 0 for e in story.events))})
+    # The control cannot wait for all nodes: in spite of wait_for_all, one of two starts with the device's vote.
+    may_wait = kind == "set-undo" or not any(map(story.has, ("stop-all", "power-all", "restore-node")))
     what = dice.weighted({"tie_breaker=highest": 1, "poll_ahead=off": int(story.profile == "default"),
-                          "cold_start=all": 1, "cold_start=any": 1, "algorithm=ffsplit": 3 * (not story.heavy)})
+                          "cold_start=all": int(may_wait), "cold_start=any": 1,
+                          "algorithm=ffsplit": 3 * (not story.heavy)})
     command = Event(kind, what=what if kind in ("set", "set-undo") else "")
     return (put_first if first else put_last)(story, command, dice.one([1, 3, 12, 12]))
 
