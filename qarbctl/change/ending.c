@@ -49,7 +49,7 @@ int ending_undone(struct change *change)
 
 	/* The undo goes on without the vote, because the cluster may have had none before. */
 	if (change->job.before.valid && team_do(change, TASK_VOTING, ON_ALL_NODES) != TEAM_DONE)
-		return command_refuse(code,
+		return command_refuse(COMMAND_FAILED,
 				      "%s: the settings are as they were before, but not all nodes "
 				      "have the vote: see 'qarbctl health'",
 				      why);

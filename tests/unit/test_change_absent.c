@@ -371,6 +371,15 @@ static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **state)
 	demand(undo() == COMMAND_DONE && said("Left out: node2") && said("can lose quorum"));
 }
 
+static void an_undo_that_brings_no_vote_back_has_failed(void **state)
+{
+	(void)state;
+	kill_after(begin_with_both, "systemctl start qarbd");
+	mock->no_vote = true;
+	demand(undo() == COMMAND_FAILED && said("not all nodes have the vote"));
+	demand(!change_is_unfinished());
+}
+
 static void the_member_that_has_taken_votes_takes_those_that_are_lacking_now(void **state)
 {
 	(void)state;
@@ -434,6 +443,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_returns_cannot_undo_what_the_others_have_finished),
 		cmocka_unit_test(it_warns_of_missing_nodes_that_have_quorum_by_themselves),
 		cmocka_unit_test(the_plan_of_an_undo_warns_of_a_dead_arbiter),
+		cmocka_unit_test(an_undo_that_brings_no_vote_back_has_failed),
 		cmocka_unit_test(the_member_that_has_taken_votes_takes_those_that_are_lacking_now),
 		cmocka_unit_test(sync_records_no_votes_that_were_taken_over),
 		cmocka_unit_test(a_second_run_ends_the_maintenance_mode_of_the_first),
