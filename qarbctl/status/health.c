@@ -9,9 +9,10 @@ static void (*const detectors[])(struct health *) = {
 	detect_nodes,	  detect_arbiters, detect_change,   detect_absent, detect_fencing,
 	detect_pacemaker, detect_waits,	   detect_settings, detect_facts,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_taker,      detect_paths,
-							   detect_votequorum, detect_links,
-							   detect_cib,	      detect_resources };
+static void (*const slow_detectors[])(struct health *) = { detect_local,    detect_taker,
+							   detect_paths,    detect_votequorum,
+							   detect_links,    detect_cib,
+							   detect_resources };
 
 static struct health health, *const h = &health;
 

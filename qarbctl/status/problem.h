@@ -125,6 +125,7 @@ void detect_waits(struct health *h);
 void detect_settings(struct health *h);
 void detect_facts(struct health *h);
 /* These may take long, and find h->verdict as the others have left it. */
+void detect_local(struct health *h);
 void detect_taker(struct health *h);
 void detect_paths(struct health *h);
 void detect_votequorum(struct health *h);

@@ -395,6 +395,13 @@ void __wrap_detect_links(struct health *h)
 	(void)h;
 }
 
+void __wrap_detect_local(struct health *h);
+
+void __wrap_detect_local(struct health *h)
+{
+	(void)h;
+}
+
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	assert_string_equal(strrchr(argv[0], '/'), "/qarb-crm");

@@ -60,6 +60,13 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 	return CS_ERR_NOT_EXIST;
 }
 
+void __wrap_detect_local(struct health *h);
+
+void __wrap_detect_local(struct health *h)
+{
+	(void)h;
+}
+
 static struct lab *begin(uint32_t nodes, const char *text)
 {
 	memset(&host, 0, sizeof(host));

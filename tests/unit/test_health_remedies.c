@@ -214,6 +214,13 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	return 0;
 }
 
+void __wrap_detect_local(struct health *h);
+
+void __wrap_detect_local(struct health *h)
+{
+	(void)h;
+}
+
 static void alone_on_another_member_is_seen_without_the_arbiter(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });

@@ -47,6 +47,13 @@ void __wrap_detect_links(struct health *h)
 	(void)h;
 }
 
+void __wrap_detect_local(struct health *h);
+
+void __wrap_detect_local(struct health *h)
+{
+	(void)h;
+}
+
 static const char *codes_of(const struct health *h)
 {
 	const char *codes = "";

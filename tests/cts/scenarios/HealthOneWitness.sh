@@ -3,9 +3,11 @@
 SCENARIO_TEXT="qarbctl health and explain tell the truth while the only witness is away, and after the loser of a split was fenced"
 LAB_DEVICE=qarb
 LAB_DISK=witness
+LAB_BRIDGE=yes
 
 scenario()
 {
+	scene_bridges
 	scene_both_vote
 	lab_expect steady node1
 	lab_witness_end TERM

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` finds what is wrong on a node although its qarbd works. */
+#include "client/peer.h"
+#include "fixture_health.h"
+#include "qarbctl/status/health.h"
+
+#define WITH(line)                                                                                 \
+	"totem {\n cluster_name: web\n}\nquorum {\n provider: corosync_votequorum\n device {\n"    \
+	"  model: qarb\n  qarb {\n   witness: w1\n   " line "\n  }\n }\n}\nnodelist {\n"           \
+	" node {\n  nodeid: 1\n }\n node {\n  nodeid: 2\n }\n}\n"
+
+static enum rc fencer = RC_NOTFOUND;
+
+enum rc __wrap_peer_find(const char *name, int32_t *pid);
+
+enum rc __wrap_peer_find(const char *name, int32_t *pid)
+{
+	assert_string_equal(name, "stonith-ng");
+	*pid = 0;
+	return fencer;
+}
+
+void __wrap_detect_links(struct health *h);
+
+void __wrap_detect_links(struct health *h)
+{
+	(void)h;
+}
+
+static void ask_without_bridge(void)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.bridge = false;
+	files.corosync_conf = WITH("cold_start: last");
+	free(l);
+}
+
+static void assert_only(enum problem_id id, const char *words)
+{
+	const struct health *h = health_examine(&shown);
+
+	if (h->problem_count != 1 || h->problems[0]->id != id || strstr(h->problem, words) == NULL)
+		fail_msg("%u problems, and the first is: %s", h->problem_count, h->problem);
+	assert_int_equal(h->verdict, HEALTH_AT_RISK);
+}
+
+static void a_file_that_the_next_start_would_refuse_is_a_risk(void **state)
+{
+	(void)state;
+	ask_without_bridge();
+	assert_int_equal(health_examine(&shown)->problem_count, 0);
+	files.corosync_conf = WITH("}");
+	assert_only(PROBLEM_FILE_INVALID, "corosync.conf");
+	files.corosync_conf = WITH("cold_start: lsat");
+	assert_only(PROBLEM_FILE_INVALID, "lsat");
+	shown.status.config_refused = true;
+	assert_only(PROBLEM_CONFIG_REFUSED, "reload");
+}
+
+static void the_bridge_is_missed_only_where_it_has_work(void **state)
+{
+	(void)state;
+	ask_without_bridge();
+	shown.status.arb.policy.evict = true;
+	assert_int_equal(health_examine(&shown)->problem_count, 0);
+	fencer = RC_OK;
+	assert_only(PROBLEM_NO_BRIDGE, "node1");
+	shown.status.arb.policy.evict = shown.status.arb.policy.workload_auto = false;
+	assert_int_equal(health_examine(&shown)->problem_count, 0);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_file_that_the_next_start_would_refuse_is_a_risk),
+		cmocka_unit_test(the_bridge_is_missed_only_where_it_has_work),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
