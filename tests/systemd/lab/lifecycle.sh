@@ -2,6 +2,7 @@
 #
 # The scenarios lifecycle-*: from setup to remove, with a node that misses a change.
 
+# shellcheck source=../lab/nodes.sh
 . "${here:?}/lab/nodes.sh"
 
 # lifecycle ALGORITHM NODE: on the cluster of make_nodes. NODE runs undo and remove.

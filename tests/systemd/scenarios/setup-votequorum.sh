@@ -3,6 +3,7 @@
 # votequorum keeps its options until it restarts. setup refuses auto_tie_breaker, and it and health name wait_for_all.
 # Needs: own-cluster
 
+# shellcheck source=../lab/nodes.sh
 . "${here:?}/lab/nodes.sh"
 
 says() { told on "$1" qarbctl "${@:3}" | grep -e "$2"; }

@@ -3,6 +3,7 @@
 # Three and four nodes, lms and ffsplit: setup, set, undo and remove keep quorum, and leave the old file and the old votes.
 # Needs: own-cluster
 
+# shellcheck source=../lab/nodes.sh
 . "${here:?}/lab/nodes.sh"
 
 drill_is_right() {
