@@ -11,6 +11,7 @@
 #include "model/timing.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/peers.h"
+#include "qarbctl/change/reload.h"
 #include "qarbctl/change/votes.h"
 #include "sys/clock.h"
 
@@ -34,7 +35,7 @@ static bool alone_switch(const struct conf *f)
 	uint64_t end_ms = clock_now_ms() + 20000 + config.policy.outage_ms +
 			  2 * timing_own_takeover_ms(&config.policy);
 
-	if (!change_write(CTL_CONFIG, f->text, 0644) || !CHANGE_RUN("corosync-cfgtool", "-R"))
+	if (!change_write(CTL_CONFIG, f->text, 0644) || !reload_corosync())
 		return false;
 	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
 		clock_sleep_ms(

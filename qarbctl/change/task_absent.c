@@ -14,6 +14,7 @@
 
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/outdated.h"
+#include "qarbctl/change/reload.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
@@ -133,7 +134,7 @@ bool task_take_votes(const struct job *job)
 	    (!change_write(TOOK_VOTES, "", 0600) || !change_write(CHANGE_ALONE, f.text, 0600)))
 		return false;
 	votes_take(&f, usual, &present, job->node_id);
-	return change_write(CTL_CONFIG, f.text, 0644) && CHANGE_RUN("corosync-cfgtool", "-R");
+	return change_write(CTL_CONFIG, f.text, 0644) && reload_corosync();
 }
 
 /* A member may have failed since this node took over votes. */
@@ -148,8 +149,8 @@ bool task_return_votes(const struct job *job)
 {
 	if (!votes_are_taken() || (job->flags.back && access(TOOK_VOTES, F_OK) != 0))
 		return true;
-	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) &&
-	       CHANGE_RUN("corosync-cfgtool", "-R") && CHANGE_RUN("rm", "-f", CHANGE_ALONE);
+	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) && reload_corosync() &&
+	       CHANGE_RUN("rm", "-f", CHANGE_ALONE);
 }
 
 bool task_retire(const struct job *job)
@@ -239,5 +240,5 @@ bool task_catch_up(const struct job *job)
 	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
 	if (disk_ring_ask(job->node_id, &ring) != RC_OK)
 		return CHANGE_RUN("systemctl", "try-restart", "qarbd");
-	return CHANGE_RUN("corosync-cfgtool", "-R") && CHANGE_RUN("systemctl", "restart", "qarbd");
+	return reload_corosync() && CHANGE_RUN("systemctl", "restart", "qarbd");
 }

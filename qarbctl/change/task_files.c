@@ -5,6 +5,7 @@
 #include "disk/witness.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/outdated.h"
+#include "qarbctl/change/reload.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "sys/clock.h"
@@ -191,9 +192,9 @@ static bool announce_end_of_two_node(void)
 bool task_reload(const struct job *job)
 {
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
-	    !CHANGE_RUN("corosync-cfgtool", "-R"))
+	    !reload_corosync())
 		return false;
-	if (!CHANGE_RUN("corosync-cfgtool", "-R"))
+	if (!reload_corosync())
 		return false;
 	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
 		return announce_end_of_two_node();

@@ -27,6 +27,7 @@ static struct {
 	bool maintenance, mark, never_quorate, initialised;
 	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at;
+	uint64_t synchronises_until_ms;
 	uint64_t now_ms;
 	struct ipc_response answer;
 } node;
@@ -121,8 +122,9 @@ bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
 
 bool __wrap_change_run(const char *const argv[], bool report)
 {
-	static char yes[] = "true", no[] = "off", list[200];
+	static char yes[] = "true", no[] = "off", busy[] = "Error CS_ERR_TRY_AGAIN", list[200];
 	static struct config config;
+	bool reloads = strcmp(argv[0], "corosync-cfgtool") == 0;
 
 	change_output = node.maintenance ? yes : no;
 	if (strcmp(argv[0], "corosync-quorumtool") == 0 && strcmp(argv[1], "-l") == 0) {
@@ -136,7 +138,11 @@ bool __wrap_change_run(const char *const argv[], bool report)
 	}
 	if (strcmp(argv[0], "corosync-quorumtool") == 0)
 		return arb->quorate = is_quorate();
-	if (!report)
+	if (reloads && node.now_ms < node.synchronises_until_ms) {
+		change_output = busy;
+		return false;
+	}
+	if (!report && !reloads)
 		return strcmp(argv[2], "--name") != 0 || node.mark;
 	if (!change())
 		return false;
@@ -144,7 +150,7 @@ bool __wrap_change_run(const char *const argv[], bool report)
 		*(strcmp(argv[2], "maintenance-mode") == 0
 			  ? &node.maintenance
 			  : &node.mark) = strcmp(argv[3], "--update") == 0;
-	if (strcmp(argv[0], "corosync-cfgtool") == 0) {
+	if (reloads) {
 		memcpy(node.loaded, node.file, TEXT_SIZE);
 		conf_begin(&parsed, node.loaded);
 		ctl_validate(&parsed.items, &config);
@@ -266,6 +272,17 @@ static void the_way_back_keeps_what_was_changed_meanwhile(void **state)
 	assert_int_equal(alone("--undo"), COMMAND_DONE);
 	assert_true(has(node.loaded, "totem.token", "4000") && node.maintenance);
 	assert_null(strstr(node.loaded, "votes"));
+}
+
+static void a_reload_waits_for_the_end_of_a_synchronisation(void **state)
+{
+	(void)state;
+	node.synchronises_until_ms = UINT64_MAX;
+	assert_int_equal(alone("--others-are-off"), COMMAND_FAILED);
+	assert_string_equal(node.loaded, usual);
+	node.synchronises_until_ms = node.now_ms + 30000;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_true(is_alone());
 }
 
 static void give_the_vote(void)
@@ -518,6 +535,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(it_refuses_while_another_node_is_seen, start),
 		cmocka_unit_test_setup(the_way_back_keeps_what_was_changed_meanwhile, start),
+		cmocka_unit_test_setup(a_reload_waits_for_the_end_of_a_synchronisation, start),
 		cmocka_unit_test_setup(one_member_of_a_partition_takes_the_votes_that_it_lacks,
 				       start),
 		cmocka_unit_test_setup(the_way_back_counts_votes_and_not_members, start),
