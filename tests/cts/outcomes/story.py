@@ -383,7 +383,9 @@ def generate(seed: int) -> Story:
         return replace(story, beyond_repair=True)
     dice = Dice(f"commands {seed}")
     if may_need_last_resort(story):
-        return put_last(story, Event(dice.one(list(WITH_A_NODE_DOWN))), dice.one([12, 20]))
+        # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
+        kinds = ["replace-off"] if story.setting or story.standby else list(WITH_A_NODE_DOWN)
+        return put_last(story, Event(dice.one(kinds)), dice.one([12, 20]))
     if has_a_node_down(story) and dice.chance(35):
         # The others have quorum, so `alone` would have nothing to do.
         return put_last(story, Event("replace-off"), dice.one([12, 20]))
