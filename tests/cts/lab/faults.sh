@@ -156,7 +156,7 @@ lab_status()
 	local qarbctl
 	qarbctl=$(lab_program "$1" qarbctl)
 	# An earlier release lacks the option, and never asks Pacemaker.
-	if [[ $("$qarbctl" status --help) == *--quick* ]]; then
+	if [[ $(lab_in "$1" "$qarbctl" status --help) == *--quick* ]]; then
 		lab_in "$1" "$qarbctl" status --quick --output-as=json
 	else
 		lab_in "$1" "$qarbctl" status --output-as=json
