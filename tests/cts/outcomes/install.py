@@ -117,7 +117,9 @@ def quorum_lines(c: Cluster) -> str:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
     # The manual of corosync-qdevice recommends ffsplit only for an even number of nodes.
     ffsplit = c.story.count % 2 == 0 or c.story.begins_by_setting("algorithm=ffsplit")
-    return section("device", "model: net", "votes: 1" if ffsplit else "", section(
+    # Corosync derives the votes for lms only if each node has one.
+    votes = 1 if ffsplit else c.story.votes(c.story.nodes) - 1
+    return section("device", "model: net", f"votes: {votes}", section(
         "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}"))
 
 
