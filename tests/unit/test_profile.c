@@ -164,7 +164,7 @@ static void mistakes_are_refused(void **state)
 	refused(timing("--profile="), COMMAND_USAGE, "must be one of");
 	refused(timing("--profile=fast-patient", "--token=30000"), COMMAND_UNSAFE, "too short");
 	refused(call(setup_main, "setup", "--profile=fast", "--undo", NULL), COMMAND_USAGE,
-		"either");
+		"--undo takes no --profile");
 	write_conf(PATIENT(""));
 	refused(timing("--token=30000"), COMMAND_UNSAFE, "too short");
 	write_conf(CLUSTER("", "   poll_ahead: off\n"));
