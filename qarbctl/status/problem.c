@@ -85,6 +85,16 @@ static void make_run(char *to, size_t size, const struct problem *p)
 	}
 }
 
+/* If quorum is ignored, a node that starts behind a cut fences the node that serves. It has the
+ * property in its own copy of the CIB, so deleting it here beforehand would not help. */
+static const char *caution_before_a_start(const struct health *h)
+{
+	if (!h->s->pacemaker.quorum_ignored)
+		return "";
+	return "first repair any fault of the cluster network, because Pacemaker ignores quorum; "
+	       "then ";
+}
+
 static void make_texts(const struct health *h, struct problem *p, const struct problem_facts *f)
 {
 	const struct health_node *node = f->node != NULL ? f->node : h->this_node;
@@ -100,6 +110,7 @@ static void make_texts(const struct health *h, struct problem *p, const struct p
 		{ "{value}", f->value },
 		{ "{left}", status_time(f->left_ms) },
 		{ "{run}", run },
+		{ "{caution}", caution_before_a_start(h) },
 		{ NULL, NULL },
 	};
 	const char *more = "";

@@ -289,6 +289,25 @@ static void with_quorum_ignored_no_winner_is_named(void **state)
 	free(l);
 }
 
+/* The missing node has the property in its own copy of the CIB, so deleting it here is no cure. */
+static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_string_equal(health_judge(&shown)->advice, "boot node2 and start the cluster on it");
+	shown.status.pacemaker.quorum_ignored = true;
+	assert_string_equal(health_judge(&shown)->advice,
+			    "first repair any fault of the cluster network, because Pacemaker "
+			    "ignores quorum; then boot node2 and start the cluster on it");
+	free(l);
+}
+
 static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
 {
 	cluster_ask(l, 0, 0);
@@ -508,6 +527,7 @@ int main(void)
 		cmocka_unit_test(the_wait_after_a_failed_write_is_no_silent_disk),
 		cmocka_unit_test(the_grace_after_a_shared_outage_has_its_countdown),
 		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
+		cmocka_unit_test(with_quorum_ignored_the_network_comes_before_a_start),
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
 		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
 		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),

@@ -20,6 +20,7 @@ PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
 START_SECONDS = 15  # for a node that was started to be noticed
 LASTING_SECONDS = 10  # what "if this lasts" means
 MOST_STEPS = 7
+CAUTION = r"^first repair any fault of the cluster network, .*?; then "
 
 
 class DeadEnd(Exception):
@@ -41,6 +42,7 @@ class Admin:
         # The first row whose words are in the advice says what to do. An action returns whether there was
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
+            (CAUTION, self.repair_network_first),
             (r"^wait for \d", self.wait_out),
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
@@ -127,11 +129,8 @@ class Admin:
 
     def follow(self, health: Health) -> None:
         self.note(f"health on node{self.desk} says: {health.problem}; do: {health.advice}")
-        action = next((a for words, a in self.actions if re.search(words, health.advice)), None)
-        if action is None:
-            raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
         desk, self.refusal = self.desk, ""
-        if action(health):
+        if self.act(health):
             self.steps.append(health.advice)
         elif self.desk == desk and self.idle == health.advice:
             raise DeadEnd(f"no-effect: \"{health.advice}\" is advised again, and leads to nothing")
@@ -141,6 +140,12 @@ class Admin:
             raise DeadEnd(f"refused: health advises \"{health.advice}\", and the command says: {self.refusal}")
         if not wait(PATIENCE_SECONDS, lambda: gist(self.ask()) != gist(health) or self.desk != desk, 1):
             raise DeadEnd(f"no-effect: \"{health.advice}\" does not cure \"{health.problem}\"")
+
+    def act(self, health: Health) -> bool:
+        action = next((a for words, a in self.actions if re.search(words, health.advice)), None)
+        if action is None:
+            raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
+        return action(health)
 
     def named_nodes(self, text: str) -> list[int]:
         return sorted({int(number) for number in re.findall(r"\bnode(\d)\b", text)})
@@ -175,6 +180,12 @@ class Admin:
         for event in events:
             self.world.end(event)
         return bool(events)
+
+    def repair_network_first(self, health: Health) -> bool:
+        repaired = self.repair(*CUTS)
+        rest = Health(health.text)
+        rest.advice = re.sub(CAUTION, "", health.advice)
+        return self.act(rest) or repaired
 
     def repair_path(self, health: Health) -> bool:
         if self.repair("arbiter-path", "cable", "switch"):
@@ -224,7 +235,7 @@ class Admin:
         nodes = [n for n in nodes if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
         self.world.start(*nodes)
         # A node that is cut off from everything looks dead. Whoever has just started it reads on there.
-        if nodes and not self.changes_within(START_SECONDS, health):
+        if nodes and not self.changes_within(START_SECONDS, Health(health.text)):
             self.desk = nodes[0]
         return bool(nodes)
 
