@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "config/confile.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/status/health.h"
+#include "qarbctl/status/healthfile.h"
 #include "sys/child.h"
 
 enum { TAKER_WAIT_MS = 1000 };
@@ -29,17 +29,6 @@ static const struct health_node *holder_of_votes(const struct health *h)
 		if (2 * s->node[i].votes > total)
 			return &h->node[i];
 	return NULL;
-}
-
-static bool read_config(struct config *c)
-{
-	static struct config_problems ignored;
-	static struct config_items items;
-	char error[CONFIG_LINE_SIZE];
-
-	ignored.count = ignored.votes = 0;
-	return confile_read(CTL_CONFIG, &items, error, sizeof(error)) == RC_OK &&
-	       config_parse(&items, c, &ignored) == RC_OK;
 }
 
 static bool has_shifted_votes(const struct config *usual, const struct members *members,
@@ -74,17 +63,16 @@ static bool runs_alone(const struct health *h, const struct config *usual,
 
 static void check_other_nodes(struct health *h)
 {
-	static struct config usual;
 	uint64_t differing = 0;
 
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if (h->node[i].peer->live && h->node[i].peer->config_hash != h->s->arb.policy.hash)
 			differing |= slot_bit(i);
 	differing &= ~h->self;
-	if (differing == 0 || !read_config(&usual))
+	if (differing == 0 || health_file()->config == NULL)
 		return;
 	FOR_EACH_SLOT (i, differing) {
-		if (runs_alone(h, &usual, &h->node[i]))
+		if (runs_alone(h, health_file()->config, &h->node[i]))
 			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
 	}
 }
@@ -114,16 +102,16 @@ void detect_change(struct health *h)
 void detect_taker(struct health *h)
 {
 	static const char *const argv[] = { VOTES_LIST_COMMAND, NULL };
-	static struct config usual;
 	const struct child_options options = { .drop_stderr = true, .timeout_ms = TAKER_WAIT_MS };
 	char *list = NULL;
 	uint32_t taker = 0;
 
-	if (status_current(h->s) || (h->members & ~h->self) == 0 || health_has(h, PROBLEM_ALONE) ||
-	    !read_config(&usual))
+	if (status_current(h->s) || health_has(h, PROBLEM_ALONE))
+		return; /* detect_change() has seen what there is to see */
+	if ((h->members & ~h->self) == 0 || health_file()->config == NULL)
 		return;
 	if (child_run(argv, &options, &list) >= 0)
-		taker = votes_parse_taker(list, &usual, h->s->arb.node_id);
+		taker = votes_parse_taker(list, health_file()->config, h->s->arb.node_id);
 	free(list);
 	FOR_EACH_SLOT (i, h->members) {
 		if (h->node[i].node_id == taker)

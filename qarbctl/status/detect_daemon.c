@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds out why qarbd gives no status, from corosync.conf and from corosync. */
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
-#include "config/confile.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/health.h"
+#include "qarbctl/status/healthfile.h"
 
 #define PACEMAKER_PROGRAM "/usr/sbin/pacemakerd"
 
@@ -24,22 +23,12 @@ static bool corosync_runs(void)
 /* returns: whether a problem was raised. A file that may not be read gives none. */
 static bool check_file(struct health *h)
 {
-	static struct config_problems problems;
-	static struct config_items items;
-	static struct config config;
-	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
-	const char *model = config_find(&items, "quorum.device.model");
+	const struct health_file *file = health_file();
 
-	problems.count = problems.votes = 0;
-	if (rc == RC_SYNTAX)
-		PROBLEM_RAISE(h, CONFIG_INVALID, .detail = error);
-	else if (rc != RC_OK)
-		return false;
-	else if (model == NULL || strcmp(model, "qarb") != 0)
+	if (file->error != NULL)
+		PROBLEM_RAISE(h, CONFIG_INVALID, .detail = file->error);
+	else if (file->items != NULL && !file->has_qarb)
 		PROBLEM_RAISE(h, NO_ARBITER, 0);
-	else if (config_parse(&items, &config, &problems) != RC_OK && !config_only_votes(&problems))
-		PROBLEM_RAISE(h, CONFIG_INVALID, .detail = problems.line[0]);
 	else
 		return false;
 	return true;
@@ -53,15 +42,14 @@ struct others {
 /* During a change the file may be one that qarbd would refuse, so only the node list is read. */
 static struct others ask_about_others(void)
 {
-	static struct config_items items;
-	char error[CONFIG_LINE_SIZE];
+	const struct config_items *items = health_file()->items;
 	struct others o = { .missing = "" };
 
-	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+	if (items == NULL)
 		return o;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const char *text = config_find(&items, status_text("nodelist.node.%u.nodeid", i));
-		const char *name = config_find(&items, status_text("nodelist.node.%u.name", i));
+		const char *text = config_find(items, status_text("nodelist.node.%u.nodeid", i));
+		const char *name = config_find(items, status_text("nodelist.node.%u.name", i));
 		uint32_t id = text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
 		struct disk_ring ring;
 

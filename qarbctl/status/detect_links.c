@@ -1,25 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the links of corosync from this node to other members that are down. */
-#include "config/confile.h"
-#include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/links.h"
 #include "qarbctl/status/health.h"
+#include "qarbctl/status/healthfile.h"
 
 /* With only one link, the membership shows that it is down. But in a ring of four or more, the
  * token need not pass between each two members. */
 static bool can_hide_dead_link(const struct health *h)
 {
-	static struct config_items items;
-	char error[CONFIG_LINE_SIZE];
+	const struct config_items *items = health_file()->items;
 	uint32_t members = h->s->arb.view.members.count;
 
 	if (members < 2)
 		return false;
-	if (members > 3 || confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+	if (members > 3 || items == NULL)
 		return true;
 	/* Corosync demands that all nodes have the same links. */
 	for (uint32_t link = 1; link < LINKS_MAX; link++)
-		if (config_find(&items, status_text("nodelist.node.0.ring%u_addr", link)) != NULL)
+		if (config_find(items, status_text("nodelist.node.0.ring%u_addr", link)) != NULL)
 			return true;
 	return false;
 }

@@ -1,32 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what is wrong on this node although qarbd works: a corosync.conf that qarbd would refuse,
  * and a Pacemaker without the fence bridge. */
-#include <string.h>
-
 #include "client/peer.h"
-#include "config/confile.h"
-#include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/health.h"
+#include "qarbctl/status/healthfile.h"
 
 #define FENCER_IPC_NAME "stonith-ng"
-
-static void check_file(struct health *h)
-{
-	static struct config_problems problems;
-	static struct config_items items;
-	static struct config config;
-	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
-	const char *model = rc == RC_OK ? config_find(&items, "quorum.device.model") : NULL;
-
-	problems.count = problems.votes = 0;
-	if (rc == RC_SYNTAX)
-		PROBLEM_RAISE(h, FILE_INVALID, .detail = error);
-	if (model == NULL || strcmp(model, "qarb") != 0)
-		return;
-	if (config_parse(&items, &config, &problems) != RC_OK && !config_only_votes(&problems))
-		PROBLEM_RAISE(h, FILE_INVALID, .detail = problems.line[0]);
-}
 
 static void check_bridge(struct health *h)
 {
@@ -41,7 +20,7 @@ static void check_bridge(struct health *h)
 
 void detect_local(struct health *h)
 {
-	if (!health_has(h, PROBLEM_CONFIG_REFUSED))
-		check_file(h);
+	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != NULL)
+		PROBLEM_RAISE(h, FILE_INVALID, .detail = health_file()->error);
 	check_bridge(h);
 }

@@ -2,20 +2,18 @@
 /* Finds an option that corosync.conf no longer has, but that votequorum keeps until it restarts. */
 #include <string.h>
 
-#include "config/confile.h"
-#include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/health.h"
+#include "qarbctl/status/healthfile.h"
 
 static bool file_lacks_wait_for_all(void)
 {
-	static struct config_items items;
-	char error[CONFIG_LINE_SIZE];
+	const struct config_items *items = health_file()->items;
 	const char *value;
 
-	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+	if (items == NULL)
 		return false;
-	value = config_find(&items, "quorum.wait_for_all");
+	value = config_find(items, "quorum.wait_for_all");
 	return value == NULL || strcmp(value, "0") == 0;
 }
 

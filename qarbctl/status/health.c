@@ -2,6 +2,8 @@
 /* Judges a cluster: who reaches which arbiter, what it would survive, and what to do first. */
 #include "qarbctl/status/health.h"
 
+#include "qarbctl/status/healthfile.h"
+
 const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-quorum" };
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };
 
@@ -209,6 +211,7 @@ static bool explains_lost_quorum(void)
 
 const struct health *health_judge(const struct ipc_response *r)
 {
+	health_file_forget();
 	*h = (struct health){ .r = r, .s = &r->status, .problem = "", .advice = "" };
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		if (h->s->disk[k].storage != STORAGE_WORKS && !h->s->arb.disk[k].idle)
@@ -243,6 +246,7 @@ const struct health *health_without_status(const struct ctl_reply *reply)
 {
 	static struct ipc_response nothing;
 
+	health_file_forget();
 	*h = (struct health){ .r = &nothing, .s = &nothing.status, .exposed = true };
 	detect_no_status(h, reply);
 	(void)conclude();

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Reads and judges this node's corosync.conf for the detectors. */
+#include "qarbctl/status/healthfile.h"
+
+#include <string.h>
+
+#include "qarbctl/shared/ctl.h"
+
+static bool is_read;
+
+static struct health_file read_file(void)
+{
+	static struct config_problems problems;
+	static struct config_items items;
+	static struct config config;
+	static char error[CONFIG_LINE_SIZE];
+	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
+	struct health_file file = { .items = &items };
+	const char *model;
+
+	/* That this user may not read the file is no fault of the file. */
+	if (rc != RC_OK)
+		return (struct health_file){ .error = rc == RC_SYNTAX ? error : NULL };
+	model = config_find(&items, "quorum.device.model");
+	file.has_qarb = model != NULL && strcmp(model, "qarb") == 0;
+	problems.count = problems.votes = 0;
+	if (config_parse(&items, &config, &problems) == RC_OK)
+		file.config = &config;
+	else if (file.has_qarb && !config_only_votes(&problems))
+		file.error = problems.line[0];
+	return file;
+}
+
+const struct health_file *health_file(void)
+{
+	static struct health_file file;
+
+	if (!is_read)
+		file = read_file();
+	is_read = true;
+	return &file;
+}
+
+void health_file_forget(void)
+{
+	is_read = false;
+}

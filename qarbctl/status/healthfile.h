@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* This node's corosync.conf. It is read at most once for a verdict, so all detectors see the same
+ * file. */
+#ifndef QARBCTL_STATUS_HEALTHFILE_H
+#define QARBCTL_STATUS_HEALTHFILE_H
+
+#include "config/confile.h"
+
+struct health_file {
+	const struct config_items *items; /* NULL if it cannot be read, or has a syntax error */
+	const struct config *config;	  /* NULL unless qarbd finds no fault in it */
+	bool has_qarb;			  /* qarb is its quorum device */
+	const char *error;		  /* why qarbd would refuse it, or NULL */
+};
+
+/* returns: the file, which is valid until the next health_file_forget(). */
+const struct health_file *health_file(void);
+void health_file_forget(void);
+
+#endif
