@@ -28,6 +28,7 @@ wal_retrieve_retry_interval = 1s
 log_min_messages = fatal
 include '../node.conf'
 """
+UNTIL_ALL_HAVE_JOINED = {"startup-fencing": "false", "stop-all-resources": "true"}
 # sbd gets no watchdog device. It ends its own machine with reboot(2), and the machine is a pid namespace.
 SBD_SETTINGS = """
 SBD_WATCHDOG_DEV=/dev/null
@@ -168,6 +169,7 @@ def cib(c: Cluster) -> bytes:
         score = "1001" if n == story.primary else "-1000" if n == story.broken else "1000"
         add_pairs(element, "instance_attributes", f"node{n}",
                   {"standby": "on"} if n == story.standby else {"master-pg": score})
+    add_pairs(properties, "cluster_property_set", "lab", UNTIL_ALL_HAVE_JOINED)
     # Pacemaker must not slow down because of the load of other test clusters.
     add_pairs(properties, "cluster_property_set", "lab", {"transition-delay": "100ms", "load-threshold": "5000%"})
     return bytes(ET.tostring(root))
@@ -235,6 +237,23 @@ def is_ready(c: Cluster, users: Users) -> bool:
             and all(r.get("role") == "Started" for r in state.findall("resources/resource")))
 
 
+def await_joined(c: Cluster, count: int) -> None:
+    query = [*c.inside(c.story.desk), "cibadmin", "--query", "--scope", "status"]
+    if not wait(60, lambda: c.execute(query)[1].count('join="member"') == count, 0.5):
+        raise Broken("the nodes do not join the DC")
+
+
+def start_pacemaker(c: Cluster) -> None:
+    """It matters which node is the DC when only some nodes have the vote. So the story chooses it, for both runs."""
+    dc = c.story.desk
+    for nodes in ([dc], c.story.nodes):
+        for node in nodes:
+            c.must(node, "systemctl", "start", "pacemaker")
+        await_joined(c, len(nodes))
+    for name in UNTIL_ALL_HAVE_JOINED:
+        c.must(dc, "crm_attribute", "--name", name, "--delete")
+
+
 def install(c: Cluster, users: Users) -> str:
     """Returns the profile that is in force."""
     story = c.story
@@ -262,7 +281,7 @@ def install(c: Cluster, users: Users) -> str:
         list(pool.map(lambda node: c.must(node, "systemctl", "start", "corosync"), story.nodes))
         if not wait(30, lambda: c.run(1, "corosync-quorumtool", "-l")[1].count(" node") == story.count, 0.5):
             raise Broken("the nodes do not find each other")
-        list(pool.map(lambda node: c.must(node, "systemctl", "start", "pacemaker"), story.nodes))
+    start_pacemaker(c)
     # Meanwhile Pacemaker starts the database.
     profile = story.profile if c.control else run_setup(c)
     if not wait(90, lambda: is_ready(c, users), 1):

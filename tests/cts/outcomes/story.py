@@ -91,7 +91,7 @@ class Story:
     heavy: int = 0  # the node that has two votes
     setting: str = ""  # a key of PROPERTIES
     autostart: bool = False  # corosync and the quorum device start at boot
-    desk: int = 1  # the node on which the administrator prefers to work
+    desk: int = 1  # the node on which the administrator prefers to work, and Pacemaker's first DC
     events: list[Event] = field(default_factory=list)
     sbd: bool = False  # the nodes have no fence device, but sbd without a disk
     beyond_repair: bool = False  # what has failed cannot be repaired until the last resort has been tried
@@ -155,7 +155,7 @@ class Story:
     def describe_cluster(self) -> list[str]:
         arbiters = ", ".join(self.arbiter_name(k) for k in range(len(self.arbiters)))
         lines = [f"The cluster has {self.count} nodes, the profile {self.profile}, and as arbiters: {arbiters}",
-                 NETWORKS[self.networks], f"The primary is on node{self.primary}"]
+                 NETWORKS[self.networks], f"The primary is on node{self.primary}, and the DC on node{self.desk}"]
         lines += [f"Small services on node{n}: {self.small.count(n)}" for n in sorted(set(self.small))]
         optional = [(self.router, "The nodes have a default router"),
                     (self.broken, f"The replica on node{self.broken} is broken"),
