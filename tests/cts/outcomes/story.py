@@ -142,11 +142,19 @@ class Story:
         """The nodes that no fence device can start again."""
         return self.missing() if self.beyond_repair or any(map(self.has, WITH_A_NODE_DOWN)) else []
 
+    def falls_apart_in_steps(self) -> bool:
+        """A lasting split takes the primary from the other nodes, and these are split a few seconds later."""
+        first, last = self.faults()[0], self.faults()[-1]
+        return (first.kind == last.kind == "split" and first.nodes == [self.primary] and not first.seconds
+                and last.nodes != first.nodes and last.after < 10 and self.count > 2)
+
     def tags(self) -> set[str]:
         """The words by which the tables of costs and of expected failures select stories."""
         tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
         tags |= {self.profile, f"{self.count}-nodes", f"networks:{self.networks}", self.setting, *self.arbiters}
-        tags |= {f"{a.kind}:twice" for a, b in zip(self.events, self.events[1:]) if a.kind == b.kind}
+        tags |= {f"{e.kind}:over-22-s" for e in self.events if not 0 < e.seconds <= 22}
+        if self.falls_apart_in_steps():
+            tags.add("primary-is-split-off-first")
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
             tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
