@@ -30,6 +30,16 @@ struct nodelist {
 	uint32_t votes[NODES_MAX];
 };
 
+/* returns: the index of a node, or nodes->count if it is not listed. */
+static inline uint32_t nodelist_find(const struct nodelist *nodes, uint32_t node_id)
+{
+	uint32_t i = 0;
+
+	while (i < nodes->count && nodes->node_id[i] != node_id)
+		i++;
+	return i;
+}
+
 /* The part of the configuration that the core needs. */
 struct policy {
 #define POLICY(type, member, ...) __typeof__(type) member;

@@ -45,10 +45,7 @@ bool job_lowers_quorum(const struct job *job)
 
 static bool job_file_has(const struct node_file *file, uint32_t node_id)
 {
-	for (uint32_t n = 0; n < file->cluster.nodes.count; n++)
-		if (file->cluster.nodes.node_id[n] == node_id)
-			return true;
-	return false;
+	return nodelist_find(&file->cluster.nodes, node_id) < file->cluster.nodes.count;
 }
 
 static struct members job_only_in(const struct node_file *file, const struct node_file *other)

@@ -171,11 +171,9 @@ const char *node_address(const struct conf *f, uint32_t id)
 const char *node_name(const struct node_file *f, uint32_t id)
 {
 	const struct config *c = &f->cluster;
-	uint32_t n = 0;
+	uint32_t n = nodelist_find(&c->nodes, id);
 
-	while (n + 1 < c->nodes.count && c->nodes.node_id[n] != id)
-		n++;
-	return c->node_name[n];
+	return n < c->nodes.count ? c->node_name[n] : status_text("node %u", id);
 }
 
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)

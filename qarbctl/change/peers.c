@@ -31,10 +31,9 @@ static const struct config *awaited;
 
 static uint64_t bit_of(uint32_t node_id)
 {
-	for (uint32_t i = 0; i < nodelist->count; i++)
-		if (nodelist->node_id[i] == node_id)
-			return 1ULL << i;
-	return 0;
+	uint32_t i = nodelist_find(nodelist, node_id);
+
+	return i < nodelist->count ? 1ULL << i : 0;
 }
 
 static void deliver(cpg_handle_t h, const struct cpg_name *group, uint32_t node_id, uint32_t pid,

@@ -5,10 +5,9 @@
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
+#include "qarbctl/shared/links.h"
 
 #define RESIZE_HOST LETTERS_AND_DIGITS "._-"
-
-enum { RESIZE_LINKS_MAX = 8 };
 
 static const char resize_help[] =
 	"Usage: qarbctl node add [OPTION]... NAME [ADDRESS]...\n"
@@ -43,7 +42,7 @@ static const char *resize_link_key(const struct conf *f, uint32_t node_id, uint3
 
 static bool resize_has_address(const struct conf *f, uint32_t node_id, const char *address)
 {
-	for (uint32_t link = 0; link < RESIZE_LINKS_MAX; link++) {
+	for (uint32_t link = 0; link < LINKS_MAX; link++) {
 		const char *own = config_find(&f->items, resize_link_key(f, node_id, link));
 
 		if (own != NULL && strcmp(own, address) == 0)
@@ -65,11 +64,11 @@ static void resize_check_address(const struct conf *f, const struct config *clus
 
 /* out: links, the numbers of those that the cluster uses.  returns: how many there are. */
 static uint32_t resize_find_links(const struct conf *f, const struct config *cluster,
-				  uint32_t links[RESIZE_LINKS_MAX])
+				  uint32_t links[LINKS_MAX])
 {
 	uint32_t count = 0;
 
-	for (uint32_t link = 0; link < RESIZE_LINKS_MAX; link++)
+	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (config_find(&f->items, resize_link_key(f, cluster->nodes.node_id[0], link)))
 			links[count++] = link;
 	return count;
@@ -102,7 +101,7 @@ static void resize_require_same(const struct conf *f, const struct config *clust
 /* returns: whether the file was edited. */
 static bool resize_add(struct conf *f, const struct config *cluster, const struct resize_node *node)
 {
-	uint32_t links[RESIZE_LINKS_MAX], link_count = resize_find_links(f, cluster, links);
+	uint32_t links[LINKS_MAX], link_count = resize_find_links(f, cluster, links);
 	uint32_t n = resize_find(cluster, node->name), id = resize_free_id(&cluster->nodes);
 
 	if (node->address_count != link_count)
@@ -181,9 +180,8 @@ int node_main(int argc, char **argv)
 		CHANGE_OPTIONS(o),
 		{ 0 },
 	};
-	const struct command_line line = {
-		"node", resize_help, options, 2, 2 + RESIZE_LINKS_MAX, "add NAME or remove NAME"
-	};
+	const struct command_line line = { "node", resize_help,	  options,
+					   2,	   2 + LINKS_MAX, "add NAME or remove NAME" };
 	struct resize_node node;
 
 	ctl_parse(&line, &argc, &argv);

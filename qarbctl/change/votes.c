@@ -11,10 +11,9 @@
 
 static uint32_t votes_of_node(const struct config *c, uint32_t node_id)
 {
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		if (c->nodes.node_id[i] == node_id)
-			return c->nodes.votes[i];
-	return 0;
+	uint32_t i = nodelist_find(&c->nodes, node_id);
+
+	return i < c->nodes.count ? c->nodes.votes[i] : 0;
 }
 
 static uint32_t votes_of_nodes(const struct config *c, const struct members *nodes)
@@ -50,10 +49,10 @@ static void votes_set(struct conf *f, uint32_t node_id, uint32_t votes)
 static void votes_shift_from_device(struct config *c, uint32_t self)
 {
 	uint32_t total = config_total_votes(c);
+	uint32_t i = nodelist_find(&c->nodes, self);
 
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		if (c->nodes.node_id[i] == self)
-			c->nodes.votes[i] = c->nodes.votes[i] != 0 ? total : total + 1;
+	if (i < c->nodes.count)
+		c->nodes.votes[i] = c->nodes.votes[i] != 0 ? total : total + 1;
 	c->device_votes = 0;
 	c->policy.cold_start = COLD_START_ANY;
 }
