@@ -134,6 +134,7 @@ def corosync_conf(c: Cluster) -> str:
                 "token: 1000" if c.control and story.profile != "default" else ""),
         section("nodelist", *nodes),
         section("quorum", "provider: corosync_votequorum", quorum_lines(c)),
+        section("system", "sched_rr: no"),  # systemctl gives it its priority
         section("logging", "to_stderr: no", "to_syslog: yes"), ""])
 
 
