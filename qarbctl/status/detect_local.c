@@ -1,11 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what is wrong on this node although qarbd works: a corosync.conf that qarbd would refuse,
- * and a Pacemaker without the fence bridge. */
+ * a Pacemaker without the fence bridge, and a qarbd that would not start at the next boot. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "client/peer.h"
 #include "qarbctl/status/health.h"
 #include "qarbctl/status/healthfile.h"
+#include "sys/child.h"
 
 #define FENCER_IPC_NAME "stonith-ng"
+
+enum { SYSTEMD_WAIT_MS = 1000 };
 
 static void check_bridge(struct health *h)
 {
@@ -18,9 +24,27 @@ static void check_bridge(struct health *h)
 		PROBLEM_RAISE(h, NO_BRIDGE, .node = h->this_node);
 }
 
+/* A disabled qarbd is still started by the stand-in for corosync-qdevice, so `systemctl is-enabled`
+ * would be the wrong question. */
+static void check_unit(struct health *h)
+{
+	static const char *const argv[] = { "systemctl", "show",
+					    "--property=LoadState,WantedBy,RequiredBy", "qarbd",
+					    NULL };
+	const struct child_options options = { .drop_stderr = true, .timeout_ms = SYSTEMD_WAIT_MS };
+	char *unit = NULL;
+
+	if (child_run(argv, &options, &unit) == 0 && strstr(unit, "LoadState=loaded\n") != NULL &&
+	    strstr(unit, "WantedBy=\n") != NULL && strstr(unit, "RequiredBy=\n") != NULL)
+		PROBLEM_RAISE(h, NOT_ENABLED, .node = h->this_node);
+	free(unit);
+}
+
 void detect_local(struct health *h)
 {
 	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != NULL)
 		PROBLEM_RAISE(h, FILE_INVALID, .detail = health_file()->error);
 	check_bridge(h);
+	if (h->verdict == HEALTH_HEALTHY)
+		check_unit(h);
 }

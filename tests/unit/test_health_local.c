@@ -3,6 +3,7 @@
 #include "client/peer.h"
 #include "fixture_health.h"
 #include "qarbctl/status/health.h"
+#include "sys/child.h"
 
 #define WITH(line)                                                                                 \
 	"totem {\n cluster_name: web\n}\nquorum {\n provider: corosync_votequorum\n device {\n"    \
@@ -18,6 +19,18 @@ enum rc __wrap_peer_find(const char *name, int32_t *pid)
 	assert_string_equal(name, "stonith-ng");
 	*pid = 0;
 	return fencer;
+}
+
+static const char *unit = "";
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	assert_string_equal(argv[0], "systemctl");
+	assert_in_range(o->timeout_ms, 1, 1000);
+	*output = strdup(unit);
+	return unit[0] != 0 ? 0 : 1;
 }
 
 void __wrap_detect_links(struct health *h);
@@ -71,11 +84,33 @@ static void the_bridge_is_missed_only_where_it_has_work(void **state)
 	assert_int_equal(health_examine(&shown)->problem_count, 0);
 }
 
+static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
+{
+	static const char *const started[] = {
+		"RequiredBy=\nWantedBy=corosync.service\nLoadState=loaded\n",
+		"RequiredBy=\nWantedBy=corosync-qdevice.service\nLoadState=loaded\n",
+		"RequiredBy=own.service\nWantedBy=\nLoadState=loaded\n",
+		"RequiredBy=\nWantedBy=\nLoadState=not-found\n",
+		"", /* no systemd */
+	};
+
+	(void)state;
+	ask_without_bridge();
+	fencer = RC_NOTFOUND;
+	unit = "RequiredBy=\nWantedBy=\nLoadState=loaded\n";
+	assert_only(PROBLEM_NOT_ENABLED, "node1");
+	for (size_t i = 0; i < ARRAY_SIZE(started); i++) {
+		unit = started[i];
+		assert_int_equal(health_examine(&shown)->problem_count, 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_file_that_the_next_start_would_refuse_is_a_risk),
 		cmocka_unit_test(the_bridge_is_missed_only_where_it_has_work),
+		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
