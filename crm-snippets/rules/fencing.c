@@ -10,6 +10,7 @@
 /* How one node can be fenced. */
 struct fencing {
 	xmlNode **device;    /* the devices that may be able to fence it */
+	xmlNode *stopped;    /* a device that could do so if it were not stopped, or NULL */
 	xmlNode **level;     /* its topology levels; if there are any, only their devices count */
 	size_t qarb_devices; /* how many of the devices use fence_qarb */
 };
@@ -58,10 +59,7 @@ static bool device_may_fence(const struct cluster_config *cfg, const xmlNode *de
 	const char *list = cluster_parameter(cfg, device, "pcmk_host_list", NULL);
 	const char *map = cluster_parameter(cfg, device, "pcmk_host_map", NULL);
 	const char *check = cluster_parameter(cfg, device, "pcmk_host_check", NULL);
-	const char *role = cluster_meta(cfg, device, "target-role", NULL);
 
-	if (cibvalue_is(role, "Stopped"))
-		return false;
 	/* Without a static list, assume that the device can fence every node. */
 	if (check == NULL ? list == NULL && map == NULL : strcasecmp(check, "static-list") != 0)
 		return check == NULL || cibvalue_is(check, "none") ||
@@ -115,6 +113,10 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 		    !device_may_fence(cfg, device, node) ||
 		    (x.level != NULL && !levels_name(x.level, cibxml_id(device))))
 			continue;
+		if (cibvalue_is(cluster_meta(cfg, device, "target-role", NULL), "Stopped")) {
+			x.stopped = device;
+			continue;
+		}
 		*ARRAY_APPEND(x.device) = device;
 		x.qarb_devices += cluster_agent_has(cfg, device, "type", "fence_qarb");
 	}
@@ -182,8 +184,13 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 			    "never recovered",
 			    x.level != NULL ? "in its fencing levels " : "", n->name);
 		finding_add_ids(out, x.level);
-		finding_remedy(out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
-			       n->name);
+		if (x.stopped != NULL)
+			finding_remedy(out, "start the device %s: its target-role is Stopped",
+				       cibxml_id(x.stopped));
+		else
+			finding_remedy(
+				out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
+				n->name);
 	}
 }
 
