@@ -387,12 +387,13 @@ def generate(seed: int) -> Story:
     story = choose_faults(seed)
     if suits_sbd(story) and Dice(f"sbd {seed}").chance(33):
         return replace(story, sbd=True)
-    if may_need_last_resort(story) and Dice(f"repair {seed}").chance(40):
+    # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
+    may_go_alone = not story.setting and not story.standby
+    if may_need_last_resort(story) and may_go_alone and Dice(f"repair {seed}").chance(40):
         return replace(story, beyond_repair=True)
     dice = Dice(f"commands {seed}")
     if may_need_last_resort(story):
-        # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
-        kinds = ["replace-off"] if story.setting or story.standby else list(WITH_A_NODE_DOWN)
+        kinds = list(WITH_A_NODE_DOWN) if may_go_alone else ["replace-off"]
         return put_last(story, Event(dice.one(kinds)), dice.one([12, 20]))
     if has_a_node_down(story) and dice.chance(35):
         # The others have quorum, so `alone` would have nothing to do.
