@@ -116,8 +116,8 @@ def section(name: str, *lines: str) -> str:
 def quorum_lines(c: Cluster) -> str:
     if not c.control:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
-    # The manual of corosync-qdevice recommends ffsplit only for an even number of nodes.
-    ffsplit = c.story.count % 2 == 0 or c.story.begins_by_setting("algorithm=ffsplit")
+    # corosync-qdevice recommends ffsplit only for an even number of nodes, and refuses it with unequal votes.
+    ffsplit = (c.story.count % 2 == 0 and not c.story.heavy) or c.story.begins_by_setting("algorithm=ffsplit")
     # Corosync derives the votes for lms only if each node has one.
     votes = 1 if ffsplit else c.story.votes(c.story.nodes) - 1
     return section("device", "model: net", f"votes: {votes}", section(
@@ -255,6 +255,10 @@ def start_pacemaker(c: Cluster) -> None:
         c.must(dc, "crm_attribute", "--name", name, "--delete")
 
 
+def device_votes_everywhere(c: Cluster) -> bool:
+    return c.run(1, "corosync-quorumtool", "-s")[1].count(" A,V,") == c.story.count
+
+
 def install(c: Cluster, users: Users) -> str:
     """Returns the profile that is in force."""
     story = c.story
@@ -287,6 +291,8 @@ def install(c: Cluster, users: Users) -> str:
     profile = story.profile if c.control else run_setup(c)
     if not wait(90, lambda: is_ready(c, users), 1):
         raise Broken("the database does not start: " + c.run(story.primary, "crm_mon", "-1rfA")[1])
+    if not wait(30, lambda: device_votes_everywhere(c), 1):
+        raise Broken("the quorum device does not vote on all nodes")
     if story.setting:
         c.must(story.primary, "crm_attribute", "--name", story.setting, "--update", PROPERTIES[story.setting][0])
     return profile
