@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import threading
 import time
+from concurrent import futures
 from pathlib import Path
 
 from admin import Admin, DeadEnd
@@ -68,17 +69,28 @@ class Play:
             return [what for _, where, what in self.c.events() if where == f"node{node}" and "power" in what][-1]
         return not self.c.pid(node) and last_power() == "power on" and not self.c.pid(node)
 
+    def end_due_events(self) -> None:
+        for at, event in sorted(self.endings, key=lambda ending: ending[0]):
+            if at <= self.now():
+                self.endings.remove((at, event))
+                if event in self.world.active:
+                    self.world.end(event)
+                self.changes.append((self.now(), event))
+
     def pass_time(self, until: float) -> None:
         """Meanwhile, end the events whose time is over."""
-        for at, event in sorted(self.endings, key=lambda ending: ending[0]):
-            if at > until:
-                break
+        for at in sorted(at for at, _ in self.endings if at <= until):
             self.sleep(at)
-            self.endings.remove((at, event))
-            if event in self.world.active:
-                self.world.end(event)
-            self.changes.append((self.now(), event))
+            self.end_due_events()
         self.sleep(until)
+
+    def begin(self, event: Event) -> None:
+        """A shutdown can take long, and an earlier fault must not last longer because of that."""
+        with futures.ThreadPoolExecutor(1) as pool:
+            begun = pool.submit(self.world.begin, event)
+            while futures.wait([begun], timeout=0.2).not_done:
+                self.end_due_events()
+            begun.result()
 
     def health_can_know(self) -> bool:
         return not self.endings and all(self.now() - at >= NOTICE_SECONDS.get(e.kind, USUAL_NOTICE_SECONDS)
@@ -106,7 +118,7 @@ class Play:
             if event.kind in COMMANDS:
                 self.command(event)
             else:
-                self.world.begin(event)
+                self.begin(event)
             self.changes.append((self.now(), event))
             if event.seconds:
                 self.endings.append((self.now() + event.seconds, event))

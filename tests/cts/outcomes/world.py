@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable, Iterable
@@ -25,6 +26,7 @@ class World:
     def __init__(self, cluster: Cluster, users: Users) -> None:
         self.c, self.users, self.story = cluster, users, cluster.story
         self.active: list[Event] = []
+        self.updating = threading.Lock()  # one event may end while another begins
         self.cuts: set[Cut] = set()
         self.failed_paths: set[str] = set()
         self.discarded: list[str] = []  # arbiters that were broken when they were replaced
@@ -78,12 +80,13 @@ class World:
             action(event)
 
     def update(self) -> None:
-        cuts = {cut for event in self.active for cut in self.cuts_of(event)}
-        if cuts != self.cuts:
-            self.c.set_cuts(cuts)
-            self.cuts = cuts
-        self.update_paths()
-        self.harms += [(time.monotonic(), n) for n in self.story.nodes if self.is_harmed(n)]
+        with self.updating:
+            cuts = {cut for event in self.active for cut in self.cuts_of(event)}
+            if cuts != self.cuts:
+                self.c.set_cuts(cuts)
+                self.cuts = cuts
+            self.update_paths()
+            self.harms += [(time.monotonic(), n) for n in self.story.nodes if self.is_harmed(n)]
 
     # ---- the network
 
