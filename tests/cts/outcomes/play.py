@@ -22,6 +22,7 @@ NOTICE_SECONDS = {"storage": 60, "fence-device": 10000}
 USUAL_NOTICE_SECONDS = 10
 # The consequences of these events can come late: a lease runs out, or a node is evicted.
 SLOW_EVENTS = ("hang", "arbiter-off", "arbiter-path", "slow", "restore-arbiter", "partial")
+SYNC_SECONDS = 35  # a little more than the sync_timeout of corosync-qdevice
 FENCING_SECONDS = 15
 RECOVERY_SECONDS = 35
 
@@ -125,6 +126,16 @@ class Play:
         self.pass_time(max((at for at, _ in self.endings), default=0))
         self.sleep(max(at + watch_seconds(self.story, e) for at, e in self.changes) + watchdog_seconds(self.c))
 
+    def await_synchronisation(self) -> None:
+        """Corosync waits up to sync_timeout for the quorum device. Until then Pacemaker has not heard of the fault."""
+        def is_waiting(node: int) -> bool:
+            log = (self.c.dir / f"node{node}/log/syslog").read_text(errors="replace")
+            return self.c.runs(node, "corosync") and log.rfind("waiting for quorum device") > log.rfind("Completed")
+
+        if any(map(is_waiting, self.story.nodes)):
+            wait(SYNC_SECONDS, lambda: not any(map(is_waiting, self.story.nodes)), 1)
+            self.sleep(self.now() + USUAL_NOTICE_SECONDS + watchdog_seconds(self.c))
+
     def await_fencing(self) -> None:
         """On a busy machine, Pacemaker may not have done yet what it has decided."""
         def is_due(node: int) -> bool:
@@ -150,6 +161,7 @@ class Play:
             outcome.health_first = self.admin.ask().text
         self.origin = time.monotonic()
         self.tell()
+        self.await_synchronisation()
         self.await_fencing()
         outcome.serves = self.await_service(RECOVERY_SECONDS)
         outcome.end = self.now()
