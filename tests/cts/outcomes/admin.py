@@ -231,13 +231,17 @@ class Admin:
 
     def start(self, health: Health) -> bool:
         here = [self.desk] if "this node" in health.advice else []
-        nodes = here or self.named_nodes(health.advice) or self.named_nodes(health.problem) or self.story.nodes
-        nodes = [n for n in nodes if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
+        named = here or self.named_nodes(health.advice) or self.named_nodes(health.problem) or self.story.nodes
+        nodes = [n for n in named if not (self.c.runs(n, "pacemaker") and self.c.runs(n, "corosync"))]
+        # A node that is cut off from everything looks dead. Whoever has just started it reads on there, and so does
+        # whoever finds it running.
+        if not nodes:
+            self.desk = named[0]
+            return False
         self.world.start(*nodes)
-        # A node that is cut off from everything looks dead. Whoever has just started it reads on there.
-        if nodes and not self.changes_within(START_SECONDS, Health(health.text)):
+        if not self.changes_within(START_SECONDS, Health(health.text)):
             self.desk = nodes[0]
-        return bool(nodes)
+        return True
 
     def boot_and_type(self, health: Health) -> bool:
         node = self.named_nodes(health.advice)[0]
