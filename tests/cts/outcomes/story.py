@@ -142,19 +142,33 @@ class Story:
         """The nodes that no fence device can start again."""
         return self.missing() if self.beyond_repair or any(map(self.has, WITH_A_NODE_DOWN)) else []
 
-    def falls_apart_in_steps(self) -> bool:
-        """A lasting split takes the primary from the other nodes, and these are split a few seconds later."""
-        first, last = self.faults()[0], self.faults()[-1]
-        return (first.kind == last.kind == "split" and first.nodes == [self.primary] and not first.seconds
-                and last.nodes != first.nodes and last.after < 10 and self.count > 2)
+    def sequence_tags(self) -> set[str]:
+        """The tags that depend on how the second fault follows the first."""
+        if len(self.faults()) < 2:
+            return set()
+        first, last = self.faults()
+        primary, pair = [self.primary], self.count == 2
+        first_lasts = not first.seconds or first.seconds > last.after
+        loses_arbiter = first.kind == "arbiter-off" or (first.kind == "arbiter-path" and first.nodes == primary)
+        loses_peer = last.kind == "stop-all" or (last.kind in ("power", "stop") and last.nodes != primary)
+        found = {
+            "primary-is-split-off-first": (first.kind == last.kind == "split" and first.nodes == primary != last.nodes
+                                           and not first.seconds and last.after < 10 and not pair),
+            "primary-loses-arbiter-and-peer": pair and loses_arbiter and first_lasts and loses_peer,
+            "primary-loses-arbiter-after-split": (pair and first.kind == "split" and not first.seconds
+                                                  and last.kind == "arbiter-path" and last.nodes == primary
+                                                  and not last.seconds),
+            "last-device-is-killed": (pair and first.kind in ("power", "stop")
+                                      and (last.kind, last.what) == ("kill", "the quorum device")),
+        }
+        return {tag for tag, present in found.items() if present}
 
     def tags(self) -> set[str]:
         """The words by which the tables of costs and of expected failures select stories."""
         tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
         tags |= {self.profile, f"{self.count}-nodes", f"networks:{self.networks}", self.setting, *self.arbiters}
         tags |= {f"{e.kind}:over-22-s" for e in self.events if not 0 < e.seconds <= 22}
-        if self.falls_apart_in_steps():
-            tags.add("primary-is-split-off-first")
+        tags |= self.sequence_tags()
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
             tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
