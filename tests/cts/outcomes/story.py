@@ -172,7 +172,8 @@ class Story:
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
             tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
-        return tags | {name for name in ("broken", "standby", "heavy", "router", *RARE_FIELDS) if getattr(self, name)}
+        features = ("broken", "standby", "heavy", "router", "autostart", *RARE_FIELDS)
+        return tags | {name for name in features if getattr(self, name)}
 
     def describe_cluster(self) -> list[str]:
         arbiters = ", ".join(self.arbiter_name(k) for k in range(len(self.arbiters)))
