@@ -167,7 +167,8 @@ class Story:
         """The words by which the tables of costs and of expected failures select stories."""
         tags = {e.kind for e in self.events} | {f"{e.kind}:{e.what}" for e in self.events if e.what}
         tags |= {self.profile, f"{self.count}-nodes", f"networks:{self.networks}", self.setting, *self.arbiters}
-        tags |= {f"{e.kind}:over-22-s" for e in self.events if not 0 < e.seconds <= 22}
+        tolerated = 7 if self.profile == "fast" else 22
+        tags |= {f"{e.kind}:until-eviction" for e in self.events if not 0 < e.seconds <= tolerated}
         tags |= self.sequence_tags()
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
