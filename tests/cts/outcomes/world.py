@@ -297,6 +297,7 @@ class World:
             c.must(host, "find", WITNESS_STATE, "-mindepth", "1", "-delete")
         if event.what == "restored from a backup":
             c.must(host, "tar", "-C", "/", "-x", "-f", f"/run/lab/{id_of(host)}.tar")
+            c.must(host, "sync", "-f", WITNESS_STATE)
         start_arbiter(c, host)
         if event.what == "reinstalled":
             c.must(host, "qarb-witness", "add", "lab")
