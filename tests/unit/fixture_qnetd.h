@@ -245,7 +245,8 @@ static inline void client_close(struct client *c)
 static inline void client_join(struct client *c, uint32_t node_id)
 {
 	const struct qnet_request config = { .type = QNET_NODE_LIST,
-					     .list = { QNET_FIRST_CONFIG, { 2, { 1, 2 } } } };
+					     .list = { .kind = QNET_FIRST_CONFIG,
+						       .nodes = { 2, { 1, 2 } } } };
 
 	assert_int_equal(client_open(c, node_id).error, QNET_NO_ERROR);
 	assert_int_equal(client_ask(c, config).vote, QNET_ASK_LATER);

@@ -129,9 +129,10 @@ static void a_list_of_members_has_these_bytes(void **state)
 
 static void the_largest_requests_fit(void **state)
 {
-	struct qnet_request r = { .type = QNET_NODE_LIST,
-				  .list = {
-					  QNET_MEMBERS, { NODES_MAX }, .heuristics = QNET_PASS } };
+	struct qnet_request r = {
+		.type = QNET_NODE_LIST,
+		.list = { .kind = QNET_MEMBERS, .nodes.count = NODES_MAX, .heuristics = QNET_PASS },
+	};
 	uint8_t out[QNETWIRE_SIZE_MAX];
 
 	(void)state;
