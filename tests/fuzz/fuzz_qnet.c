@@ -49,7 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		data += used;
 		size -= used;
 	}
-	/* A client with a full buffer must not be told to wait for more. */
+	/* A full buffer must never need more bytes. */
 	if (rc == RC_AGAIN && size >= QNETWIRE_SIZE_MAX)
 		abort();
 	return 0;

@@ -46,6 +46,20 @@ static void assert_wins(struct client *winner, struct client *loser)
 	assert_votes(loser, "");
 }
 
+static void start_and_split(enum qnet_heuristics of_one, enum qnet_heuristics of_two)
+{
+	start_together();
+	report_alone(&one, of_one);
+	report_alone(&two, of_two);
+}
+
+static void assert_ack_after_close(struct client *survivor, struct client *closing)
+{
+	client_close(closing);
+	await_vote(survivor);
+	assert_votes(survivor, "A");
+}
+
 static void start_alone(struct client *c, uint32_t node_id, enum qnet_heuristics heuristics)
 {
 	client_join(c, node_id);
@@ -161,9 +175,7 @@ static void nothing_is_decided_while_a_node_has_sent_no_list(void **state)
 	client_join(&one, 1);
 	report_alone(&one, QNET_PASS);
 	assert_votes(&one, "");
-	client_close(&two);
-	await_vote(&one);
-	assert_votes(&one, "A");
+	assert_ack_after_close(&one, &two);
 	client_close(&one);
 }
 
@@ -172,9 +184,7 @@ static void the_winner_gets_its_ack_only_when_the_loser_has_confirmed(void **sta
 {
 	(void)state;
 	new_cluster();
-	start_together();
-	report_alone(&one, QNET_PASS);
-	report_alone(&two, QNET_FAIL);
+	start_and_split(QNET_PASS, QNET_FAIL);
 	assert_votes(&one, "");
 	assert_wins(&one, &two);
 	close_both();
@@ -185,12 +195,8 @@ static void the_winner_also_gets_its_ack_when_the_loser_has_gone(void **state)
 {
 	(void)state;
 	new_cluster();
-	start_together();
-	report_alone(&one, QNET_PASS);
-	report_alone(&two, QNET_FAIL);
-	client_close(&two);
-	await_vote(&one);
-	assert_votes(&one, "A");
+	start_and_split(QNET_PASS, QNET_FAIL);
+	assert_ack_after_close(&one, &two);
 	client_close(&one);
 }
 
@@ -200,9 +206,7 @@ static void the_ack_for_a_common_ring_is_repeated_when_the_peer_has_gone(void **
 	(void)state;
 	new_cluster();
 	start_together();
-	client_close(&two);
-	await_vote(&one);
-	assert_votes(&one, "A");
+	assert_ack_after_close(&one, &two);
 	assert_int_equal(one.last_vote.ring.seq, COMMON_RING);
 	client_close(&one);
 }
@@ -211,9 +215,7 @@ static void a_repeated_list_of_the_loser_repeats_both_votes(void **state)
 {
 	(void)state;
 	new_cluster();
-	start_together();
-	report_alone(&one, QNET_PASS);
-	report_alone(&two, QNET_FAIL);
+	start_and_split(QNET_PASS, QNET_FAIL);
 	assert_wins(&one, &two);
 	report_alone(&two, QNET_FAIL);
 	assert_votes(&one, "");
@@ -227,15 +229,11 @@ static void the_ack_is_also_repeated_when_another_connection_of_the_peer_ends(vo
 	(void)state;
 	new_cluster();
 	start_together();
-	client_close(&two);
-	await_vote(&one);
-	assert_votes(&one, "A");
+	assert_ack_after_close(&one, &two);
 	report_alone(&one, QNET_PASS);
 	assert_votes(&one, "A");
 	assert_int_equal(client_open(&two, 2).error, QNET_NO_ERROR);
-	client_close(&two);
-	await_vote(&one);
-	assert_votes(&one, "A");
+	assert_ack_after_close(&one, &two);
 	client_close(&one);
 }
 
@@ -284,9 +282,7 @@ static void heuristics_rank_before_the_tie_breaker(void **state)
 		new_cluster();
 		qnetd.init.init.tie_breaker = table[i].tie_breaker;
 		qnetd.init.init.tie_node_id = 2;
-		start_together();
-		report_alone(&one, table[i].one);
-		report_alone(&two, table[i].two);
+		start_and_split(table[i].one, table[i].two);
 		if (table[i].winner == 1)
 			assert_wins(&one, &two);
 		else
@@ -334,9 +330,7 @@ static void a_holder_without_a_connection_is_forgotten_at_once(void **state)
 	keep_active_partition(&two);
 	report_alone(&two, QNET_FAIL);
 	assert_wins(&one, &two);
-	client_close(&one);
-	await_vote(&two);
-	assert_votes(&two, "A");
+	assert_ack_after_close(&two, &one);
 	client_close(&two);
 }
 
