@@ -42,7 +42,6 @@ class Admin:
         # The first row whose words are in the advice says what to do. An action returns whether there was
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
-            (CAUTION, self.repair_network_first),
             (r"^wait for \d", self.wait_out),
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
@@ -142,10 +141,12 @@ class Admin:
             raise DeadEnd(f"no-effect: \"{health.advice}\" does not cure \"{health.problem}\"")
 
     def act(self, health: Health) -> bool:
-        action = next((a for words, a in self.actions if re.search(words, health.advice)), None)
+        advice, cautions = re.subn(CAUTION, "", health.advice)
+        repaired = cautions > 0 and self.repair(*CUTS)
+        action = next((a for words, a in self.actions if re.search(words, advice)), None)
         if action is None:
             raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
-        return action(health)
+        return action(health) or repaired
 
     def named_nodes(self, text: str) -> list[int]:
         return sorted({int(number) for number in re.findall(r"\bnode(\d)\b", text)})
@@ -180,12 +181,6 @@ class Admin:
         for event in events:
             self.world.end(event)
         return bool(events)
-
-    def repair_network_first(self, health: Health) -> bool:
-        repaired = self.repair(*CUTS)
-        rest = Health(health.text)
-        rest.advice = re.sub(CAUTION, "", health.advice)
-        return self.act(rest) or repaired
 
     def repair_path(self, health: Health) -> bool:
         if self.repair("arbiter-path", "cable", "switch"):
@@ -239,7 +234,7 @@ class Admin:
             self.desk = named[0]
             return False
         self.world.start(*nodes)
-        if not self.changes_within(START_SECONDS, Health(health.text)):
+        if not self.changes_within(START_SECONDS, health):
             self.desk = nodes[0]
         return True
 
