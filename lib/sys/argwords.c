@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "sys/checkrun.h"
 
+#include <ctype.h>
+#include <stdio.h>
 #include <string.h>
+
+#include "base/check.h"
 
 #define BLANKS " \t\n\r"
 
@@ -36,4 +40,55 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 	if (quote != 0)
 		return "a quote is not closed";
 	return count == 0 || word[0][0] == 0 ? "the program is missing" : NULL;
+}
+
+void argwords_append(char *line, size_t size, const char *word)
+{
+	const char *quote = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] != 0 ? "'" : "";
+	size_t n = strlen(line);
+
+	n += (size_t)snprintf(line + n, size - n, "%s%s", n != 0 ? " " : "", quote);
+	for (; *word != 0 && n < size; word++)
+		n += (size_t)snprintf(line + n, size - n, *word == '\'' ? "'\\'%c" : "%c", *word);
+	if (n < size)
+		(void)snprintf(line + n, size - n, "%s", quote);
+}
+
+/* One word as corosync-qdevice reads it. A single quote is an ordinary character. Between double
+ * quotes, a backslash escapes only a double quote or a backslash.
+ * out: word, no longer than text.  returns: the rest of the text. */
+static const char *take_exec_word(const char *text, char *word)
+{
+	bool quoted = false;
+
+	for (text += strspn(text, " \t"); *text != 0 && (quoted || !isblank((unsigned char)*text));
+	     text++) {
+		if (*text == '"')
+			quoted = !quoted;
+		else if (*text == '\\' && text[1] != 0 &&
+			 (!quoted || strchr("\"\\", text[1]) != NULL))
+			*word++ = *++text;
+		else if (*text != '\\' || text[1] != 0)
+			*word++ = *text;
+	}
+	*word = 0;
+	return text;
+}
+
+bool argwords_from_qdevice(const char *command, char *line, size_t size)
+{
+	char path[CHECK_PROGRAM_SIZE + 1] = "/";
+	char *word = path + 1;
+	bool has_path;
+
+	CHECK(strlen(command) < CHECK_PROGRAM_SIZE);
+	line[0] = 0;
+	command = take_exec_word(command, word);
+	has_path = word[0] == 0 || strchr(word, '/') != NULL;
+	/* An empty word ends the command. A relative path begins in the root directory. */
+	for (bool first = true; word[0] != 0; first = false) {
+		argwords_append(line, size, first && word[0] != '/' && has_path ? path : word);
+		command = take_exec_word(command, word);
+	}
+	return has_path;
 }

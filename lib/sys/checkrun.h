@@ -21,6 +21,12 @@ enum { ARGWORDS_MAX = 64 };
  * returns: NULL, or why the text is not a command line. */
 const char *argwords_split(const char *text, char *buffer, size_t size,
 			   char *word[ARGWORDS_MAX + 1]);
+/* Append a word to a line. Quote it so that argwords_split() and sh both take it literally. */
+void argwords_append(char *line, size_t size, const char *word);
+/* Write a heuristic of corosync-qdevice, which has other rules for quotes, for argwords_split().
+ * in: command, shorter than CHECK_PROGRAM_SIZE.  out: line, cut off if it does not fit.
+ * returns: false if the program has no path. */
+bool argwords_from_qdevice(const char *command, char *line, size_t size);
 
 struct checkrun {
 	pid_t pid; /* 0: none */

@@ -75,21 +75,6 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 	return k;
 }
 
-/* Append a word to a line of CONVERT_NOTE_SIZE bytes. Quote it so that qarbd and sh both take it
- * literally. */
-static void append_word(char *line, const char *word)
-{
-	const char *quote = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] != 0 ? "'" : "";
-	size_t n = strlen(line);
-
-	n += (size_t)snprintf(line + n, CONVERT_NOTE_SIZE - n, "%s%s", n != 0 ? " " : "", quote);
-	for (; *word != 0 && n < CONVERT_NOTE_SIZE; word++)
-		n += (size_t)snprintf(line + n, CONVERT_NOTE_SIZE - n,
-				      *word == '\'' ? "'\\'%c" : "%c", *word);
-	if (n < CONVERT_NOTE_SIZE)
-		(void)snprintf(line + n, CONVERT_NOTE_SIZE - n, "%s", quote);
-}
-
 /* Would the line behave differently if it were only split into words? */
 static bool needs_shell(const char *text)
 {
@@ -122,51 +107,21 @@ struct check_config *convert_shell_check(struct convert *c, const char *program)
 	for (size_t i = 0; i < ARRAY_SIZE(of_bash); i++) {
 		if (strstr(text, of_bash[i]) == NULL)
 			continue;
-		append_word(line, text);
+		argwords_append(line, sizeof(line), text);
 		return add_check(c, "check", line, false);
 	}
 	return add_check(c, "", text, needs_shell(text));
 }
 
-/* One word as corosync-qdevice reads it. A single quote is an ordinary character. Between double
- * quotes, a backslash escapes only a double quote or a backslash.
- * out: word, no longer than text.  returns: the rest of the text. */
-static const char *take_exec_word(const char *text, char *word)
-{
-	bool quoted = false;
-
-	for (text += strspn(text, " \t"); *text != 0 && (quoted || !isblank((unsigned char)*text));
-	     text++) {
-		if (*text == '"')
-			quoted = !quoted;
-		else if (*text == '\\' && text[1] != 0 &&
-			 (!quoted || strchr("\"\\", text[1]) != NULL))
-			*word++ = *++text;
-		else if (*text != '\\' || text[1] != 0)
-			*word++ = *text;
-	}
-	*word = 0;
-	return text;
-}
-
 struct check_config *convert_exec_check(struct convert *c, const char *name, const char *command)
 {
-	char line[CONVERT_NOTE_SIZE] = "";
-	char path[CONFIG_VALUE_SIZE + 1] = "/";
-	char *word = path + 1;
+	char line[CONVERT_NOTE_SIZE];
 
-	command = take_exec_word(command, word);
-	if (word[0] != 0 && strchr(word, '/') == NULL)
+	if (!argwords_from_qdevice(command, line, sizeof(line)))
 		convert_note(
 			"heuristic %s: by default corosync-qdevice does not search for a program, "
 			"so this check may always have failed. qarbd searches for it.",
 			name);
-	/* An empty word ends the command. A relative path begins in the root directory. */
-	for (bool first = true; word[0] != 0; first = false) {
-		append_word(line,
-			    first && word[0] != '/' && strchr(word, '/') != NULL ? path : word);
-		command = take_exec_word(command, word);
-	}
 	return add_check(c, name, line, false);
 }
 
