@@ -9,7 +9,8 @@
 static void config_take_tie_breaker(struct config_parser *p)
 {
 	struct policy *policy = &p->c->policy;
-	const char *text = config_text(p, KEY_tie_breaker);
+	enum config_key_id key = policy->qnetd ? KEY_net_tie_breaker : KEY_tie_breaker;
+	const char *text = config_text(p, key);
 	uint64_t id = 0;
 
 	if (text == NULL)
@@ -21,7 +22,7 @@ static void config_take_tie_breaker(struct config_parser *p)
 		if (number_read(text, UINT32_MAX, &id) && id == p->c->nodes.node_id[i])
 			policy->tie_node_id = (uint32_t)id;
 	if (policy->tie_node_id == 0)
-		config_complain(p, KEY_tie_breaker,
+		config_complain(p, key,
 				"must be lowest, highest or the id of a node in the node list");
 }
 
@@ -58,9 +59,10 @@ static void config_take_quorum(struct config_parser *p)
 		config_complain(
 			p, KEY_provider,
 			"must be corosync_votequorum: only votequorum counts a quorum device");
-	if (model != NULL && strcmp(model, "qarb") != 0)
-		config_complain(p, KEY_model,
-				"must be qarb: another device is configured for this cluster");
+	if (model != NULL && strcmp(model, "qarb") != 0 && !p->c->model_net)
+		config_complain(
+			p, KEY_model,
+			"must be qarb or net: another device is configured for this cluster");
 	if (name != NULL && name[0] != 0 && !config_copy_name(p->c->cluster_name, name))
 		config_complain(p, KEY_cluster_name,
 				"must have at most %d characters without blanks: the header of an "
@@ -85,6 +87,9 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	c->policy.workload = workload != WORKLOAD_OFF;
 	c->policy.workload_auto = workload == WORKLOAD_AUTO;
 	c->evict_action_is_set = config_find(items, config_keys[KEY_evict_action].name) != NULL;
+	c->model_net = config_model_is_net(items);
+	if (config_uses_qnetd(items))
+		config_take_net(&p);
 	if (c->policy.end_consensus && !c->policy.poll_ahead)
 		config_complain(&p, KEY_end_consensus,
 				"must be off with poll_ahead = off: it needs the decision ahead");
@@ -96,6 +101,8 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	config_take_arbiters(&p);
 	config_check_votequorum(&p);
 	c->hashed_evict_after_ms = c->policy.evict_after_ms;
+	if (c->policy.qnetd)
+		config_derive_net_times(&c->policy);
 	timing_derive(&c->policy);
 	config_check_times(&c->policy, problems);
 	/* Earlier releases derive evict_after_ms without totem's times, and hash that value. */

@@ -46,6 +46,11 @@ void config_add(struct config_items *items, const char *key, const char *value);
 const char *config_find(const struct config_items *items, const char *key);
 /* returns: whether a quorum device of any model is configured. */
 bool config_has_device(const struct config_items *items);
+/* returns: whether the device has the model of corosync-qdevice. */
+bool config_model_is_net(const struct config_items *items);
+/* returns: whether it has, and the section qarb names no arbiter. Then the arbiter is the
+ * corosync-qnetd of the section net. */
+bool config_uses_qnetd(const struct config_items *items);
 /* returns: whether the device has no votes, which is how `qarbctl alone` leaves it. */
 bool config_is_alone(const struct config_items *items);
 /* Iterate over the distinct NAMEs of the keys prefix.NAME.anything, in the order of the items.

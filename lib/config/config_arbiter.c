@@ -197,6 +197,10 @@ void config_take_arbiters(struct config_parser *p)
 	struct config *c = p->c;
 	uint32_t at = 0;
 
+	if (config_uses_qnetd(p->items)) {
+		config_take_qnetd(p);
+		return;
+	}
 	/* The keys `disk` and `witness` each define an arbiter that is named after the key. */
 	(void)snprintf(p->section, sizeof(p->section), "disk");
 	if (config_text(p, KEY_disk) != NULL)

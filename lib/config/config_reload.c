@@ -46,7 +46,9 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 		same_arbiters &= memcmp(&now->arbiter[i], &next->arbiter[i],
 					offsetof(struct arbiter_config, key)) == 0;
 	if (!same_arbiters)
-		config_needs_restart(problems, QARB "arbiter",
+		config_needs_restart(problems,
+				     now->policy.qnetd && next->policy.qnetd ? DEVICE "net.host"
+									     : QARB "arbiter",
 				     "the votes depend on the arbiters in use");
 	return problems->count == 0 ? RC_OK : RC_REFUSED;
 }

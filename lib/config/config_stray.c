@@ -152,6 +152,14 @@ static void stray_warn_of_section(const struct config_items *items, const char *
 			       why);
 }
 
+/* With that model, pcs and crmsh read the section net, whatever the arbiter is. */
+static bool stray_is_of_model_net(const struct config_items *items, const char *key)
+{
+	if (stray_begins(key, DEVICE "net."))
+		return config_model_is_net(items);
+	return stray_begins(key, DEVICE "heuristics.") && config_uses_qnetd(items);
+}
+
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings)
 {
 	for (uint32_t i = 0; i < items->count; i++) {
@@ -161,6 +169,8 @@ void config_warn_strays(const struct config_items *items, struct config_problems
 		const char *dot = NULL;
 
 		if (stray_begins(key, QARB) || strcmp(key, "qarb.host_life") == 0)
+			continue;
+		if (qarb == NULL && stray_is_of_model_net(items, key))
 			continue;
 		if (qarb != NULL) {
 			dot = strchr(qarb + 1, '.');

@@ -33,14 +33,15 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 		config_problem(p->problems,
 			       "nodelist.node.quorum_votes = (unequal): the partition with more "
 			       "votes wins, not the one with more nodes; see qarbctl explain");
-	if (c->policy.algorithm == ALGORITHM_FFSPLIT && total % 2 != 0)
+	if (c->policy.algorithm == ALGORITHM_FFSPLIT && total % 2 != 0 && !c->policy.qnetd)
 		config_complain(p, KEY_algorithm,
 				"%u votes cannot split into equal halves, so the device never "
 				"decides anything",
 				total);
 	if (config_text(p, KEY_expected_votes) != NULL)
 		config_complain(p, KEY_expected_votes, "leave it out, because corosync derives it");
-	if (wait != NULL && strcmp(wait, "0") != 0)
+	/* With a qnetd, there is no cold_start to take its place. */
+	if (wait != NULL && strcmp(wait, "0") != 0 && !c->policy.qnetd)
 		config_complain(p, KEY_wait_for_all,
 				"after any loss of quorum, however short, a node has no quorum "
 				"until all others are up, and the cluster does not start while the "
@@ -165,6 +166,12 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			       count, count - 1);
 	for (uint32_t i = 0; i < count; i++)
 		warn_of_arbiter(items, &c->arbiter[i], w);
+	if (c->policy.qnetd && warn_is_node(items, c->net.host))
+		config_problem(w,
+			       DEVICE
+			       "net.host = %s: this is a node of the cluster, so the other "
+			       "node loses quorum if it dies; use a machine outside the cluster",
+			       c->net.host);
 }
 
 /* The longest time from the death of a node to the vote: one interval until the next read, the
@@ -266,7 +273,8 @@ static void warn_of_times(const struct config_items *items, const struct config 
 	unsigned long long takeover = timing_own_takeover_ms(&c->policy);
 	unsigned long long detection = timing_detection_ms(&c->policy);
 
-	if (takeover > detection && warn_of_missing_times(items, &c->policy, takeover, w))
+	if (takeover > detection && !c->policy.qnetd &&
+	    warn_of_missing_times(items, &c->policy, takeover, w))
 		return;
 	if (!config_warn_failover(&c->policy, w) && takeover > detection)
 		config_problem(

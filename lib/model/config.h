@@ -62,6 +62,19 @@ struct arbiter_config {
 			*/
 };
 
+enum { QNETD_PORT_DEFAULT = 5403, NET_HOST_SIZE = 128 };
+/* With NET_TLS_ON, TLS is used if the server offers it. */
+enum net_tls { NET_TLS_OFF = 0, NET_TLS_ON, NET_TLS_REQUIRED };
+
+/* How a corosync-qnetd is reached. */
+struct net_config {
+	char host[NET_HOST_SIZE];
+	uint32_t port;
+	enum net_tls tls;
+	uint32_t ip_version; /* 4 or 6; 0: both */
+	uint32_t connect_timeout_ms;
+};
+
 /* How a node reboots itself. The methods are tried in the configured order. */
 enum self_fence_method { SELF_FENCE_SYSRQ = 0, SELF_FENCE_REBOOT, SELF_FENCE_MAX };
 

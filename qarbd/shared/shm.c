@@ -39,6 +39,8 @@ struct shm *shm_create(void)
 	QUEUE_INIT(&m->asks);
 	QUEUE_INIT(&m->verdicts);
 	QUEUE_INIT(&m->trace);
+	QUEUE_INIT(&m->qnet_orders);
+	QUEUE_INIT(&m->qnet_news);
 	m->life_fd = m->late_write_fd = m->lock_fd = -1;
 	m->start = proc_random();
 	return m;

@@ -24,6 +24,7 @@
 #include "qarbd/shared/queue.h"
 #include "qarbd/service/throttle.h"
 #include "wire/ipcwire.h"
+#include "wire/qnetlink.h"
 #include "wire/slotwire.h"
 
 enum proc_id {
@@ -198,6 +199,11 @@ struct shm {
 	_Atomic bool
 		trace_event; /* `trace` has an event that must be saved; the service resets it */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
+
+	/* With a qnetd, between the decider and PROC_DISK0. */
+	QUEUE_OF(1 << 14, qnet_orders);
+	QUEUE_OF(1 << 14, qnet_news);
+	_Atomic uint64_t qnet_connection; /* worker: the one whose end it has not reported yet */
 
 	struct shm_diskio diskio[ARBITERS_MAX];
 	QUEUE_OF(1 << 13, log_lines[PROC_SOURCES]); /* each source's log lines, to the service */

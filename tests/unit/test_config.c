@@ -11,7 +11,7 @@ static void refuses_bad_values_with_key_value_and_reason(void **state)
 		const char *words;
 	} t[] = {
 		{ "quorum.provider", "none", "votequorum counts" },
-		{ "quorum.device.model", "net", "qarb" },
+		{ "quorum.device.model", "disk", "qarb or net" },
 		{ "quorum.device.master_wins", "1", "alone gives a node quorum" },
 		{ "quorum.device.votes", "2", "must be 1" },
 		{ "quorum.device.timeout", "1s", "without a unit" },
@@ -97,7 +97,7 @@ static void a_missing_value_and_a_wrong_one_have_their_own_lines(void **state)
 	drop("quorum.device.model");
 	refused("quorum.device.model = (not given):", "no quorum device is configured");
 	start(NULL);
-	set(DEVICE "model", "net");
+	set(DEVICE "model", "disk");
 	refused("quorum.device.model = net:", "another device");
 	start(NULL);
 	set(QARB "arbiter.san one.type", "disk");

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What passes between the decider and the worker that is connected to a corosync-qnetd.
+ *
+ * The worker only carries messages. It opens a connection when it is told to, agrees on TLS, and
+ * reports QNET_OPENED. Until then the server knows of no node. The login (QNET_INIT), the echoes
+ * and all else are sent by the rules, which also decide when a connection has been silent for too
+ * long. The worker never connects again by itself.
+ *
+ * There is at most one connection. The decider gives each a number that it has not used before,
+ * also after a restart. Orders and news for any other number are dropped.
+ */
+#ifndef QARB_WIRE_QNETLINK_H
+#define QARB_WIRE_QNETLINK_H
+
+#include <string.h>
+
+#include "wire/qnetwire.h"
+
+/* A qnetd is an arbiter whose device is qnetd://HOST:PORT. */
+#define QNETLINK_SCHEME "qnetd://"
+
+static inline bool qnetlink_is_device(const char *device)
+{
+	return strncmp(device, QNETLINK_SCHEME, strlen(QNETLINK_SCHEME)) == 0;
+}
+
+enum qnet_order_type {
+	QNET_OPEN,  /* also ends the previous connection, or the attempt to open it */
+	QNET_SEND,  /* request */
+	QNET_CLOSE, /* has no news */
+};
+
+struct qnet_order {
+	enum qnet_order_type type;
+	uint64_t connection;
+	struct qnet_request request;
+};
+
+enum qnet_news_type {
+	QNET_OPENED,
+	QNET_RECEIVED, /* reply */
+	QNET_CLOSED,   /* it could not be opened, or has ended, or its worker has died */
+};
+
+struct qnet_news {
+	enum qnet_news_type type;
+	uint64_t connection;
+	struct qnet_reply reply;
+};
+
+#endif

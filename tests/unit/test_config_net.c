@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The model net: a file that was written for corosync-qdevice. */
+#include "config/config.h"
+#include "fixture_config.h"
+
+#define NET DEVICE "net."
+#define EXEC DEVICE "heuristics."
+
+/* What `pcs quorum device add model net host=third algorithm=ffsplit` writes. */
+static int start_net(void **state)
+{
+	(void)start(state);
+	drop("totem.token");
+	drop(DEVICE "timeout");
+	drop(DEVICE "sync_timeout");
+	drop(QARB "dead_ms");
+	drop(QARB "arbiter.san1.type");
+	drop(QARB "arbiter.san1.device");
+	set(DEVICE "model", "net");
+	set(DEVICE "votes", "1");
+	set(NET "host", "third");
+	set(NET "algorithm", "ffsplit");
+	return 0;
+}
+
+static uint32_t warning_count(void)
+{
+	accepted();
+	config_warn(&items, &config, &problems);
+	return problems.count;
+}
+
+static void test_the_file_of_pcs_needs_no_change(void **state)
+{
+	(void)state;
+	assert_int_equal(warning_count(), 0);
+	assert_true(config.model_net && config.policy.qnetd && config.policy.keep_active);
+	assert_false(config.policy.evict);
+	assert_int_equal(config.policy.arbiter_count, 1);
+	assert_string_equal(config.arbiter[0].device, "qnetd://third:5403");
+	assert_int_equal(config.net.tls, NET_TLS_ON);
+	assert_int_equal(config.policy.algorithm, ALGORITHM_FFSPLIT);
+	assert_int_equal(config.policy.tie_breaker, TIE_LOWEST);
+	assert_true(timing_own_takeover_ms(&config.policy) < timing_ring_ms(&config.policy));
+}
+
+static void test_the_keys_mean_what_they_meant(void **state)
+{
+	(void)state;
+	drop(DEVICE "votes");
+	set(NET "algorithm", "lms");
+	set(NET "host", "2001:db8::3");
+	set(NET "port", "15403");
+	set(NET "tls", "Required");
+	set(NET "tie_breaker", "2");
+	set(NET "force_ip_version", "6");
+	set(NET "keep_active_partition_tie_breaker", "no");
+	assert_int_equal(warning_count(), 0);
+	assert_string_equal(config.arbiter[0].device, "qnetd://[2001:db8::3]:15403");
+	assert_int_equal(config.policy.algorithm, ALGORITHM_LMS);
+	assert_int_equal(config.net.tls, NET_TLS_REQUIRED);
+	assert_int_equal(config.net.ip_version, 6);
+	assert_int_equal(config.policy.tie_breaker, TIE_NODE);
+	assert_int_equal(config.policy.tie_node_id, 2);
+	assert_false(config.policy.keep_active);
+}
+
+/* The daemon reads its own times back from cmap, and the file may have those of the old client. */
+static void test_the_times_follow_the_token_alone(void **state)
+{
+	struct config before;
+
+	(void)state;
+	accepted();
+	before = config;
+	set(DEVICE "timeout", "10000");
+	set(DEVICE "sync_timeout", "30000");
+	accepted();
+	assert_memory_equal(&before, &config, sizeof(config));
+	set(QARB "dead_ms", "8000");
+	accepted();
+	assert_int_equal(config.policy.timeout_ms, 4000);
+	assert_int_equal(config.policy.sync_timeout_ms, 8000);
+}
+
+static void test_a_named_arbiter_replaces_the_qnetd(void **state)
+{
+	(void)state;
+	set(QARB "witness", "fourth");
+	set(QARB "algorithm", "ffsplit");
+	set(DEVICE "timeout", "1125");
+	set(DEVICE "sync_timeout", "2250");
+	assert_int_equal(warning_count(), 0);
+	assert_true(config.model_net && config.policy.evict);
+	assert_false(config.policy.qnetd);
+	assert_string_equal(config.arbiter[0].name, "witness");
+	set(EXEC "mode", "on");
+	assert_int_equal(warning_count(), 1);
+}
+
+static void test_all_heuristics_must_pass(void **state)
+{
+	const struct check_config *k = config.heuristics.check;
+
+	(void)state;
+	set(EXEC "exec_ping", "/bin/ping -c 1 \"the gateway\"");
+	set(EXEC "exec_file", "usr/bin/test -f /it's");
+	set(EXEC "exec_link", "/bin/true");
+	set(EXEC "exec_", "/bin/false");
+	set(EXEC "exec_a.b", "/bin/false");
+	accepted();
+	assert_int_equal(config.heuristics.count, 0);
+	set(EXEC "mode", "sync");
+	assert_int_equal(warning_count(), 0);
+	assert_int_equal(config.heuristics.count, 3);
+	assert_int_equal(config.heuristics.min_score, 3);
+	assert_string_equal(k[0].program, "/usr/bin/test -f '/it'\\''s'");
+	assert_string_equal(k[2].program, "/bin/ping -c 1 'the gateway'");
+	assert_true(k->tko * k->interval_ms + k->timeout_ms < timing_ring_ms(&config.policy));
+}
+
+static void test_a_wrong_key_is_named(void **state)
+{
+	static const char *const rows[][3] = {
+		{ NET "host", "third # the NAS", "name or the address" },
+		{ NET "port", "0", "1 to 65535" },
+		{ NET "tls", "maybe", "off, on, required" },
+		{ NET "algorithm", "2nodelms", "lms, ffsplit" },
+		{ NET "tie_breaker", "3", "id of a node" },
+		{ NET "force_ip_version", "5", "4, 6" },
+		{ EXEC "mode", "always", "off, on, sync" },
+		{ QARB "tie_breaker", "highest", "section net" },
+		{ QARB "evict", "on", "qarbctl setup witness:" },
+		{ QARB "cold_start", "last", "qarbctl setup witness:" },
+		{ QARB "end_consensus", "on", "qarbctl setup witness:" },
+		{ QARB "on_loss", "reboot", "qarbctl setup witness:" },
+		{ QARB "watchdog", "/dev/watchdog", "qarbctl setup witness:" },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		(void)start_net(state);
+		set(rows[i][0], rows[i][1]);
+		refused(rows[i][0], rows[i][2]);
+	}
+}
+
+static void test_three_nodes_need_a_witness(void **state)
+{
+	(void)state;
+	set("nodelist.node.2.nodeid", "3");
+	refused("nodelist.node = (3 nodes)", "qarbctl setup witness:");
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(test_the_file_of_pcs_needs_no_change, start_net),
+		cmocka_unit_test_setup(test_the_keys_mean_what_they_meant, start_net),
+		cmocka_unit_test_setup(test_the_times_follow_the_token_alone, start_net),
+		cmocka_unit_test_setup(test_a_named_arbiter_replaces_the_qnetd, start_net),
+		cmocka_unit_test_setup(test_all_heuristics_must_pass, start_net),
+		cmocka_unit_test_setup(test_a_wrong_key_is_named, start_net),
+		cmocka_unit_test_setup(test_three_nodes_need_a_witness, start_net),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
