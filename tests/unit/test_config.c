@@ -98,7 +98,7 @@ static void a_missing_value_and_a_wrong_one_have_their_own_lines(void **state)
 	refused("quorum.device.model = (not given):", "no quorum device is configured");
 	start(NULL);
 	set(DEVICE "model", "disk");
-	refused("quorum.device.model = net:", "another device");
+	refused("quorum.device.model = disk:", "another device");
 	start(NULL);
 	set(QARB "arbiter.san one.type", "disk");
 	set(QARB "arbiter.san one.device", "/dev/disk/by-id/y");
