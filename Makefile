@@ -54,7 +54,7 @@ LIBS.qarb-witness      := witness cli sys wire model base
 
 # The pkg-config packages that a directory and its subdirectories need.
 PKGS.lib/client   := libqb libcmap
-PKGS.lib/disk     := libnbd
+PKGS.lib/disk     := libnbd gnutls
 PKGS.lib/sys      := gnutls
 PKGS.qarbd        := libqb libvotequorum libcmap libcpg libcorosync_common libnbd
 PKGS.qarbctl      := libqb libvotequorum libcmap libcpg blkid libnbd libxml-2.0
