@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "base/mutant.h"
+#include "base/number.h"
 #include "base/util.h"
 #include "config/paths.h"
 #include "disk/blkdev.h"
+#include "model/config_key.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
@@ -81,6 +83,37 @@ static void cluster_put_config(struct cluster *c)
 		shm_wake(c->m, PROC_DISK0 + i);
 }
 
+/* returns: whether cmap has this value now. */
+static bool cluster_set_time(const struct cluster *c, enum config_key_id id, uint32_t ms)
+{
+	const char *key = config_keys[id].name;
+	const char *text = config_find(&c->items, key);
+	uint64_t now_ms = 0;
+
+	return (text != NULL && number_read(text, UINT32_MAX, &now_ms) && now_ms == ms) ||
+	       confmap_set(key, ms) == RC_OK;
+}
+
+/* With a qnetd the times are not in the file. votequorum obeys them in cmap, but every reload takes
+ * them out again, also one that is refused.  returns: false if this must be tried again. */
+static bool cluster_set_times(struct cluster *c, const struct policy *y)
+{
+	if (!y->qnetd || (cluster_set_time(c, KEY_timeout_ms, y->timeout_ms) &&
+			  cluster_set_time(c, KEY_sync_timeout_ms, y->sync_timeout_ms)))
+		return true;
+	c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
+	return false;
+}
+
+/* May the times in force stay, although the file was refused? The file of a qnetd has none. */
+static bool cluster_keeps_times(struct cluster *c)
+{
+	if (!c->now.policy.qnetd || !config_uses_qnetd(&c->items))
+		return false;
+	(void)cluster_set_times(c, &c->now.policy);
+	return true;
+}
+
 /* in: running, whether a configuration is in force. */
 static void cluster_refuse(struct cluster *c, bool running)
 {
@@ -98,7 +131,7 @@ static void cluster_refuse(struct cluster *c, bool running)
 	if (cluster_log_lines(&c->problems, &c->problems_logged, LEVEL_ERR))
 		log_err("configuration refused (%u problem%s): %s", count, count == 1 ? "" : "s",
 			running ? "the old one stays in force" : "qarbd waits for a correct one");
-	if (!running || !RULE(refused_times_count) ||
+	if (!running || cluster_keeps_times(c) || !RULE(refused_times_count) ||
 	    !config_follow_corosync(&c->items, &c->now, false, &c->next))
 		return;
 	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u from the "
@@ -190,7 +223,7 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 	 * file, the map is unchanged. */
 	if (!running)
 		return c->refused;
-	if (!config_follow_corosync(&c->items, &c->now, true, &c->next))
+	if (cluster_keeps_times(c) || !config_follow_corosync(&c->items, &c->now, true, &c->next))
 		return true;
 	log_warning(
 		"corosync may now use quorum.device.timeout = %u and sync_timeout = %u, so qarbd "
@@ -267,6 +300,8 @@ static void cluster_take_config(struct cluster *c)
 		cluster_refuse(c, running);
 		return;
 	}
+	if (!cluster_set_times(c, &c->next.policy))
+		return;
 	if (running && c->problems_logged != 0 && !c->votes)
 		log_notice("the configuration is good again");
 	if (!c->votes)

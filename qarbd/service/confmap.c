@@ -250,3 +250,10 @@ enum rc confmap_read(struct config_items *items)
 		rc = confmap_add(items, confmap_keys[i]);
 	return rc == RC_OK ? confmap_no_reload() : rc;
 }
+
+enum rc confmap_set(const char *key, uint32_t value)
+{
+	if (!confmap_may_ask())
+		return RC_AGAIN;
+	return COROCALL(cmap_set_uint32, confmap_handle, key, value);
+}

@@ -38,6 +38,7 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
  * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
  * not be read. Unless RC_OK, the items are incomplete. */
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
+RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
 
 /* flowprobe.c: a connection that shows whether corosync holds back the requests of the connections
  * that were opened with it. */
