@@ -56,7 +56,11 @@
 	/* qarbctl finds this in the durations of the last requests. */ \
 	X(FAILURE_SLOW, "slow") \
 	/* The header: the arbiters were changed while this node was off. */ \
-	X(FAILURE_RETIRED, "retired")
+	X(FAILURE_RETIRED, "retired") \
+	/* The login to a corosync-qnetd. */ \
+	X(FAILURE_OLD_SERVER, "old-server") \
+	X(FAILURE_SETTINGS_DIFFER, "settings-differ") /* from those of a node that is logged in */ \
+	X(FAILURE_SAME_NODE, "same-node") /* this node's id is logged in already */
 /* clang-format on */
 #define FAILURE_ID(id, word) id,
 enum arbiter_failure { ARBITER_FAILURES(FAILURE_ID) FAILURE_COUNT };

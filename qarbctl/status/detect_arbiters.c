@@ -5,6 +5,7 @@
 
 #include "qarbctl/status/health.h"
 #include "qarbctl/timing/timing.h"
+#include "wire/qnetlink.h"
 
 /* The problem for a failure on this node, if no member reaches the arbiter and if one does.
  * PROBLEM_NONE: the path of this node is to blame. DISK_SILENT and DISK_SLOW stand for the problems
@@ -49,8 +50,41 @@ static const struct {
 	CAUSE(NO_SLOT, NO_SLOT, NO_SLOT),
 	CAUSE(SLOW, DISK_SLOW, DISK_SLOW),
 	CAUSE(RETIRED, ARBITER_RETIRED, ARBITER_RETIRED),
+	CAUSE(OLD_SERVER, QNETD_OLD, QNETD_OLD),
+	CAUSE(SETTINGS_DIFFER, QNETD_NAMESAKE, QNETD_NAMESAKE),
+	CAUSE(SAME_NODE, QNETD_NAMESAKE, QNETD_NAMESAKE),
 };
 _Static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
+
+/* The same causes have other remedies with a qnetd. */
+static enum problem_id problem_of_qnetd(enum problem_id id)
+{
+	static const enum problem_id rows[][2] = {
+		{ PROBLEM_DISK_SILENT, PROBLEM_QNETD_SILENT },
+		{ PROBLEM_DISK_SLOW, PROBLEM_QNETD_SLOW },
+		{ PROBLEM_WITNESS_STOPPED, PROBLEM_QNETD_STOPPED },
+		{ PROBLEM_WITNESS_SETTINGS, PROBLEM_QNETD_SETTINGS },
+		{ PROBLEM_WITNESS_KEY, PROBLEM_QNETD_CERTIFICATE },
+		{ PROBLEM_WITNESS_CERTIFICATE, PROBLEM_QNETD_CERTIFICATE },
+		{ PROBLEM_WITNESS_REFUSES, PROBLEM_QNETD_REFUSES },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
+		if (rows[i][0] == id)
+			return rows[i][1];
+	return id;
+}
+
+enum problem_id problem_for_arbiter(enum problem_id id, const char *device)
+{
+	if (qnetlink_is_device(device))
+		return problem_of_qnetd(id);
+	if (id == PROBLEM_DISK_SILENT && witnessaddr_is(device))
+		return PROBLEM_WITNESS_SILENT;
+	if (id == PROBLEM_DISK_SLOW && witnessaddr_is(device))
+		return PROBLEM_WITNESS_SLOW;
+	return id;
+}
 
 static bool is_reached(const struct health *h, uint32_t k)
 {
@@ -72,11 +106,7 @@ static enum problem_id cause_of(const struct health *h, uint32_t k)
 	if ((failure == FAILURE_NONE || failure == FAILURE_NO_ANSWER) &&
 	    health_late_write_ms(h, k) != 0)
 		return PROBLEM_WAIT_LATE_WRITE;
-	if (id == PROBLEM_DISK_SILENT && witnessaddr_is(d->device))
-		return PROBLEM_WITNESS_SILENT;
-	if (id == PROBLEM_DISK_SLOW && witnessaddr_is(d->device))
-		return PROBLEM_WITNESS_SLOW;
-	return id;
+	return problem_for_arbiter(id, d->device);
 }
 
 static const char *detail_of(const struct ipc_disk *d)
@@ -97,13 +127,14 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 	if (id == PROBLEM_STORAGE_FAILS)
 		f.what = storage_state_text(STORAGE_FAILS);
 	if (id == PROBLEM_WITNESS_SILENT || id == PROBLEM_DISK_SILENT ||
-	    id == PROBLEM_WITNESS_STOPPED)
+	    id == PROBLEM_WITNESS_STOPPED || id == PROBLEM_QNETD_SILENT ||
+	    id == PROBLEM_QNETD_STOPPED)
 		f.age_ms = n->lost_ms[k];
 	if (id == PROBLEM_ARBITER_EMPTIED || id == PROBLEM_ARBITER_RETIRED)
 		f.detail = "";
 	if (id == PROBLEM_WAIT_LATE_WRITE)
 		f.left_ms = health_late_write_ms(h, k);
-	if (id == PROBLEM_WITNESS_SLOW || id == PROBLEM_DISK_SLOW) {
+	if (id == PROBLEM_WITNESS_SLOW || id == PROBLEM_DISK_SLOW || id == PROBLEM_QNETD_SLOW) {
 		f.detail = status_text("answers take %" PRIu64 " ms, and the times allow %u",
 				       d->answer_ms, status_answer_limit_ms(h->s));
 		f.value = status_text("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
@@ -114,14 +145,15 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 static void raise_paths(struct health *h, const struct health_node *n, uint32_t paths)
 {
 	const struct ipc_disk *d = &h->s->disk[slot_first(paths)];
+	bool remote = witnessaddr_is(d->device) || qnetlink_is_device(d->device);
 	struct problem_facts f = { .node = n,
 				   .arbiters = paths,
 				   .age_ms = n->lost_ms[slot_first(paths)],
-				   .what = witnessaddr_is(d->device) ? "network" : "storage" };
+				   .what = remote ? "network" : "storage" };
 
 	if (n == h->this_node)
 		f.detail = detail_of(d);
-	else if (witnessaddr_is(d->device)) /* its key or its name service may be to blame */
+	else if (remote) /* its key or its name service may be to blame */
 		f.value = ", or what 'qarbctl health' names there";
 	problem_raise(h, PROBLEM_ARBITER_CUT_OFF, &f);
 }

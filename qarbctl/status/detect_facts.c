@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "qarbctl/status/health.h"
-#include "wire/witnessaddr.h"
 
 static const enum problem_id problem_of[] = {
 #define FACT(name, id, level, problem, text) [KIND_##name] = PROBLEM_##problem,
@@ -73,8 +72,8 @@ static void raise_fact(struct health *h, const struct fact *fact)
 			f.arbiters = 1U << k;
 	if (id == PROBLEM_NONE || is_explained(h, id, &f))
 		return;
-	if (id == PROBLEM_DISK_SILENT && witnessaddr_is(h->s->disk[slot_first(f.arbiters)].device))
-		id = PROBLEM_WITNESS_SILENT;
+	if (f.arbiters != 0)
+		id = problem_for_arbiter(id, h->s->disk[slot_first(f.arbiters)].device);
 	add_particulars(h, fact, id, &f);
 	problem_raise(h, id, &f);
 }

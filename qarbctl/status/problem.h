@@ -108,6 +108,8 @@ struct problem {
 	problem_raise(h, PROBLEM_##name, &(struct problem_facts){ __VA_ARGS__ })
 /* Add a problem to h. The texts of the facts are copied. */
 void problem_raise(struct health *h, enum problem_id id, const struct problem_facts *facts);
+/* in: id, a problem of a disk or a witness.  returns: the one for the kind of this arbiter. */
+enum problem_id problem_for_arbiter(enum problem_id id, const char *device);
 /* Whether the problem only says that something was not checked. */
 bool problem_is_gap(enum problem_id id);
 /* Put the problems in the order in which to cure them. Those whose remedy is not ready follow the

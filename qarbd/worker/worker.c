@@ -496,6 +496,10 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	w->config_count = LATEST_GET(&m->config, &w->latest);
 	if (w->config_count == 0 || arbiter_index >= w->latest.policy.arbiter_count)
 		return;
+	if (w->latest.policy.qnetd) {
+		courier_run(m);
+		return;
+	}
 	w->m = m;
 	w->diskio = &m->diskio[arbiter_index];
 	w->arbiter_index = arbiter_index;

@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The worker of a corosync-qnetd. It carries messages between the decider and the server
+ * (wire/qnetlink.h), and tells the status and the log why that fails. */
+#include "qarbd/worker/worker.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/util.h"
+#include "disk/qnetd.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
+#include "sys/clock.h"
+
+enum { COURIER_ECHOES = 16 }; /* whose round trips can be measured at once */
+
+struct courier {
+	struct shm *m;
+	struct shm_diskio *diskio;
+	uint64_t config_count;
+	struct config config;
+	struct qnetd qnetd;
+	uint64_t connection; /* 0: none */
+	struct {
+		uint32_t number;
+		uint64_t sent_us; /* 0: answered */
+	} echo[COURIER_ECHOES];
+	uint64_t unanswered_ms;	    /* since when the server owes an answer; 0: it owes none */
+	struct shm_trouble trouble; /* as last published */
+};
+
+static void courier_report(struct courier *c, enum arbiter_failure failure, const char *why)
+{
+	const struct arbiter_config *a = &c->config.arbiter[0];
+	struct shm_trouble now = { .code = failure };
+
+	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
+	(void)snprintf(now.address, sizeof(now.address), "%s", c->qnetd.address);
+	if (memcmp(&now, &c->trouble, sizeof(now)) == 0)
+		return;
+	/* The causes of one outage take turns, so only a new kind of failure is logged. */
+	if (failure == FAILURE_NONE && c->trouble.code != FAILURE_NONE)
+		log_info("arbiter=%s device=%s: works again", a->name, a->device);
+	else if (failure != c->trouble.code)
+		log_err("arbiter=%s device=%s: %s; trying again quietly", a->name, a->device, why);
+	c->trouble = now;
+	LATEST_PUT(&c->diskio->trouble, &now);
+}
+
+/* returns: false if the decider has not taken the earlier news. */
+static bool courier_tell(struct courier *c, enum qnet_news_type type,
+			 const struct qnet_reply *reply)
+{
+	struct qnet_news news = { .type = type, .connection = c->connection };
+	bool told;
+
+	if (reply != NULL)
+		news.reply = *reply;
+	told = queue_put(&c->m->qnet_news.queue, &news, sizeof(news));
+	shm_wake(c->m, PROC_DECIDER);
+	return told;
+}
+
+static void courier_forget(struct courier *c)
+{
+	qnetd_close(&c->qnetd);
+	c->connection = c->unanswered_ms = 0;
+	memset(c->echo, 0, sizeof(c->echo));
+	atomic_store(&c->m->qnet_connection, 0);
+}
+
+/* If this news is lost, the rules notice that the connection is silent. */
+static void courier_end(struct courier *c)
+{
+	(void)courier_tell(c, QNET_CLOSED, NULL);
+	courier_forget(c);
+}
+
+static void courier_fail(struct courier *c)
+{
+	courier_report(c, c->qnetd.failure, c->qnetd.why);
+	courier_end(c);
+}
+
+/* The rules end a connection that is silent, and also a sound one, to begin anew. */
+static void courier_close(struct courier *c)
+{
+	if (c->unanswered_ms != 0 &&
+	    clock_now_ms() >= c->unanswered_ms + c->config.policy.hold_ms / 2)
+		courier_report(c, FAILURE_NO_ANSWER, "no answer in time");
+	courier_forget(c);
+}
+
+static void courier_open(struct courier *c, uint64_t connection)
+{
+	uint64_t start_ms = clock_now_ms();
+	enum rc rc;
+
+	courier_close(c);
+	c->connection = connection;
+	atomic_store(&c->m->qnet_connection, connection);
+	rc = qnetd_open(&c->qnetd);
+	if (rc == RC_GONE && clock_now_ms() < start_ms + c->config.policy.hold_ms / 2)
+		courier_end(c); /* too soon to say that the server is silent */
+	else if (rc != RC_OK)
+		courier_fail(c);
+	else if (!courier_tell(c, QNET_OPENED, NULL))
+		courier_end(c);
+}
+
+static void courier_send(struct courier *c, const struct qnet_request *request)
+{
+	if (request->type == QNET_ECHO) {
+		c->echo[request->number % COURIER_ECHOES].number = request->number;
+		c->echo[request->number % COURIER_ECHOES].sent_us = clock_now_us();
+	}
+	if (c->unanswered_ms == 0 && request->type != QNET_VOTE_SEEN)
+		c->unanswered_ms = clock_now_ms();
+	if (qnetd_send(&c->qnetd, request) != RC_OK)
+		courier_fail(c);
+}
+
+static void courier_take_orders(struct courier *c)
+{
+	struct qnet_order order;
+
+	while (queue_take(&c->m->qnet_orders.queue, &order, sizeof(order)) == sizeof(order)) {
+		if (order.type == QNET_OPEN)
+			courier_open(c, order.connection);
+		else if (order.connection != c->connection || c->connection == 0)
+			continue;
+		else if (order.type == QNET_SEND)
+			courier_send(c, &order.request);
+		else
+			courier_close(c);
+	}
+}
+
+static void courier_note_login(struct courier *c, const struct qnet_reply *reply)
+{
+	static const struct {
+		enum qnet_error error;
+		enum arbiter_failure failure;
+		const char *why;
+	} refusals[] = {
+		{ QNET_ERROR_OTHER_ALGORITHM, FAILURE_SETTINGS_DIFFER,
+		  "another node with this cluster's name has logged in with another algorithm" },
+		{ QNET_ERROR_OTHER_TIE_BREAKER, FAILURE_SETTINGS_DIFFER,
+		  "another node with this cluster's name has logged in with another tie_breaker" },
+		{ QNET_ERROR_SAME_NODE_ID, FAILURE_SAME_NODE,
+		  "a node with this id and this cluster's name is logged in already" },
+		{ QNET_ERROR_HEARTBEAT, FAILURE_REFUSED,
+		  "its heartbeat_interval_min or heartbeat_interval_max rules out this cluster's "
+		  "times" },
+	};
+	struct shm_disk disk = { .open = true };
+	char why[64];
+
+	for (size_t i = 0; i < ARRAY_SIZE(refusals); i++) {
+		if (reply->error == refusals[i].error) {
+			courier_report(c, refusals[i].failure, refusals[i].why);
+			return;
+		}
+	}
+	if (reply->error != QNET_NO_ERROR) {
+		(void)snprintf(why, sizeof(why), "it refuses this node with the error %u",
+			       reply->error);
+		courier_report(c, FAILURE_REFUSED, why);
+	} else if (!reply->knows_keep_active_partition) {
+		courier_report(c, FAILURE_OLD_SERVER, "it is older than corosync-qnetd 3.0.1");
+	} else {
+		courier_report(c, FAILURE_NONE, "");
+		memcpy(disk.path, c->config.arbiter[0].device, sizeof(disk.path));
+		LATEST_PUT(&c->diskio->disk, &disk);
+	}
+}
+
+static void courier_note_echo(struct courier *c, uint32_t number)
+{
+	uint64_t *sent_us = &c->echo[number % COURIER_ECHOES].sent_us;
+
+	if (c->echo[number % COURIER_ECHOES].number == number && *sent_us != 0)
+		latency_add(&c->diskio->read_latency, clock_now_us() - *sent_us);
+	*sent_us = 0;
+}
+
+/* A reply that the decider does not get ends the connection, so that it never sees a gap. */
+static void courier_take_replies(struct courier *c)
+{
+	struct qnet_reply reply;
+	enum rc rc = RC_AGAIN;
+
+	while (c->connection != 0 && (rc = qnetd_receive(&c->qnetd, &reply)) == RC_OK) {
+		c->unanswered_ms = 0;
+		c->diskio->read.end_ms = clock_now_ms();
+		if (reply.type == QNET_INIT_REPLY || reply.type == QNET_SERVER_ERROR)
+			courier_note_login(c, &reply);
+		else if (reply.type == QNET_ECHO_REPLY)
+			courier_note_echo(c, reply.number);
+		if (!courier_tell(c, QNET_RECEIVED, &reply))
+			courier_end(c);
+	}
+	if (rc == RC_IO)
+		courier_fail(c);
+}
+
+/* While a connection is being opened, the only orders are those that end it. */
+static bool courier_must_end(void *context)
+{
+	const struct courier *c = context;
+
+	return queue_waiting(&c->m->qnet_orders.queue) != 0 || shm_must_end(c->m);
+}
+
+/* returns: false when the process must exit. */
+static bool courier_wait(struct courier *c)
+{
+	struct pollfd p[] = {
+		{ .fd = c->m->wake_fd[PROC_DISK0], .events = POLLIN },
+		{ .fd = c->m->life_fd, .events = POLLIN },
+		{ .fd = c->qnetd.fd, .events = POLLIN },
+	};
+
+	shm_wait(p, ARRAY_SIZE(p), UINT64_MAX);
+	return p[1].revents == 0 && atomic_load(&c->m->ending) == 0;
+}
+
+void courier_run(struct shm *m)
+{
+	static struct courier courier;
+	struct courier *c = &courier;
+
+	c->m = m;
+	c->diskio = &m->diskio[0];
+	c->config_count = LATEST_GET(&m->config, &c->config);
+	c->qnetd = (struct qnetd){ .config = &c->config,
+				   .nssdb_dir = NSSDB_DIR,
+				   .must_end = courier_must_end,
+				   .context = c,
+				   .fd = -1 };
+	shm_keep_buffers(m, 0, ARBITERS_MAX);
+	proc_realtime(&c->config, &m->warned);
+	proc_lock_mappings(true);
+	(void)LATEST_GET(&c->diskio->trouble, &c->trouble);
+	/* The connection of the previous worker has ended with it. */
+	c->connection = atomic_load(&m->qnet_connection);
+	if (c->connection != 0)
+		courier_end(c);
+	do {
+		if (LATEST_TAKE(&m->config, c->config_count, &c->config))
+			proc_schedule(&c->config, &m->warned);
+		courier_take_orders(c);
+		courier_take_replies(c);
+	} while (courier_wait(c));
+}
