@@ -42,6 +42,9 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 	if (now->own_node_id != next->own_node_id)
 		config_needs_restart(problems, "nodelist.node.nodeid",
 				     "the slot of this node belongs to its old id");
+	if (now->model_net != next->model_net)
+		config_needs_restart(problems, DEVICE "model",
+				     "the name of the device in corosync depends on it");
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		same_arbiters &= memcmp(&now->arbiter[i], &next->arbiter[i],
 					offsetof(struct arbiter_config, key)) == 0;

@@ -10,7 +10,9 @@
 #include "sys/clock.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
+#include "qarbd/service/qdevice_socket.h"
 #include "qarbd/service/throttle.h"
+#include "qarbd/shared/qdevice.h"
 #include "wire/logline.h"
 
 struct service {
@@ -175,6 +177,7 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 	ipc_server_report_ready();
 	ipc_server_verdicts();
 	ipc_bridge_wake();
+	qdevice_socket_wake();
 	if (shm_must_end(s->m))
 		qb_loop_stop(s->loop);
 	return 0;
@@ -204,6 +207,7 @@ static bool service_start(struct service *s)
 		log_failed_start("cannot start qarbd-service: out of memory or file descriptors");
 		return false;
 	}
+	qdevice_socket_open(m, s->loop, QDEVICE_DIR);
 	return true;
 }
 
@@ -232,6 +236,7 @@ void service_run(struct shm *m)
 	if (started)
 		service_write_counts(s, true);
 	recorder_close();
+	qdevice_socket_close();
 	ipc_server_close();
 	log_sink_close();
 }

@@ -172,6 +172,8 @@ struct shm {
 	/* voter */
 	_Atomic uint64_t poll_started_ms; /* 0: no poll is outstanding */
 	struct event_poll open_poll;	  /* the outstanding poll, for a restarted voter */
+	_Atomic uint64_t polled_ms;	  /* for the status: the last poll that was accepted */
+	_Atomic bool polled_yes;
 	LATEST_OF(struct voter_report, voter);
 	QUEUE_OF(1 << 16, polls);     /* struct event_poll, to the decider */
 	_Atomic uint32_t registering; /* a registration is pending: do not kill the voter */

@@ -8,6 +8,7 @@
 #include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
+#include "qarbd/shared/qdevice.h"
 #include "sys/clock.h"
 
 enum {
@@ -17,6 +18,17 @@ enum {
 	SESSION_LOST_RETRY_MS = 20,
 	SESSION_INFO_MS = 1000, /* between calls of session_refresh() */
 };
+
+const char *session_device(const struct voter *v)
+{
+	return v->model_net ? QDEVICE_NAME : "qarb";
+}
+
+/* Whether corosync-qdevice runs on this node, and polls with the same name. */
+static bool session_name_is_taken(const struct voter *v)
+{
+	return v->model_net && !qdevice_lock_hold(QDEVICE_DIR);
+}
 
 void session_publish(struct voter *v)
 {
@@ -194,6 +206,19 @@ static void session_explain_busy(struct voter *v)
 			other);
 }
 
+static void session_explain_taken(struct voter *v)
+{
+	if (strcmp(v->report.other_device, QDEVICE_PROGRAM) != 0) {
+		(void)snprintf(v->report.other_device, NAME_SIZE, QDEVICE_PROGRAM);
+		session_publish(v);
+	}
+	if (!v->logged_busy)
+		log_err("another quorum device, '" QDEVICE_PROGRAM "', runs on this node, and only "
+			"one can vote: run 'qarbctl setup', or stop one of the two; qarbd keeps "
+			"retrying");
+	v->logged_busy = true;
+}
+
 /* Registering during a synchronisation crashes corosync on every node that has never heard of this
  * node. Registering in a broken ring blocks, and corosync writes to freed memory if this process is
  * killed meanwhile. If a device is already registered, corosync answers at once and sends no
@@ -211,9 +236,14 @@ bool session_register(struct voter *v)
 {
 	enum rc rc = RC_BUSY;
 
+	if (session_name_is_taken(v)) {
+		v->retry_ms = clock_now_ms() + SESSION_RETRY_MS;
+		session_explain_taken(v);
+		return true;
+	}
 	atomic_store(&v->m->registering, 1);
 	if (!v->logged_busy || RULE(a_registration_is_retried))
-		rc = vq_register(SESSION_DEVICE);
+		rc = vq_register(session_device(v));
 	atomic_store(&v->m->registering, 0);
 	v->retry_ms = clock_now_ms() + SESSION_RETRY_MS;
 	if (rc == RC_GONE)
@@ -304,7 +334,11 @@ bool session_refresh(struct voter *v)
 		v->report.quorum_votes = info.quorum_votes;
 		v->report.expected_votes = info.expected_votes;
 		/* The flag may belong to another device. */
-		info.registered = info.registered && strcmp(info.device_name, SESSION_DEVICE) == 0;
+		info.registered = info.registered &&
+				  strcmp(info.device_name, session_device(v)) == 0 &&
+				  !session_name_is_taken(v);
+		if (info.registered)
+			v->report.other_device[0] = 0;
 		if (v->state.registered != info.registered) {
 			v->state.registered = v->report.registered = info.registered;
 			v->retry_ms = 0;

@@ -30,7 +30,7 @@ static enum rc voter_poll(struct voter *v, enum answer answer, bool forced_no)
 
 	/* If this process is killed during the poll, its successor reports this copy. */
 	v->m->open_poll = e;
-	rc = vq_poll(SESSION_DEVICE, answer == ANSWER_YES, &v->state.ring);
+	rc = vq_poll(session_device(v), answer == ANSWER_YES, &v->state.ring);
 	e.end_ms = clock_now_ms();
 	e.ok = rc == RC_OK;
 	if (e.ok && answer == ANSWER_YES)
@@ -44,8 +44,11 @@ static enum rc voter_poll(struct voter *v, enum answer answer, bool forced_no)
 	/* The queue is full only if the decider is stalled. Then only a "no" can be dropped (see
 	 * voter_has_room()), which is harmless because another "no" follows. */
 	queue_put(&v->m->polls.queue, &e, sizeof(e));
-	if (e.ok)
+	if (e.ok) {
+		atomic_store(&v->m->polled_yes, answer == ANSWER_YES);
+		atomic_store(&v->m->polled_ms, e.end_ms);
 		refusal_end(v);
+	}
 	/* Do not wake the decider for a yes that was only repeated and was on time. The report can
 	 * wait for its next round. */
 	if (!repeated || !e.ok || e.end_ms > e.start_ms + v->pub.poll_ms)
@@ -168,7 +171,7 @@ static bool voter_poll_ahead(struct voter *v)
 	if (!may || now >= v->ahead_until_ms || !voter_has_room(v))
 		return true;
 	v->m->open_poll = e;
-	rc = vq_poll(SESSION_DEVICE, true, &e.ring);
+	rc = vq_poll(session_device(v), true, &e.ring);
 	v->ahead_polls++;
 	if (rc != RC_OK)
 		return rc != RC_GONE;
@@ -240,7 +243,7 @@ static void voter_unregister(struct voter *v)
 		if (!v->state.polled)
 			(void)voter_poll(v, ANSWER_NO, true);
 	}
-	(void)!vq_unregister(SESSION_DEVICE);
+	(void)!vq_unregister(session_device(v));
 }
 
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
@@ -296,6 +299,7 @@ void voter_run(struct shm *m)
 	proc_realtime(&config, &m->warned);
 	v->start_ms = clock_now_ms();
 	v->node_id = config.own_node_id;
+	v->model_net = config.model_net;
 	v->hold_ms = config.policy.hold_ms;
 	v->poll_ms = config.policy.poll_ms;
 	(void)LATEST_GET(&m->voter, &v->report);

@@ -11,8 +11,6 @@
 
 #include "qarbd/shared/shm.h"
 
-#define SESSION_DEVICE "qarb"
-
 enum { SESSION_RETRY_MS = 200 }; /* between attempts to connect or to register */
 
 struct voter {
@@ -28,6 +26,7 @@ struct voter {
 	uint64_t retry_ms; /* next attempt to connect or to register */
 	uint64_t start_ms;
 	uint32_t node_id;
+	bool model_net; /* as at the start: a reload cannot change it */
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;
@@ -44,6 +43,9 @@ void voter_run(struct shm *m);
  * reports all of that to the decider. A function that returns bool returns false when the
  * connection is lost. */
 
+/* returns: the name of the quorum device. Corosync allows only one name in a cluster, so it depends
+ * on nothing but the model. */
+const char *session_device(const struct voter *v);
 /* Try once. On success v->connected is set. */
 void session_connect(struct voter *v);
 void session_disconnect(struct voter *v);
@@ -60,6 +62,10 @@ void session_publish(struct voter *v);
 void refusal_explain(struct voter *v);
 /* votequorum has accepted the device. */
 void refusal_end(struct voter *v);
+
+/* qdevice_lock.c: take the lock of corosync-qdevice in this directory, or check that it is still
+ * held. It lasts until the process ends.  returns: false if another process has it. */
+bool qdevice_lock_hold(const char *dir);
 
 /* ringtest.c: tests whether the ring delivers messages right now: the voter sends itself a message
  * through CPG (doc/protocol.md#messages-queued-in-votequorum). */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The production voter in its own process, with a mock of votequorum. The mock replaces vq.c and
- * ringtest.c of qarbd/voter.
+ * The production voter in its own process, with a mock of votequorum. The mock replaces vq.c,
+ * ringtest.c and qdevice_lock.c of qarbd/voter.
  */
 #ifndef QARB_TESTS_FIXTURE_VOTER_H
 #define QARB_TESTS_FIXTURE_VOTER_H
@@ -51,6 +51,8 @@ struct mock {
 	_Atomic bool other;	     /* another device is registered */
 	_Atomic uint32_t refuse;     /* bits of VQ_CONFLICTS, or REFUSE_VOTES */
 	_Atomic bool nameless;	     /* the other device has no name */
+	_Atomic bool model_net;
+	_Atomic bool stock_runs; /* corosync-qdevice has its lock */
 	_Atomic bool registered;
 	_Atomic bool cast;
 	_Atomic bool breaks; /* the ring does, with the next yes */
@@ -106,9 +108,15 @@ enum rc vq_probe(void)
 	return atomic_load(&mock->listening) ? RC_OK : RC_NOTFOUND;
 }
 
+bool qdevice_lock_hold(const char *dir)
+{
+	(void)dir;
+	return !atomic_load(&mock->stock_runs);
+}
+
 enum rc vq_register(const char *name)
 {
-	if (strcmp(name, "qarb") != 0)
+	if (strcmp(name, atomic_load(&mock->model_net) ? "Qdevice" : "qarb") != 0)
 		return RC_BUSY;
 	if (atomic_load(&mock->refuse) != 0)
 		return RC_REFUSED;
@@ -157,7 +165,8 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 	info->cast_vote = atomic_load(&mock->cast);
 	info->conflicts = atomic_load(&mock->refuse) & ~(uint32_t)REFUSE_VOTES;
 	(void)snprintf(info->device_name, sizeof(info->device_name), "%s",
-		       atomic_load(&mock->other) ? "Qdevice" : "qarb");
+		       atomic_load(&mock->other) || atomic_load(&mock->model_net) ? "Qdevice"
+										  : "qarb");
 	if (atomic_load(&mock->nameless))
 		info->device_name[0] = 0;
 	return atomic_load(&mock->up) ? RC_OK : RC_GONE;

@@ -85,6 +85,8 @@ static void test_the_times_follow_the_token_alone(void **state)
 
 static void test_a_named_arbiter_replaces_the_qnetd(void **state)
 {
+	static struct config before;
+
 	(void)state;
 	set(QARB "witness", "fourth");
 	set(QARB "algorithm", "ffsplit");
@@ -96,6 +98,10 @@ static void test_a_named_arbiter_replaces_the_qnetd(void **state)
 	assert_string_equal(config.arbiter[0].name, "witness");
 	set(EXEC "mode", "on");
 	assert_int_equal(warning_count(), 1);
+	before = config;
+	set(DEVICE "model", "qarb");
+	(void)warning_count();
+	assert_int_equal(config_reload_check(&before, &config, &problems), RC_REFUSED);
 }
 
 static void test_all_heuristics_must_pass(void **state)

@@ -39,6 +39,7 @@ void __wrap_log_sink_write(enum log_level level, const char *text);
 void __wrap_log_sink_close(void);
 void __wrap_recorder_open(struct shm *shm);
 void __wrap_log_sink_save_blackbox(void);
+void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *dir);
 
 static bool fails(const char *what)
 {
@@ -98,6 +99,11 @@ void __wrap_recorder_open(struct shm *shm)
 
 void __wrap_log_sink_save_blackbox(void)
 {
+}
+
+void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *dir)
+{
+	(void)shm, (void)loop, (void)dir;
 }
 
 static int make_shm(void **state)

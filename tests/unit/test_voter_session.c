@@ -191,6 +191,36 @@ static void a_device_without_a_name_asks_for_a_restart_of_corosync(void **state)
 	assert_string_equal(report().other_device, "(no name)");
 }
 
+static void with_model_net_the_lock_shows_whose_device_it_is(void **state)
+{
+	static struct config config;
+	uint32_t lines = 0, polls;
+
+	(void)state;
+	kill_voter();
+	assert_int_not_equal(LATEST_GET(&shm->config, &config), 0);
+	config.model_net = true;
+	LATEST_PUT(&shm->config, &config);
+	atomic_store(&mock->model_net, true);
+	atomic_store(&mock->registered, true);
+	atomic_store(&mock->stock_runs, true);
+	polls = atomic_load(&mock->count);
+	publish(1, ANSWER_YES, 8, 600000);
+	begin_voter();
+	assert_true(logged("'corosync-qdevice', runs on this node", &lines));
+	pass_ms(1500);
+	assert_false(report().registered);
+	assert_string_equal(report().other_device, "corosync-qdevice");
+	assert_int_equal(atomic_load(&mock->count), polls);
+
+	atomic_store(&mock->stock_runs, false);
+	wait_registered(true);
+	wait_polls(true, 1);
+	assert_string_equal(report().other_device, "");
+	atomic_store(&mock->stock_runs, true);
+	wait_registered(false);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -203,6 +233,7 @@ int main(void)
 		VOTER_TEST(a_stop_in_a_broken_ring_leaves_the_device_registered),
 		VOTER_TEST(a_stop_answers_the_next_ring_and_then_unregisters),
 		VOTER_TEST(a_device_without_a_name_asks_for_a_restart_of_corosync),
+		VOTER_TEST(with_model_net_the_lock_shows_whose_device_it_is),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The names of corosync-qdevice that qarbd uses in its place. */
+#ifndef QARBD_SHARED_QDEVICE_H
+#define QARBD_SHARED_QDEVICE_H
+
+#define QDEVICE_PROGRAM "corosync-qdevice"
+#define QDEVICE_NAME "Qdevice" /* of the device in votequorum */
+#define QDEVICE_DIR "/run/corosync-qdevice"
+#define QDEVICE_DIR_MODE 0770
+#define QDEVICE_LOCK "corosync-qdevice.pid"
+#define QDEVICE_SOCKET "corosync-qdevice.sock"
+
+#endif
