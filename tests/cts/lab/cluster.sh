@@ -85,11 +85,13 @@ lab_device_conf()
 			    device {
 			        model: net
 			        $times
+			$([[ $LAB_NET_ALGORITHM == lms ]] || echo "        votes: 1")
 			$LAB_DEVICE_LINES
+			$([[ -z $LAB_NET_QARBD || -z $LAB_QARB ]] || printf '        qarb {\n%s\n        }' "$LAB_QARB")
 			        net {
 			            host: $(lab_addr qnetd)
-			            algorithm: lms
-			            tls: off
+			            algorithm: $LAB_NET_ALGORITHM
+			            tls: $LAB_NET_TLS
 			            tie_breaker: $LAB_TIE
 			$LAB_NET_LINES
 			        }
@@ -283,7 +285,7 @@ lab_rights()
 lab_device_start()
 {
 	local env=(env LAB_NODE="$1")
-	case $LAB_DEVICE in
+	case $(lab_client_of "$1") in
 	qarb)
 		[[ -z $LAB_PRELOAD ]] || env+=("LD_PRELOAD=$LAB_PRELOAD")
 		# shellcheck disable=SC2206
@@ -321,13 +323,6 @@ lab_cluster_start_once()
 		flock 9
 		lab_running "$1" corosync || lab_cluster_start "$1" 9>&-
 	) 9>"$LAB_DIR/state/$1.start"
-}
-
-lab_qnetd_start()
-{
-	lab_power_on qnetd
-	# shellcheck disable=SC2086
-	lab_bg qnetd qnetd.out corosync-qnetd -f -s off $LAB_QNETD_OPTIONS
 }
 
 # Configure all nodes and start the cluster on LAB_START_NODES. Returns when the cluster serves.
@@ -424,7 +419,7 @@ lab_device_restart()
 
 lab_device_stop()
 {
-	case $LAB_DEVICE in
+	case $(lab_client_of "$1") in
 	qarb)
 		lab_signal "$1" TERM qarbd
 		lab_wait 20 lab_not_running "$1" qarbd || lab_fail "qarbd on $1 does not end"

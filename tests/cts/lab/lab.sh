@@ -51,6 +51,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/votequorum.sh"
 # shellcheck source=fitness.sh
 . "$LAB_HOME/fitness.sh"
+# shellcheck source=qnetd.sh
+. "$LAB_HOME/qnetd.sh"
 # shellcheck source=rounds.sh
 . "$LAB_HOME/rounds.sh"
 # shellcheck source=releases.sh
@@ -100,6 +102,9 @@ lab_defaults()
 	LAB_REBOOTS=no          # yes: a node that ends by itself boots again
 	LAB_QNETD_OPTIONS=      # more options of corosync-qnetd
 	LAB_NET_LINES=          # more lines of net { }
+	LAB_NET_ALGORITHM=lms   # lms | ffsplit
+	LAB_NET_TLS=off         # off | on | required, for the nodes and the server
+	LAB_NET_QARBD=          # which nodes run qarbd in place of corosync-qdevice
 	LAB_PACEMAKER=yes
 	LAB_FENCING=yes
 	LAB_STONITH_ACTION=reboot

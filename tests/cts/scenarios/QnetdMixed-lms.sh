@@ -1,0 +1,15 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="A pair with lms, qarbd on node2 and corosync-qdevice on node1: both vote, also after a restart of the qnetd, and the lowest id wins a split"
+lab_qnetd_pair
+LAB_NET_QARBD=node2 LAB_NET_ALGORITHM=lms
+
+scenario()
+{
+	scene_both_vote
+	lab_qnetd_restart TERM 1
+	sleep 2
+	scene_both_vote
+	lab_expect service
+	scene_qnetd_split node1 node2
+}

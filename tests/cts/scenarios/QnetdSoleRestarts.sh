@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="With a qnetd, the last node keeps quorum while each process of qarbd is killed, and while qarbd is restarted"
+lab_qnetd_pair
+
+scenario()
+{
+	local name
+	scene_sole
+	for name in decider disk0 voter service; do
+		sleep 3
+		scene_kill node1 "qarbd-$name"
+	done
+	sleep 3
+	lab_device_restart node1
+	sleep 35
+	lab_expect voting node1
+}

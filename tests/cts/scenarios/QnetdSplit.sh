@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="With a qnetd and an unchanged file, tie_breaker decides a split as it does for corosync-qdevice, wherever the service runs"
+lab_qnetd_pair
+LAB_TIE=highest
+
+scenario()
+{
+	scene_both_vote
+	lab_expect service 'stop:node1?' start:node2
+	scene_qnetd_split node2 node1
+}
