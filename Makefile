@@ -63,6 +63,7 @@ PKGS.fence-bridge := pacemaker-fencing pacemaker-cib pacemaker glib-2.0 libxml-2
 PKGS.crm-snippets := pacemaker glib-2.0 libxml-2.0
 
 CFLAGS.lib/core := -Wswitch-enum
+CFLAGS.lib/pair := -Wswitch-enum
 # libxml2's BAD_CAST casts away const, and clang reports that where the macro is used.
 CFLAGS.crm-snippets := -Wno-cast-qual
 

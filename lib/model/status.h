@@ -54,6 +54,13 @@ enum reach {
 	REACH_SILENT,  /* it does not write there, and gives no reason */
 };
 
+/* With a qnetd: the program that serves the quorum device on the other node. */
+enum peer_client {
+	CLIENT_UNKNOWN = 0,
+	CLIENT_QARBD, /* each node has heard the other's hello */
+	CLIENT_STOCK, /* corosync-qdevice */
+};
+
 /* The words for these values in JSON and XML. */
 extern const char *const answer_words[ANSWER_YES + 1];
 extern const char *const slot_state_words[SLOT_LEAVING + 1];

@@ -98,6 +98,7 @@
 	X(METRIC, "outdone", r->outdone, "Whether this node is unfit while another node is fit.") \
 	X(MEMBER, 17, 10, uint64_t, adopt_at_ms) /* when it may take over its slot; 0: no wait */ \
 	X(MEMBER, 18, 10, uint64_t, elect_at_ms) /* when it will try to lead; 0: no wait */ \
+	X(BYTE, 19, 10, enum peer_client, peer_client, CLIENT_STOCK) /* only with a qnetd */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], \
 	  walk_arbiters(l, r->disk, r->arbiter_count))

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The entry points. Each takes its input, and then runs all rules in order. */
+#include <string.h>
+
+#include "pair/rules.h"
+
+enum {
+	FAREWELL_MS = 2000,
+	GOODBYE_MS = 1000, /* a broken ring does not delay a shutdown for longer */
+};
+
+void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory)
+{
+	memset(p, 0, sizeof(*p));
+	p->node_id = me->node_id;
+	p->incarnation = p->connection = me->incarnation;
+	p->now_ms = me->now_ms;
+	p->deadline_ms = UINT64_MAX;
+	p->fitness.fit = true;
+	p->recalled = *memory;
+}
+
+struct pair_memory pair_remember(const struct pair *p)
+{
+	if (p->recalled.host_life != 0)
+		return p->recalled;
+	return (struct pair_memory){
+		.host_life = is_alone(p) ? p->host_life : 0,
+		.ring = p->view.ring,
+		.peer = p->peer,
+		.lease = p->lease,
+		.preferred = p->preferred,
+		.held = p->held,
+	};
+}
+
+/* In another ring the nodes may have met, and that ends a claim. */
+static void recall(struct pair *p, struct pair_output *out)
+{
+	const struct pair_memory *m = &p->recalled;
+
+	if (m->host_life == p->host_life && RULE(a_restart_keeps_the_claim) &&
+	    (ring_same(&m->ring, &p->view.ring) || !RULE(a_memory_is_for_one_ring))) {
+		p->peer = m->peer;
+		p->lease = m->lease;
+		p->preferred = m->preferred;
+		p->held = m->held;
+		claim_link_ends(p);
+		if (p->now_ms < p->lease.vote_until_ms)
+			pair_log(out, LOG_LEASE_CARRIED, p->lease.vote_until_ms - p->now_ms, 0);
+	}
+	p->recalled.host_life = 0;
+}
+
+/* Totem numbers its rings in steps of 4. After a larger step there may have been a ring with the
+ * peer, in which it found this node without a qarbd. */
+static bool may_have_met(const struct pair *p, const struct view *next)
+{
+	return is_alone(p) && next->ring.seq > p->view.ring.seq + 4 && p->link.acked_ms == 0 &&
+	       RULE(a_missed_ring_ends_a_claim);
+}
+
+static void take_view(struct pair *p, const struct view *view, struct pair_output *out)
+{
+	bool was_together = is_together(p);
+
+	if (may_have_met(p, view))
+		claim_drop(p);
+	p->view = *view;
+	p->view.incarnation = p->incarnation;
+	p->login_ring = view->ring;
+	p->polled_ms = p->now_ms;
+	p->peer.absent_ms = p->peer.strange_ms = 0;
+	p->link.ring_acked = false;
+	p->link.nacks = min_u32(p->link.nacks, 1);
+	claim_new_ring(p, was_together);
+	recall(p, out);
+}
+
+static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output *out)
+{
+	pair_log(out, host_life != 0 ? LOG_COROSYNC_UP : LOG_COROSYNC_GONE, host_life, 0);
+	if (is_together(p) && !beside_stock(p))
+		p->farewell_ms = p->now_ms + FAREWELL_MS;
+	link_close(p, out);
+	claim_drop(p);
+	/* The vote ends with its corosync. The next one may count the yes of an earlier daemon. */
+	p->stopped = host_life == 0;
+	p->no_generation = 0;
+	p->host_life = host_life;
+	memset(&p->view, 0, sizeof(p->view));
+	p->registered = p->peer_registered = p->quorate = false;
+	p->preferred = p->held = false;
+}
+
+static void take_config(struct pair *p, const struct policy *policy)
+{
+	p->policy = *policy;
+	p->configured_ms = p->now_ms;
+	p->counted_ms = max_u32(p->counted_ms, policy->poll_ms + timing_of(policy).counted_ms);
+}
+
+static void take_nodelist(struct pair *p, const struct nodelist *nodes)
+{
+	uint32_t before = peer_node_id(p);
+	bool first = p->nodes.count == 0;
+
+	p->nodes = *nodes;
+	if (!first && before == peer_node_id(p))
+		return;
+	peer_forget(p);
+	p->link.nodes_listed = false;
+}
+
+static void take_bridge(struct pair *p, const struct bridge_facts *facts, struct pair_output *out)
+{
+	if (facts->connected != p->bridge.connected)
+		pair_log(out, facts->connected ? LOG_BRIDGE_UP : LOG_BRIDGE_GONE, 0, 0);
+	stance_bridge(p, facts);
+}
+
+static void take_event(struct pair *p, const struct event *e, struct pair_output *out)
+{
+	switch (e->type) {
+	case EVENT_CONFIG:
+		take_config(p, &e->u.policy);
+		break;
+	case EVENT_NODELIST:
+		take_nodelist(p, &e->u.nodelist);
+		break;
+	case EVENT_COROSYNC:
+		take_corosync(p, e->u.host_life, out);
+		break;
+	case EVENT_VIEW:
+		take_view(p, &e->u.view, out);
+		break;
+	case EVENT_DEVICE:
+		p->registered = e->u.device.registered;
+		break;
+	case EVENT_PEER_DEVICE:
+		p->peer_registered = e->u.device.registered;
+		break;
+	case EVENT_QUORATE:
+		p->quorate = e->u.quorate;
+		break;
+	case EVENT_FITNESS:
+		p->fitness = e->u.fitness;
+		break;
+	case EVENT_WEIGHT:
+		p->agent_weight = e->u.weight;
+		break;
+	case EVENT_POLL_DONE:
+		answer_poll_done(p, &e->u.poll, out);
+		break;
+	case EVENT_PUBLICATION:
+		p->publication = e->u.publication;
+		p->started = true;
+		break;
+	case EVENT_LEAVE:
+		p->leaving = true;
+		claim_drop(p);
+		break;
+	case EVENT_BRIDGE:
+		take_bridge(p, &e->u.bridge, out);
+		break;
+	case EVENT_FENCED:
+		peer_fenced(p, &e->u.fencing);
+		break;
+	case EVENT_TICK:
+	case EVENT_DISK_OPENED:
+	case EVENT_DISK_CLOSED:
+	case EVENT_WRITE_DONE:
+	case EVENT_READ_DONE:
+	case EVENT_HELLO:
+	case EVENT_EVICT_REPORT:
+	case EVENT_ASK:
+	case EVENT_WATCHDOG:
+	case EVENT_TYPE_COUNT:
+		break;
+	}
+}
+
+/* A shutdown is complete when the vote has ended and the peer has been told so. */
+static void finish_leaving(struct pair *p, struct pair_output *out)
+{
+	if (!p->leaving || p->left || (!p->stopped && p->registered))
+		return;
+	if (p->goodbye_until_ms == 0)
+		p->goodbye_until_ms = p->now_ms + GOODBYE_MS;
+	if (is_together(p) && p->stopped && !is_due(p, p->goodbye_until_ms))
+		return;
+	p->left = out->left = true;
+	pair_log(out, LOG_LEFT, 0, 0);
+}
+
+/* Inputs come from several sources, so their times may go backwards. */
+static void begin(struct pair *p, uint64_t now_ms, struct pair_output *out)
+{
+	p->now_ms = max_u64(p->now_ms, now_ms);
+	p->deadline_ms = UINT64_MAX;
+	out->publishes = out->greets = out->left = false;
+	out->order_count = out->log_count = 0;
+}
+
+static void run(struct pair *p, bool tick, struct pair_output *out)
+{
+	if (!p->started)
+		return;
+	stance_run(p);
+	link_check(p, tick, out);
+	answer_run(p, out);
+	link_run(p, out);
+	peer_greet(p, out);
+	finish_leaving(p, out);
+}
+
+void pair_event(struct pair *p, const struct event *e, struct pair_output *out)
+{
+	begin(p, e->now_ms, out);
+	take_event(p, e, out);
+	run(p, e->type == EVENT_TICK, out);
+}
+
+void pair_news(struct pair *p, const struct qnet_news *news, uint64_t now_ms,
+	       struct pair_output *out)
+{
+	begin(p, now_ms, out);
+	link_news(p, news, out);
+	run(p, false, out);
+}
+
+void pair_hear(struct pair *p, const struct pair_heard *heard, uint64_t now_ms,
+	       struct pair_output *out)
+{
+	begin(p, now_ms, out);
+	peer_hear(p, heard, out);
+	run(p, false, out);
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Which node should win (doc/qnetd-protocol.md#who-wins). The server ranks by the result of the
+ * heuristics that each node reports, then by keep_active_partition, then by the tie breaker. This
+ * file chooses that result. Safety does not depend on it.
+ */
+#include "pair/rules.h"
+
+/* A bridge that restarts must not move the vote. One that stays away must not pin it. */
+enum { BRIDGE_KEPT_MS = 60000 };
+
+uint32_t stance_weight(const struct pair *p)
+{
+	uint64_t found = p->policy.workload_auto ? p->bridge_weight : 0;
+
+	return (uint32_t)min_u64(p->agent_weight + found, UINT32_MAX);
+}
+
+bool stance_wins_ties(const struct pair *p)
+{
+	if (p->policy.tie_breaker == TIE_NODE)
+		return p->policy.tie_node_id == p->node_id;
+	return (p->policy.tie_breaker == TIE_LOWEST) == (p->node_id < peer_node_id(p));
+}
+
+/* lms never gives the vote to a newcomer while another node has it. */
+bool stance_keeps_active(const struct pair *p)
+{
+	return p->policy.keep_active || p->policy.algorithm == ALGORITHM_LMS;
+}
+
+void stance_bridge(struct pair *p, const struct bridge_facts *facts)
+{
+	p->bridge = *facts;
+	if (facts->known || facts->unable != UNABLE_NO || facts->weight != 0) {
+		p->bridge_weight = facts->weight;
+		p->unable = facts->unable;
+		p->unreported_ms = 0;
+	} else if (p->unreported_ms == 0) {
+		p->unreported_ms = p->now_ms;
+	}
+}
+
+static bool ranks_above_peer(const struct pair *p)
+{
+	const struct pair_hello *its = &p->peer.hello;
+
+	if (p->policy.workload_auto && (p->unable == UNABLE_NO) != (its->unable == UNABLE_NO))
+		return p->unable == UNABLE_NO;
+	return p->policy.workload && stance_weight(p) > its->weight;
+}
+
+/* The preference stays as it was in the last common ring. Afterwards the weights say nothing,
+ * because Pacemaker stops the services of a node without quorum. */
+void stance_run(struct pair *p)
+{
+	if (p->unreported_ms != 0 && is_due(p, p->unreported_ms + BRIDGE_KEPT_MS)) {
+		p->bridge_weight = 0;
+		p->unable = UNABLE_NO;
+	}
+	if (is_together(p) && ring_same(&p->peer.hello.ring, &p->view.ring)) {
+		p->preferred = ranks_above_peer(p) && RULE(the_serving_node_is_preferred);
+		p->held = false;
+	}
+}
+
+enum qnet_heuristics stance_of(const struct pair *p)
+{
+	bool fit = p->fitness.fit || !RULE(an_unfit_node_says_so);
+	bool serves = p->policy.workload && stance_weight(p) != 0;
+
+	if (beside_stock(p))
+		return p->fitness.score_max == 0 ? QNET_NO_HEURISTICS : fit ? QNET_PASS : QNET_FAIL;
+	/* After an outage the server does not know which node was active. */
+	if (p->held && (stance_keeps_active(p) || serves) && RULE(a_holder_defends_its_vote))
+		return fit || p->policy.algorithm == ALGORITHM_LMS ? QNET_PASS : QNET_FAIL;
+	if (fit)
+		return p->preferred ? QNET_PASS : QNET_NO_HEURISTICS;
+	/* This beats an unfit peer, and loses to a fit one by the tie breaker. */
+	return p->preferred && !stance_wins_ties(p) ? QNET_NO_HEURISTICS : QNET_FAIL;
+}
+
+void stance_note_verdict(struct pair *p, bool won)
+{
+	struct pair_verdict *v = &p->verdict;
+
+	if (v->at_ms == 0 || v->won != won || !ring_same(&v->ring, &p->view.ring))
+		*v = (struct pair_verdict){
+			.at_ms = p->now_ms,
+			.ring = p->view.ring,
+			.won = won,
+			.held = p->held,
+			.fit = p->fitness.fit,
+			.unable = p->unable,
+			.weight = stance_weight(p),
+		};
+	/* The end of the peer's connection causes one ACK. Only its lists cause more. */
+	v->contested = v->contested || !won ||
+		       (p->link.ring_acked && p->link.answered == p->link.lists);
+	if (!won)
+		p->preferred = p->held = false;
+}

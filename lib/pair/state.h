@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The state of the rules. Times are CLOCK_BOOTTIME milliseconds of this node; 0 is "never". */
+#ifndef QARB_PAIR_STATE_H
+#define QARB_PAIR_STATE_H
+
+#include "model/status.h"
+#include "pair/hello.h"
+#include "wire/qnetlink.h"
+
+struct pair_peer {
+	enum peer_client client;
+	struct pair_hello hello; /* the last one in a common ring */
+	uint64_t heard_ms;	 /* when that arrived */
+	uint64_t young_until_ms; /* until then the peer takes no long lease */
+	uint64_t old_from_ms;	 /* from then on the peer waits for a long lease */
+	bool left;		 /* its last hello was a goodbye */
+	bool fenced;		 /* since its last hello */
+	/* Since when this node's own hellos have shown that the peer has no qarbd, and that
+	 * something polls there nevertheless. */
+	uint64_t absent_ms;
+	uint64_t strange_ms;
+};
+
+/* What holds for the whole of a connection. */
+struct pair_login {
+	enum qnet_algorithm algorithm;
+	uint32_t heartbeat_ms;
+	enum tie_breaker tie_breaker;
+	uint32_t tie_node_id;
+	bool keep_active;
+};
+
+enum link_phase { LINK_CLOSED = 0, LINK_OPENING, LINK_LOGIN, LINK_UP };
+
+/* All that this node knows through the present connection. It is forgotten with the connection. */
+struct pair_link {
+	enum link_phase phase;
+	struct pair_login login;
+	uint64_t heard_ms; /* the last news, or the start of the attempt */
+	uint64_t echo_ms;  /* when the next echo is due */
+	uint64_t ask_ms;   /* when the list of members is repeated, if it has brought no ACK */
+
+	struct ring_id listed; /* the ring of the last list */
+	enum qnet_heuristics stance;
+	bool nodes_listed;
+	uint32_t lists;	     /* how many were sent; each has its count as its number */
+	uint32_t answered;   /* the number of the last one that was answered */
+	uint32_t first_list; /* the first one that named `listed` */
+
+	uint64_t owed_ms; /* when a NACK came that is not confirmed yet */
+	uint32_t owed_number;
+	uint32_t nacks; /* since the last ACK or ring */
+
+	uint64_t acked_ms; /* the first ACK since the last NACK */
+	bool ring_acked;   /* one of these ACKs was for the present ring */
+	/* The peer has no claim, and cannot get one before this connection has a NACK or ends. */
+	bool clear;
+	uint64_t ready_ms;   /* alone: echoes that are sent from then on renew the lease */
+	uint64_t vote_ms;    /* the last vote */
+	uint64_t unasked_ms; /* the last vote that the peer has caused */
+};
+
+struct pair_lease {
+	uint64_t vote_until_ms;
+	/* Alone: a peer that follows these rules cannot begin to vote before then. */
+	uint64_t claim_until_ms;
+	uint32_t length_ms; /* of the last renewal */
+};
+
+/* Valid only in the same lone ring of the same corosync instance. */
+struct pair_memory {
+	uint64_t host_life;
+	struct ring_id ring;
+	struct pair_peer peer;
+	struct pair_lease lease;
+	bool preferred;
+	bool held;
+};
+
+/* The last vote for a lone ring, for `qarbctl why`. */
+struct pair_verdict {
+	uint64_t at_ms;
+	struct ring_id ring;
+	bool won;
+	bool contested; /* the peer was connected, too */
+	bool held;
+	bool fit;
+	enum unable unable;
+	uint32_t weight;
+};
+
+struct pair {
+	uint32_t node_id;
+	uint64_t incarnation;
+	uint64_t now_ms;
+	uint64_t deadline_ms;
+	bool started;		     /* the predecessor's publication is known */
+	struct pair_memory recalled; /* until the first ring is known */
+
+	struct policy policy;
+	struct nodelist nodes;
+	uint32_t counted_ms;	/* follows the policy, but a decrease waits for a poll */
+	uint64_t configured_ms; /* when the policy last changed */
+
+	uint64_t host_life;
+	struct view view;
+	bool registered;
+	bool peer_registered;
+	bool quorate;
+
+	struct fitness fitness;
+	uint32_t agent_weight;
+	struct bridge_facts bridge;
+	uint32_t bridge_weight;
+	enum unable unable;
+	uint64_t unreported_ms; /* since when the bridge has reported neither */
+	bool preferred;		/* it ranked above the peer when they last shared a ring */
+	bool held;		/* it has had the vote alone since then, and no NACK */
+
+	struct pair_peer peer;
+	struct pair_hello said; /* the last hello of this node */
+	struct pair_lease lease;
+	struct pair_verdict verdict;
+
+	struct pair_link link;
+	uint64_t connection;
+	uint64_t retry_ms;
+	struct ring_id login_ring;    /* the last ring, also if corosync has gone */
+	uint64_t farewell_ms;	      /* until then this node knocks without a corosync */
+	bool slow_server;	      /* it has refused the short heartbeat */
+	enum arbiter_failure refusal; /* of the last login */
+	bool lost_logged;
+	uint64_t beats;
+	uint64_t beat_ms; /* when the last answered echo was sent */
+
+	struct publication publication;
+	enum vote_reason reason;
+	uint64_t silent_until_ms;
+	uint64_t no_generation; /* the first "no" since the last yes; 0: none yet */
+	bool stopped;		/* votequorum has taken that "no" */
+	uint64_t polled_ms;	/* the last sign that the voter and corosync work */
+
+	bool leaving;
+	uint64_t goodbye_until_ms; /* how long the shutdown waits for its goodbye to come back */
+	bool left;
+};
+
+#endif
