@@ -21,6 +21,7 @@ struct voter_report {
 	struct ring_id ring;
 	struct members members;
 	bool peer_registered[NODES_MAX]; /* indexed like members.node_id */
+	bool peer_polls;		 /* the device of another member is alive */
 	bool cast_vote;			 /* what votequorum counts for this node now */
 	uint32_t quorum_votes;
 	uint32_t expected_votes;

@@ -11,6 +11,7 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
+#include "qarbd/decider/pairio.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
@@ -31,7 +32,6 @@ struct decider {
 	bool normal_lease; /* the core was configured without the extended lease */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* indexed by evict.place; id 0 means free */
 	struct evict_orders orders;		    /* as published to the service */
-	struct publication published;
 	uint64_t report_done;
 	struct arb_status status;
 	int timer_fd;
@@ -40,25 +40,18 @@ struct decider {
 	struct tracer tracer;
 	uint32_t diskio_count;
 	struct diskio *diskio; /* one for each arbiter */
+	struct pairio *pairio; /* with a qnetd it decides, and the core gets no events */
 };
 
 /* ---- the core's actions ---- */
 
 static void apply_publish(struct decider *d, const struct publication *p)
 {
-	bool changed = p->generation != d->published.generation ||
-		       p->answer != d->published.answer || p->poll_ms != d->published.poll_ms ||
-		       p->repeat_ms != d->published.repeat_ms;
-
 	/* No block may be written while a poll has been outstanding for longer than the poll_ms
 	 * that this node's slot publishes. */
 	for (uint32_t i = 0; i < d->diskio_count; i++)
 		d->diskio[i].poll_ms = p->poll_ms;
-	d->published = *p;
-	LATEST_PUT(&d->m->publication, p);
-	/* Do not wake the voter if a yes was only extended. It sees that before its next poll. */
-	if (changed || p->answer != ANSWER_YES)
-		shm_wake(d->m, PROC_VOTER);
+	shm_publish(d->m, p);
 }
 
 static void apply_hello(struct decider *d, const struct action *a, uint64_t now_ms)
@@ -172,6 +165,10 @@ static void decider_step(void *user, struct event *e)
 	struct decider *d = user;
 
 	e->now_ms = clock_now_ms();
+	if (d->pairio != NULL) {
+		pairio_step(d->pairio, e);
+		return;
+	}
 	e->entropy = decider_entropy(d);
 	d->actions.count = 0;
 	d->actions.log_events_dropped = 0;
@@ -184,9 +181,15 @@ static void decider_step(void *user, struct event *e)
 		apply_one(d, &d->actions.action[i], e->now_ms);
 }
 
+static uint64_t decider_deadline_ms(const struct decider *d)
+{
+	return d->pairio != NULL ? pair_deadline_ms(&d->pairio->pair) : arb_deadline_ms(&d->arb);
+}
+
+/* A qnetd does not show a lease to the other node, so a shorter one would not help that node. */
 static void decider_feed_config(struct decider *d)
 {
-	bool normal_lease = atomic_load(&d->m->normal_lease_wanted) != 0;
+	bool normal_lease = atomic_load(&d->m->normal_lease_wanted) != 0 && d->pairio == NULL;
 	enum scheduler scheduler = d->config.scheduler;
 	uint32_t priority = d->config.priority;
 
@@ -218,6 +221,8 @@ static void decider_feed_polls(struct decider *d)
  * fast arbiter from starving the others. */
 static void decider_feed_arbiters(struct decider *d)
 {
+	if (d->pairio != NULL)
+		pairio_feed(d->pairio, &d->voter);
 	for (uint32_t i = 0; i < d->diskio_count; i++) {
 		struct event e;
 
@@ -266,7 +271,8 @@ static void decider_feed_service(struct decider *d)
 		feed_leave(&d->feed);
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
-	atomic_store(&d->m->normal_lease, d->normal_lease && arb_lease_is_normal(&d->arb) ? 1 : 0);
+	atomic_store(&d->m->normal_lease,
+		     d->pairio != NULL || (d->normal_lease && arb_lease_is_normal(&d->arb)));
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))
 		decider_step(d, &(struct event){ .type = EVENT_ASK, .u.ask = ask });
 }
@@ -282,7 +288,10 @@ static void decider_publish_status(struct decider *d)
 
 		free(p);
 	}
-	arb_report(&d->arb, clock_now_ms(), &d->status);
+	if (d->pairio != NULL)
+		pair_report(&d->pairio->pair, clock_now_ms(), &d->status);
+	else
+		arb_report(&d->arb, clock_now_ms(), &d->status);
 	LATEST_PUT(&d->m->report, &d->status);
 	d->report_done = wanted;
 	atomic_store(&d->m->report_done, wanted);
@@ -291,7 +300,7 @@ static void decider_publish_status(struct decider *d)
 
 static void decider_arm_timer(struct decider *d)
 {
-	uint64_t due = min_u64(arb_deadline_ms(&d->arb), weight_table_deadline_ms(&d->weights));
+	uint64_t due = min_u64(decider_deadline_ms(d), weight_table_deadline_ms(&d->weights));
 	struct itimerspec t = { 0 };
 
 	for (uint32_t i = 0; i < d->diskio_count; i++)
@@ -316,7 +325,7 @@ static void decider_feed(struct decider *d)
 	decider_feed_polls(d);
 	decider_feed_arbiters(d);
 	decider_feed_service(d);
-	if (clock_now_ms() >= arb_deadline_ms(&d->arb))
+	if (clock_now_ms() >= decider_deadline_ms(d))
 		decider_step(d, &(struct event){ .type = EVENT_TICK });
 	decider_publish_status(d);
 	decider_arm_timer(d);
@@ -379,7 +388,10 @@ static void decider_start(struct decider *d)
 	me.node_id = d->config.own_node_id;
 	me.now_ms = clock_now_ms();
 	arb_init(&d->arb, &me);
-	tracer_start(&d->tracer, d->m, &me);
+	if (d->pairio != NULL)
+		pairio_start(d->pairio, d->m, &me);
+	else
+		tracer_start(&d->tracer, d->m, &me);
 	/* Cancel the previous decider's eviction orders. The poison in this node's slot shows
 	 * which evictions it had begun. */
 	LATEST_PUT(&d->m->orders, &d->orders);
@@ -392,7 +404,6 @@ static void decider_start(struct decider *d)
 	decider_feed_config(d);
 	d->voter_count = LATEST_GET(&d->m->voter, &d->voter);
 	(void)LATEST_GET(&d->m->publication, &left);
-	d->published = left;
 	for (uint32_t i = 0; i < d->diskio_count && left.poll_ms != 0; i++)
 		d->diskio[i].poll_ms = min_u32(d->diskio[i].poll_ms, left.poll_ms);
 	feed_start(&d->feed, &d->config.heuristics, &d->voter, &left);
@@ -407,12 +418,17 @@ void decider_run(struct shm *m)
 		if (!decider_wait(d))
 			return;
 	CHECK(LATEST_GET(&m->config, &config) != 0);
-	d->diskio_count = config.policy.arbiter_count;
+	if (config.policy.qnetd) {
+		d->pairio = decider_map(sizeof(*d->pairio));
+		pairio_open(d->pairio, PAIRIO_PATH);
+	} else {
+		d->diskio_count = config.policy.arbiter_count;
+	}
 	if (d->diskio_count != 0)
 		d->diskio = decider_map(d->diskio_count * sizeof(d->diskio[0]));
-	shm_keep_buffers(m, config.policy.arbiter_count, ARBITERS_MAX);
+	shm_keep_buffers(m, d->diskio_count, ARBITERS_MAX);
 	proc_realtime(&config, &m->warned);
-	shm_touch(m, config.policy.arbiter_count);
+	shm_touch(m, d->diskio_count);
 	decider_start(d);
 	do {
 		decider_feed(d);

@@ -21,7 +21,8 @@ enum {
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
 	CLUSTER_RECORD_MS = 60000,
 	CLUSTER_PATHS_MS = 30000,
-	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
+	CLUSTER_STOCK_SYNC_MS = 30000, /* votequorum's default of sync_timeout */
+	CLUSTER_STACK = 2048 * 1024,   /* corosync's dispatch needs 1 MiB of stack */
 };
 
 struct cluster {
@@ -31,6 +32,8 @@ struct cluster {
 	uint64_t read_ms; /* 0: the configuration is up to date */
 	uint64_t retry_ms;
 	uint64_t hello_count[ARBITERS_MAX];
+	uint64_t pair_hello_count;
+	bool beside_stock; /* as the times in cmap were chosen */
 	uint64_t disk_count[ARBITERS_MAX];
 	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
 	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
@@ -300,6 +303,10 @@ static void cluster_take_config(struct cluster *c)
 		cluster_refuse(c, running);
 		return;
 	}
+	/* The qnetd needs 12 s to drop a dead stock client, and corosync must wait for that. */
+	if (c->beside_stock)
+		c->next.policy.sync_timeout_ms = max_u32(c->next.policy.sync_timeout_ms,
+							 CLUSTER_STOCK_SYNC_MS);
 	if (!cluster_set_times(c, &c->next.policy))
 		return;
 	if (running && c->problems_logged != 0 && !c->votes)
@@ -372,8 +379,25 @@ static void cluster_take_hello(const struct hello_record *r, void *user)
 	shm_wake(c->m, PROC_DECIDER);
 }
 
+static void cluster_take_pair_hello(const struct pair_heard *heard, void *user)
+{
+	struct cluster *c = user;
+
+	if (!c->now.policy.qnetd)
+		return;
+	queue_put(&c->m->pair_hellos.queue, heard, sizeof(*heard));
+	shm_wake(c->m, PROC_DECIDER);
+}
+
 static void cluster_send_hellos(struct cluster *c)
 {
+	struct pair_hello hello;
+
+	if (c->group && LATEST_TAKE(&c->m->pair_hello, c->pair_hello_count, &hello) &&
+	    hellocpg_send_pair(&hello) == RC_GONE) {
+		hellocpg_close();
+		c->group = false;
+	}
 	for (uint32_t i = 0; i < ARBITERS_MAX && c->group; i++) {
 		struct hello_record r;
 
@@ -419,6 +443,10 @@ static void cluster_round(struct cluster *c)
 	bool changed = false;
 
 	cluster_connect(c);
+	if (c->beside_stock != atomic_load(&c->m->beside_stock)) {
+		c->beside_stock = !c->beside_stock;
+		c->read_ms = c->map ? clock_now_ms() : 0;
+	}
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
 	/* This looks up names, which may take long. */
@@ -453,6 +481,7 @@ static void *cluster_run(void *user)
 	struct cluster *c = user;
 
 	log_init_thread(PROC_CLUSTER);
+	hellocpg_take_pair(cluster_take_pair_hello);
 	for (;;)
 		cluster_round(c);
 	return NULL;

@@ -14,11 +14,15 @@ enum {
 	/* Marks a hello that reports an unreachable arbiter. Older releases ignore this version. */
 	HELLO_VERSION_CUT_OFF = 2,
 	HELLO_SIZE = 4 + 4 + 4 + 4 + UUID_SIZE + 8 + 8,
+	PAIR_HELLO_MAGIC = 0x50524151, /* "QARP" */
+	PAIR_HELLO_SIZE_MAX = 128,
 };
 
 static cpg_handle_t hellocpg_handle;
 static void (*hellocpg_take)(const struct hello_record *r, void *user);
+static void (*hellocpg_pair_take)(const struct pair_heard *heard, void *user);
 static void *hellocpg_user;
+static bool hellocpg_has_peer; /* the group has members on several nodes */
 
 static uint32_t hellocpg_version(const struct hello_record *r)
 {
@@ -40,6 +44,61 @@ static void hellocpg_walk(struct codec *l, struct hello_record *r)
 	l->failed |= magic != HELLO_MAGIC || version != hellocpg_version(r);
 }
 
+/* A later release may append fields. */
+static void hellocpg_walk_pair(struct codec *l, struct pair_hello *h)
+{
+	uint32_t magic = PAIR_HELLO_MAGIC;
+
+	codec_u32(l, &magic);
+	codec_u32(l, &h->node_id);
+	codec_u64(l, &h->incarnation);
+	codec_u32(l, &h->ring.node_id);
+	codec_u64(l, &h->ring.seq);
+	codec_u64(l, &h->stamp_ms);
+	codec_u64(l, &h->heard_incarnation);
+	codec_u64(l, &h->heard_stamp_ms);
+	codec_u32(l, &h->times.short_ms);
+	codec_u32(l, &h->times.long_ms);
+	codec_u32(l, &h->times.counted_ms);
+	codec_u32(l, &h->times.young_ms);
+	codec_u64(l, &h->config_hash);
+	codec_u32(l, &h->weight);
+	codec_u32(l, &h->score);
+	codec_u32(l, &h->score_max);
+	codec_byte(l, &h->unable, UNABLE_COUNT - 1);
+	codec_bool(l, &h->fit);
+	codec_bool(l, &h->connected);
+	codec_bool(l, &h->votes);
+	codec_bool(l, &h->goodbye);
+	l->failed |= magic != PAIR_HELLO_MAGIC;
+}
+
+static void hellocpg_read_pair(uint32_t node_id, const void *message, size_t size)
+{
+	struct pair_heard heard = { .peer_listens = hellocpg_has_peer };
+	struct codec l = codec_reader(message, size);
+
+	hellocpg_walk_pair(&l, &heard.hello);
+	if (!l.failed && heard.hello.node_id == node_id && hellocpg_pair_take != NULL)
+		hellocpg_pair_take(&heard, hellocpg_user);
+}
+
+static void hellocpg_on_members(cpg_handle_t handle, const struct cpg_name *group,
+				const struct cpg_address *member, size_t count,
+				const struct cpg_address *left, size_t left_count,
+				const struct cpg_address *joined, size_t joined_count)
+{
+	(void)handle;
+	(void)group;
+	(void)left;
+	(void)left_count;
+	(void)joined;
+	(void)joined_count;
+	hellocpg_has_peer = false;
+	for (size_t i = 1; i < count; i++)
+		hellocpg_has_peer |= member[i].nodeid != member[0].nodeid;
+}
+
 static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
 				uint32_t pid, void *message, size_t size)
 {
@@ -54,11 +113,18 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	/* corosync supplies the sender's id, so no node can send a hello for another node. */
 	if (codec_done(&l) && r.arbiter_index < ARBITERS_MAX && r.hello.node_id == node_id)
 		hellocpg_take(&r, hellocpg_user);
+	else
+		hellocpg_read_pair(node_id, message, size);
+}
+
+void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user))
+{
+	hellocpg_pair_take = take;
 }
 
 enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
 {
-	cpg_callbacks_t callbacks = { hellocpg_on_message, NULL };
+	cpg_callbacks_t callbacks = { hellocpg_on_message, hellocpg_on_members };
 	struct cpg_name group = { .length = 4, .value = "qarb" };
 	enum rc rc;
 
@@ -96,14 +162,30 @@ enum rc hellocpg_dispatch(void)
 										    : RC_GONE;
 }
 
+static enum rc hellocpg_mcast(const struct codec *l)
+{
+	struct iovec v = { .iov_base = l->data, .iov_len = l->at };
+	enum rc rc = COROCALL(cpg_mcast_joined, hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
+
+	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
+}
+
 enum rc hellocpg_send(const struct hello_record *r)
 {
 	uint8_t block[HELLO_SIZE];
-	struct iovec v = { .iov_base = block, .iov_len = sizeof(block) };
+	struct codec l = { .data = block, .size = sizeof(block) };
 	struct hello_record copy = *r;
-	enum rc rc;
 
-	hellocpg_walk(&(struct codec){ .data = block, .size = sizeof(block) }, &copy);
-	rc = COROCALL(cpg_mcast_joined, hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
-	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
+	hellocpg_walk(&l, &copy);
+	return hellocpg_mcast(&l);
+}
+
+enum rc hellocpg_send_pair(const struct pair_hello *hello)
+{
+	uint8_t block[PAIR_HELLO_SIZE_MAX];
+	struct codec l = { .data = block, .size = sizeof(block) };
+	struct pair_hello copy = *hello;
+
+	hellocpg_walk_pair(&l, &copy);
+	return hellocpg_mcast(&l);
 }

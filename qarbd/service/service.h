@@ -87,6 +87,10 @@ RC_MUST_CHECK enum rc hellocpg_dispatch(void);
 /* returns: RC_OK | RC_AGAIN: corosync is synchronising, and the hello is repeated later anyway |
  * RC_GONE. */
 RC_MUST_CHECK enum rc hellocpg_send(const struct hello_record *r);
+/* The same for the hellos of a pair with a qnetd (doc/qnetd-protocol.md#the-peer). `take` gets the
+ * `user` of hellocpg_connect(). */
+void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user));
+RC_MUST_CHECK enum rc hellocpg_send_pair(const struct pair_hello *hello);
 
 /* recorder.c: the flight recorder writes the decider's trace to files in /run/qarb, and saves
  * them in /var/lib/qarb at each event. `qarbctl replay` reads them. */

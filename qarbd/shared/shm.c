@@ -41,6 +41,7 @@ struct shm *shm_create(void)
 	QUEUE_INIT(&m->trace);
 	QUEUE_INIT(&m->qnet_orders);
 	QUEUE_INIT(&m->qnet_news);
+	QUEUE_INIT(&m->pair_hellos);
 	m->life_fd = m->late_write_fd = m->lock_fd = -1;
 	m->start = proc_random();
 	return m;
@@ -67,6 +68,18 @@ void shm_wake(const struct shm *m, uint32_t source)
 
 	/* This fails only if the counter is full, and then the reader is awake. */
 	(void)!write(m->wake_fd[source], &one, sizeof(one));
+}
+
+void shm_publish(struct shm *m, const struct publication *p)
+{
+	struct publication old = { 0 };
+
+	(void)LATEST_GET(&m->publication, &old);
+	LATEST_PUT(&m->publication, p);
+	/* Do not wake the voter if a yes was only extended. It sees that before its next poll. */
+	if (p->generation != old.generation || p->answer != old.answer || p->answer != ANSWER_YES ||
+	    p->poll_ms != old.poll_ms || p->repeat_ms != old.repeat_ms)
+		shm_wake(m, PROC_VOTER);
 }
 
 void shm_drain(int fd)

@@ -19,6 +19,7 @@
 #include "model/sight.h"
 #include "model/status.h"
 #include "config/config.h"
+#include "pair/hello.h"
 #include "qarbd/worker/latency.h"
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/queue.h"
@@ -206,6 +207,11 @@ struct shm {
 	QUEUE_OF(1 << 14, qnet_orders);
 	QUEUE_OF(1 << 14, qnet_news);
 	_Atomic uint64_t qnet_connection; /* worker: the one whose end it has not reported yet */
+	LATEST_OF(struct pair_hello, pair_hello); /* decider, to the service's cluster thread */
+	QUEUE_OF(1 << 14, pair_hellos);		  /* struct pair_heard, the other way */
+	_Atomic bool beside_stock; /* decider: the other node runs corosync-qdevice */
+	_Atomic bool
+		vote_ends_with_daemon; /* decider: the other node would not wait for a restart */
 
 	struct shm_diskio diskio[ARBITERS_MAX];
 	QUEUE_OF(1 << 13, log_lines[PROC_SOURCES]); /* each source's log lines, to the service */
@@ -220,6 +226,8 @@ void shm_keep_buffers(struct shm *m, uint32_t from, uint32_t keep);
  * arbiters. */
 void shm_touch(struct shm *m, uint32_t disks);
 void shm_wake(const struct shm *m, uint32_t source);
+/* For the decider: give the voter its next answer. */
+void shm_publish(struct shm *m, const struct publication *p);
 /* Reset an eventfd after a wake-up. */
 void shm_drain(int fd);
 /* Poll until that time; UINT64_MAX: forever. p[0] is the caller's eventfd, which is reset. */

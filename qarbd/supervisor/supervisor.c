@@ -165,7 +165,8 @@ static bool supervisor_sole_holder(const struct supervisor *s)
 	struct voter_report r;
 
 	return RULE(a_sole_holder_keeps_its_vote) && LATEST_GET(&s->m->voter, &r) != 0 &&
-	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate;
+	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate &&
+	       !atomic_load(&s->m->vote_ends_with_daemon);
 }
 
 /* Disarm only after this node's slots say "no watchdog". While they say otherwise, the other nodes

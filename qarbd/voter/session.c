@@ -319,6 +319,7 @@ bool session_refresh(struct voter *v)
 
 	v->info_ms = clock_now_ms() + SESSION_INFO_MS;
 	ringtest_open();
+	v->report.peer_polls = false;
 	for (uint32_t i = 0; i < v->report.members.count; i++) {
 		uint32_t id = v->report.members.node_id[i];
 
@@ -328,8 +329,10 @@ bool session_refresh(struct voter *v)
 		if (rc != RC_OK)
 			continue;
 		v->report.peer_registered[i] = info.registered;
-		if (id != v->node_id)
+		if (id != v->node_id) {
+			v->report.peer_polls |= info.registered && info.alive;
 			continue;
+		}
 		v->report.cast_vote = info.cast_vote;
 		v->report.quorum_votes = info.quorum_votes;
 		v->report.expected_votes = info.expected_votes;

@@ -107,6 +107,7 @@ struct vq_changes {
 
 struct vq_info {
 	bool registered;
+	bool alive;
 	bool cast_vote;
 	uint32_t quorum_votes;
 	uint32_t expected_votes;

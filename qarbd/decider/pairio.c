@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbd/decider/pairio.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "qarbd/shared/log.h"
+#include "sys/clock.h"
+
+/* Increase the first number if the meaning of struct pair_memory changes. */
+#define PAIRIO_LAYOUT ((uint64_t)1 << 32 | sizeof(struct pair_memory))
+
+struct pairio_file {
+	uint64_t layout;
+	LATEST_OF(struct pair_memory, memory);
+};
+
+/* The file is on a tmpfs and its page is locked, so a write to the mapping does not block. */
+void pairio_open(struct pairio *io, const char *path)
+{
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+	int error = fd < 0 ? errno : posix_fallocate(fd, 0, sizeof(*io->file));
+	void *mapping = MAP_FAILED;
+
+	if (error == 0)
+		mapping = mmap(NULL, sizeof(*io->file), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	if (mapping == MAP_FAILED) {
+		log_warning("%s: %s; if qarbd restarts while this node is alone, it loses the vote",
+			    path, strerror(error != 0 ? error : errno));
+		(void)unlink(path);
+	} else {
+		io->file = mapping;
+		(void)mlock(mapping, sizeof(*io->file));
+		if (io->file->layout != PAIRIO_LAYOUT)
+			memset(mapping, 0, sizeof(*io->file));
+		io->file->layout = PAIRIO_LAYOUT;
+	}
+	if (fd >= 0)
+		(void)close(fd);
+}
+
+void pairio_start(struct pairio *io, struct shm *m, const struct identity *me)
+{
+	struct pair_memory memory = { 0 };
+
+	io->m = m;
+	if (io->file != NULL)
+		(void)LATEST_GET(&io->file->memory, &memory);
+	pair_init(&io->pair, me, &memory);
+}
+
+static void pairio_send_orders(struct pairio *io)
+{
+	for (uint32_t i = 0; i < io->out.order_count; i++) {
+		const struct qnet_order *order = &io->out.order[i];
+
+		if (order->connection != io->broken &&
+		    !queue_put(&io->m->qnet_orders.queue, order, sizeof(*order)))
+			io->broken = order->connection;
+	}
+	if (io->out.order_count != 0)
+		shm_wake(io->m, PROC_DISK0);
+}
+
+static void pairio_log(struct pairio *io)
+{
+	for (uint32_t i = 0; i < io->out.log_count; i++) {
+		struct log_event_record r = { .now_ms = io->pair.now_ms,
+					      .log = io->out.log[i],
+					      .ring = io->pair.view.ring };
+
+		queue_put(&io->m->log_events.queue, &r, sizeof(r));
+		shm_wake(io->m, PROC_SERVICE);
+	}
+}
+
+/* A restarted decider keeps the times of its predecessor until it knows the peer. */
+static void pairio_tell_client(struct pairio *io)
+{
+	enum peer_client client = io->pair.peer.client;
+
+	atomic_store(&io->m->vote_ends_with_daemon, client != CLIENT_QARBD);
+	if (client != CLIENT_UNKNOWN &&
+	    atomic_exchange(&io->m->beside_stock, client == CLIENT_STOCK) !=
+		    (client == CLIENT_STOCK))
+		shm_wake(io->m, PROC_CLUSTER);
+}
+
+/* Carry out a step, in the order that pair.h demands. */
+static void pairio_apply(struct pairio *io)
+{
+	struct pair_memory memory = pair_remember(&io->pair);
+
+	if (io->file != NULL)
+		LATEST_PUT(&io->file->memory, &memory);
+	if (io->out.publishes)
+		shm_publish(io->m, &io->pair.publication);
+	pairio_send_orders(io);
+	if (io->out.greets) {
+		LATEST_PUT(&io->m->pair_hello, &io->out.hello);
+		shm_wake(io->m, PROC_CLUSTER);
+	}
+	pairio_tell_client(io);
+	pairio_log(io);
+	if (io->out.left) {
+		atomic_store(&io->m->left, 1);
+		shm_wake(io->m, PROC_SUPERVISOR);
+	}
+}
+
+void pairio_step(struct pairio *io, const struct event *e)
+{
+	if (e->type == EVENT_ASK) {
+		struct evict_verdict no = { .number = e->u.ask.number, .gate = EVICT_GATE_OFF };
+
+		queue_put(&io->m->verdicts.queue, &no, sizeof(no));
+		shm_wake(io->m, PROC_SERVICE);
+	}
+	pair_event(&io->pair, e, &io->out);
+	pairio_apply(io);
+}
+
+static bool pairio_next_news(struct pairio *io, struct qnet_news *news)
+{
+	/* The server must never see a gap, so an order that did not fit ends its connection. */
+	if (io->broken != io->reported_broken) {
+		*news = (struct qnet_news){ .type = QNET_CLOSED, .connection = io->broken };
+		io->reported_broken = io->broken;
+		return true;
+	}
+	return queue_take(&io->m->qnet_news.queue, news, sizeof(*news)) == sizeof(*news);
+}
+
+void pairio_feed(struct pairio *io, const struct voter_report *voter)
+{
+	struct qnet_news news;
+	struct pair_heard heard;
+
+	while (queue_take(&io->m->pair_hellos.queue, &heard, sizeof(heard)) == sizeof(heard)) {
+		heard.peer_polls = voter->peer_polls;
+		pair_hear(&io->pair, &heard, clock_now_ms(), &io->out);
+		pairio_apply(io);
+	}
+	while (pairio_next_news(io, &news)) {
+		pair_news(&io->pair, &news, clock_now_ms(), &io->out);
+		pairio_apply(io);
+	}
+}
