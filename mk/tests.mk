@@ -186,7 +186,7 @@ demo-witness: host-free
 	$(call build,demo-build witness)
 	@tests/cts/demo --witness
 
-BENCHMARKS := bench-failover bench-outage bench-compare bench-cost bench-scale
+BENCHMARKS := bench-failover bench-outage bench-qnetd bench-compare bench-cost bench-scale
 $(BENCHMARKS): bench-%: host-free
 	$(call build,lab-build $(BUILD)/release/bench/standin)
 	@tests/bench/$*

@@ -1,0 +1,184 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+#
+# One round of bench-qnetd, run as a scenario: the events of LAB_EVENTS happen to one pair, one after the other.
+# Each begins where the one before has left the service. What happens is recorded, not judged.
+SCENARIO_TEXT="one round of the benchmark with a stock qnetd"
+LAB_EVENTS=death # with commas
+LAB_DC=node1
+LAB_BRIDGE=yes
+LAB_NET_ALGORITHM=ffsplit
+LAB_TOKEN=3000
+
+# shellcheck source=tests/cts/lab/bench-gate.sh
+. "$LAB_HOME/bench-gate.sh"
+
+# No node boots until all clusters have had their first event: a corosync that starts takes a CPU for a second.
+FIRST_EVENTS_SECONDS=30
+
+serving='' peer='' event_us=0 boots_from=0
+
+scenario_audit() { :; }
+
+serves() { lab_service_runs "$1" && lab_is_quorate "$1"; }
+
+serves_alone() { serves "$1" && ! lab_service_runs "$2"; }
+
+find_serving()
+{
+	if serves_alone node1 node2; then
+		serving=node1 peer=node2
+	elif serves_alone node2 node1; then
+		serving=node2 peer=node1
+	else
+		return 1
+	fi
+}
+
+# What comes back may go once more.
+stays_served()
+{
+	local stamps
+	find_serving || return 1
+	stamps=$(wc -l <"$LAB_DIR/events")
+	sleep 3
+	find_serving && [[ $(wc -l <"$LAB_DIR/events") == "$stamps" ]]
+}
+
+event_begin()
+{
+	event_us=${EPOCHREALTIME/[.,]/}
+	lab_stamp lab event begin "$1" "$serving"
+}
+
+# Sleep until so many seconds after the beginning of the event.
+event_at()
+{
+	local left=$((event_us + $1 * 1000000 - ${EPOCHREALTIME/[.,]/}))
+	((left <= 0)) || sleep "${left}e-6"
+}
+
+# The event lasts until this comes true, or for so long: event_end SECONDS COMMAND...
+event_end()
+{
+	lab_wait "$@" || :
+	lab_stamp lab event end
+}
+
+await_boots() { ((SECONDS >= boots_from)) || sleep $((boots_from - SECONDS)); }
+
+# A fenced node has power again, but does not start the cluster by itself.
+start_peer()
+{
+	lab_require 20 "$peer has power" lab_has_power "$peer"
+	lab_require 20 "$peer has booted" test ! -e "$LAB_DIR/state/$peer.switched-on"
+	lab_cluster_start_once "$peer"
+}
+
+make_whole()
+{
+	! lab_members_are "$serving" 1,2 || return 0
+	await_boots
+	lab_heal
+	start_peer
+	lab_require 60 "$peer is online again" lab_peers_online "$serving"
+	lab_require 40 "$peer has the vote again" lab_votes "$peer"
+	lab_require 40 "the service stays" stays_served
+}
+
+# The serving node reaches nobody. Its peer runs the cluster, and reaches only the qnetd.
+cut_off_last_node()
+{
+	lab_split "${serving#node}" "${peer#node},$(lab_id_of qnetd)"
+	start_peer
+}
+
+event_death()
+{
+	make_whole
+	event_begin "${1:-death}"
+	lab_power_off "$serving"
+	event_end 60 serves "$peer"
+}
+
+event_mixed_death()
+{
+	event_death "$([[ $(lab_client_of "$serving") == qarb ]] && echo qarbd-dies || echo stock-dies)"
+}
+
+event_blind_death()
+{
+	make_whole
+	event_begin blind-death
+	lab_cut "$peer" qnetd
+	lab_power_off "$serving"
+	event_at 16
+	lab_heal
+	event_end 60 serves "$peer"
+}
+
+event_qnetd_killed()
+{
+	event_begin qnetd-killed
+	lab_qnetd_restart KILL 12
+	event_end 40 stays_served
+}
+
+event_cut_25()
+{
+	await_boots
+	event_begin cut-25
+	cut_off_last_node
+	event_at 25
+	lab_split 1 2
+	# A lease that was not renewed ends after 30 s.
+	event_at 29
+	event_end 60 stays_served
+}
+
+event_cut_lasts()
+{
+	event_begin cut-lasts
+	cut_off_last_node
+	event_end 90 serves_alone "$peer" "$serving"
+}
+
+one_is_fenced() { lab_was_fenced node1 || lab_was_fenced node2; }
+
+split_is_over() { one_is_fenced && stays_served; }
+
+event_split()
+{
+	make_whole
+	event_begin split
+	lab_split 1 2
+	event_end 60 split_is_over
+}
+
+# The loser of the split was fenced. It starts the cluster again, and the split lasts. Nothing restarts the client.
+event_client_killed()
+{
+	await_boots
+	start_peer
+	sleep 5
+	event_begin client-killed
+	# shellcheck disable=SC2016
+	lab_in "$serving" sh -c 'kill -KILL $(pgrep "^(qarbd|corosync-qdevic)")'
+	event_end 90 serves_alone "$peer" "$serving"
+}
+
+scenario()
+{
+	local event
+	# LAB_DC has switched it off. Without it, a node that boots would serve beside a peer that it cannot see.
+	lab_in node1 crm_attribute --name startup-fencing --update true
+	scene_both_vote
+	gate_pass starting
+	sleep $((2 * LAB_TURN))
+	boots_from=$((SECONDS + FIRST_EVENTS_SECONDS))
+	for event in ${LAB_EVENTS//,/ }; do
+		lab_require 40 "one node serves before the event $event" stays_served
+		"event_${event//-/_}"
+	done
+	gate_pass measuring
+}
