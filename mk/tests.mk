@@ -155,7 +155,7 @@ check-outcomes: host-free
 	$(call cluster-deps,pacemaker headers witness outcomes)
 	$(call build,demo-build witness)
 	@tests/cts/outcomes/run --jobs $(JOBS) $(if $(RESULTS),--results '$(RESULTS)') $(if $(COMMIT),--commit '$(COMMIT)') \
-		$(or $(SEEDS),kept 1-20)
+		$(if $(TAG),--tag '$(TAG)') $(or $(SEEDS),kept 1-20 2000-2009)
 check-outcomes-short: host-free lab-build
 	@tests/cts/outcomes/run --jobs 2 PrimaryDies SplitAgainstSmallServices
 check-judges:

@@ -12,7 +12,7 @@ from cluster import wait
 from commands import last_line
 from install import WITNESS_STATE
 from outcome import Health
-from story import CUTS
+from story import CUTS, SERVER_FAULTS
 from world import World
 
 CALM_SECONDS = 4  # an advice counts when it has been the same for this long
@@ -46,6 +46,7 @@ class Admin:
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
             (r"boot the host of|start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
+            (r"start corosync-qnetd", self.look_at_qnetd),
             (r"copy this cluster's key from the host", self.copy_key),
             (r"take load off the line", lambda h: self.repair("slow")),
             (r"repair its fence device|that the fence device of", self.repair_fence_device),
@@ -68,8 +69,9 @@ class Admin:
         ]
 
     def sit_down(self) -> None:
-        """Stay on a node that runs the cluster. If none does, start one."""
-        order = sorted(self.story.nodes, key=lambda n: n != self.desk)
+        """Stay on a node that has qarb and runs the cluster. If none does, start one."""
+        order = sorted(filter(self.c.has_qarbd, self.story.nodes), key=lambda n: n != self.desk)
+        self.desk = order[0]
         running = [n for n in order if self.c.runs(n, "corosync") and not self.world.suffers(n, "pause")]
         if running:
             self.desk = running[0]
@@ -193,11 +195,26 @@ class Admin:
                 return k
         raise DeadEnd(f"unclear: the cluster has no such witness: \"{health.advice}\"")
 
+    def can_log_in(self, arbiter: int) -> bool:
+        return self.c.run(self.desk, "ssh", "-oConnectTimeout=8", self.c.arbiter_address(arbiter), "true")[0] == 0
+
+    def look_at_qnetd(self, health: Health) -> bool:
+        """Whoever cannot log in to its host finds out why. A start does nothing to a server that hangs."""
+        if not self.can_log_in(0):
+            return self.repair("arbiter-off", "arbiter-path", "cable")
+        if "restart corosync-qnetd" not in health.advice:
+            return self.repair("server-killed")
+        self.world.signal_qnetd("KILL")
+        self.c.lab("lab_wait", "20", "lab_not_running", "qnetd", "corosync-qnetd")
+        self.repair(*SERVER_FAULTS)
+        self.world.start_qnetd()
+        return True
+
     def look_at_witness(self, health: Health) -> bool:
         """Whoever cannot log in to the witness finds out why. Otherwise only the advice and its status lead on."""
         k = self.named_witness(health)
         host = self.c.arbiter(k)
-        if self.c.run(self.desk, "ssh", "-oConnectTimeout=8", self.c.arbiter_address(k), "true")[0] != 0:
+        if not self.can_log_in(k):
             return self.repair("arbiter-off", "arbiter-path", "cable")
         if "start qarb-witness" in health.advice:
             self.c.lab("lab_signal", host, "TERM", "nbdkit")

@@ -44,7 +44,7 @@ def id_of(machine: Machine) -> int:
 def lab_names(kinds: list[str]) -> list[str]:
     """What the lab calls these disks and witnesses."""
     earlier = [kinds[:k].count(kind) for k, kind in enumerate(kinds)]
-    return [f"disk{n}" if kind == "disk" else f"witness{n + 1 if n else ''}" for kind, n in zip(kinds, earlier)]
+    return [f"disk{n}" if kind == "disk" else f"{kind}{n + 1 if n else ''}" for kind, n in zip(kinds, earlier)]
 
 
 def hosts_among(arbiters: list[str]) -> list[str]:
@@ -65,6 +65,7 @@ class Cluster:
 
     def __init__(self, story: Story, programs: Path, control: bool) -> None:
         self.story, self.programs, self.control = story, programs, control
+        self.qnetd = control or story.qnetd
         self.kinds = story.arbiters + ["witness"] * story.new_witnesses()
         self.all_arbiters = ["qnetd"] if control else lab_names(self.kinds)
         # Those that the cluster has now. A new one takes the place of one that has gone, which else stays empty.
@@ -80,7 +81,7 @@ class Cluster:
     def settings(self) -> list[str]:
         story = self.story
         words = [f"LAB_NODES={story.count}"]
-        if not self.control:
+        if not self.qnetd:
             words.append(f"LAB_ARBITERS={','.join(self.kinds)}")
             if story.has("arbiter-off") or story.has("arbiter-path"):
                 words.append("LAB_DISK=faulty")
@@ -105,6 +106,9 @@ class Cluster:
         if self.holder.poll() is not None:
             raise Broken("the test cluster has ended")
 
+    def has_qarbd(self, node: int) -> bool:
+        return not self.control and node != self.story.stock
+
     def arbiter(self, index: int) -> str:
         """The lab's name of an arbiter; empty if it does not exist."""
         return self.arbiters[index] if index < len(self.arbiters) else ""
@@ -116,7 +120,7 @@ class Cluster:
         """A disk always has a path of its own. A new witness stands where the first arbiter does."""
         index = self.all_arbiters.index(arbiter)
         kind = self.story.arbiters[index if index < len(self.story.arbiters) else 0]
-        return CLIENTS if self.story.networks == "one" and kind == "witness" else SECOND
+        return CLIENTS if self.story.networks == "one" and kind != "disk" else SECOND
 
     def address_of(self, host: str) -> str:
         return f"10.{self.network_of(host)}.0.{id_of(host)}"
@@ -125,7 +129,9 @@ class Cluster:
         return self.address_of(self.arbiter(index))
 
     def device_of(self, arbiter: str) -> str:
-        """The name of an arbiter in a command."""
+        """The name of an arbiter in a command. No command names a qnetd: corosync.conf does."""
+        if arbiter == "qnetd":
+            return ""
         return f"/dev/disk/by-id/lab-{arbiter}" if arbiter.startswith("disk") else f"witness:{self.address_of(arbiter)}"
 
     def read_arbiters(self, node: int) -> None:

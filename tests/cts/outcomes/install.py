@@ -45,7 +45,7 @@ def watchdog_seconds(c: Cluster) -> int:
     """sbd's default, if that is longer than the device's sync_timeout. That of corosync-qdevice is 30 s."""
     if not c.story.sbd:
         return 0
-    return 35 if c.control else 5
+    return 35 if c.qnetd else 5
 
 
 def postgres_programs() -> Path:
@@ -114,10 +114,11 @@ def section(name: str, *lines: str) -> str:
 
 
 def quorum_lines(c: Cluster) -> str:
-    if not c.control:
+    if not c.qnetd:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
     # corosync-qdevice recommends ffsplit only for an even number of nodes, and refuses it with unequal votes.
-    ffsplit = (c.story.count % 2 == 0 and not c.story.heavy) or c.story.begins_by_setting("algorithm=ffsplit")
+    suits = c.story.count % 2 == 0 and not c.story.heavy
+    ffsplit = (suits and not c.story.lms) or c.story.begins_by_setting("algorithm=ffsplit")
     # Corosync derives the votes for lms only if each node has one.
     votes = 1 if ffsplit else c.story.votes(c.story.nodes) - 1
     return section("device", "model: net", f"votes: {votes}", section(
@@ -198,7 +199,7 @@ def prepare_machines(c: Cluster) -> None:
 
 def start_arbiter(c: Cluster, host: str) -> None:
     c.lab("lab_power_on", host)
-    if c.control:
+    if c.qnetd:
         c.lab("lab_qnetd_start")
     else:
         c.lab("lab_witness_start", host)
@@ -220,6 +221,18 @@ def run_setup(c: Cluster) -> str:
             raise Broken(f"qarbctl setup exits with {code}: {said}")
     c.must(story.desk, *setup)
     return "default"
+
+
+def replace_qdevice(c: Cluster) -> None:
+    """qarbd takes the place of corosync-qdevice in a cluster that serves."""
+    story = c.story
+    if not story.by_hand:
+        c.must(story.desk, "qarbctl", "setup", "--yes")
+    for node in filter(c.has_qarbd, story.nodes if story.by_hand else []):
+        c.must(node, "systemctl", "disable", "--now", "corosync-qdevice")
+        c.must(node, "systemctl", "enable", "--now", "qarbd")
+    if story.workload:
+        c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", "gateway=auto")
 
 
 def is_ready(c: Cluster, users: Users) -> bool:
@@ -266,14 +279,14 @@ def install(c: Cluster, users: Users) -> str:
     archive, configuration = empty_database(c), cib(c)
     for host in hosts_among(c.all_arbiters):
         start_arbiter(c, host)
-        if not c.control:
+        if not c.qnetd:
             c.must(host, "qarb-witness", "add", "lab")
 
     def prepare(node: int) -> None:
         install_database(c, node, archive)
         c.path(node, "/etc/corosync/corosync.conf").write_text(corosync_conf(c))
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
-        if c.control:
+        if c.qnetd:
             c.must(node, "systemctl", "enable", "corosync-qdevice")
         if story.sbd:
             c.path(node, "/etc/default/sbd").write_text(f"{SBD_SETTINGS}SBD_WATCHDOG_TIMEOUT={watchdog_seconds(c)}\n")
@@ -288,9 +301,11 @@ def install(c: Cluster, users: Users) -> str:
             raise Broken("the nodes do not find each other")
     start_pacemaker(c)
     # Meanwhile Pacemaker starts the database.
-    profile = story.profile if c.control else run_setup(c)
+    profile = story.profile if c.qnetd else run_setup(c)
     if not wait(90, lambda: is_ready(c, users), 1):
         raise Broken("the database does not start: " + c.run(story.primary, "crm_mon", "-1rfA")[1])
+    if story.qnetd and not c.control:
+        replace_qdevice(c)
     if not wait(30, lambda: device_votes_everywhere(c), 1):
         raise Broken("the quorum device does not vote on all nodes")
     if story.setting:

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Iterator, Optional
 
 from outcome import Health, Outcome
-from story import Story, names
+from story import SERVER_FAULTS, Story, names
 
 HERE = Path(__file__).resolve().parent
 MOST_STEPS = 3
@@ -62,7 +62,7 @@ def judge_promise(story: Story, run: Outcome) -> Iterator[Finding]:
         return
     arbiter = run.arbiter_names[event.arbiter] if run.arbiter_names else story.arbiter_name(event.arbiter)
     promised = (event.kind in ("power", "stop") and health.survives_loss(f"node{event.nodes[0]}")
-                or event.kind == "arbiter-off" and health.survives_loss(arbiter)
+                or event.kind in ("arbiter-off", *SERVER_FAULTS) and health.survives_loss(arbiter)
                 or event.kind == "split" and health.survives_split())
     if promised and not run.serves:
         yield Finding("health/survives", "health said that the cluster survives this, but the service stays down: "
@@ -105,14 +105,14 @@ def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Findin
 
 @dataclass(frozen=True)
 class Excuse:
-    """A line of the file `costs` or `expected`."""
+    """A line of the file `costs` or `expected`. A qnetd has other rules, so only a line that names it applies."""
     codes: list[str]
     tags: set[str]
     text: str
 
     def covers(self, finding: Finding, story: Story, run: Outcome) -> bool:
         tags = story.tags() - {story.profile} | {run.profile} | ({"node-down"} if run.down_at_dead_end else set())
-        return finding.code in self.codes and self.tags <= tags
+        return finding.code in self.codes and self.tags <= tags and story.qnetd == ("qnetd" in self.tags)
 
 
 def read_excuses(name: str) -> list[Excuse]:

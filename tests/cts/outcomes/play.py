@@ -14,14 +14,14 @@ from cluster import CLIENTS, Broken, Cluster, wait
 from commands import type_command
 from install import install, watchdog_seconds
 from outcome import Outcome
-from story import COMMANDS, Event, Story
+from story import COMMANDS, SERVER_FAULTS, Event, Story
 from world import World
 
 # How long after an event `health` can be expected to know of it. Nothing monitors a fence device here.
 NOTICE_SECONDS = {"storage": 60, "fence-device": 10000}
 USUAL_NOTICE_SECONDS = 10
 # The consequences of these events can come late: a lease runs out, or a node is evicted.
-SLOW_EVENTS = ("hang", "arbiter-off", "arbiter-path", "slow", "restore-arbiter", "partial")
+SLOW_EVENTS = ("hang", "arbiter-off", "arbiter-path", "slow", "restore-arbiter", "partial", *SERVER_FAULTS)
 SYNC_SECONDS = 35  # a little more than the sync_timeout of corosync-qdevice
 FENCING_SECONDS = 15
 RECOVERY_SECONDS = 35
@@ -100,7 +100,9 @@ class Play:
     def hear_promise(self) -> None:
         """A slow answer must not part two faults by much more than in the control."""
         serving, timeout = self.users.serving(), 6 if len(self.story.faults()) > 1 else 15
-        self.outcome.health_last = self.c.run(serving, "qarbctl", "health", timeout=timeout)[1] if serving else ""
+        if serving:
+            desk = serving if self.c.has_qarbd(serving) else self.admin.desk
+            self.outcome.health_last = self.c.run(desk, "qarbctl", "health", timeout=timeout)[1]
         self.outcome.arbiter_names = list(self.c.arbiter_names)
 
     def command(self, event: Event) -> None:

@@ -35,6 +35,8 @@ SENTENCES = {
     "hang": "{what} hangs on {nodes}",
     "arbiter-off": "{arbiter} fails",
     "arbiter-path": "the path from {nodes} to {arbiter} fails",
+    "server-killed": "the server of {arbiter} is killed",
+    "server-hangs": "the server of {arbiter} hangs",
     "storage": "the storage of {arbiter} becomes read-only",
     "slow": "an upload delays the line to {arbiter} by {what} ms",
     "fence-device": "the fence device of {nodes} fails",
@@ -60,7 +62,9 @@ WITH_A_NODE_DOWN = ("replace-off", "alone", "alone-undo")
 NEW_WITNESSES = {"replace": 1, "replace-off": 1, "add": 2, "add-remove": 2}
 CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
-RARE_FIELDS = ("sbd", "beyond_repair")
+RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_hand", "stock", "workload")
+SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
+FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -95,6 +99,15 @@ class Story:
     events: list[Event] = field(default_factory=list)
     sbd: bool = False  # the nodes have no fence device, but sbd without a disk
     beyond_repair: bool = False  # what has failed cannot be repaired until the last resort has been tried
+    # The rest is for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
+    lms: bool = False  # its corosync.conf has this algorithm
+    by_hand: bool = False  # qarbd takes over node by node, without `qarbctl setup`
+    stock: int = 0  # the node that keeps corosync-qdevice
+    workload: bool = False  # the node that serves is to win a split
+
+    @property
+    def qnetd(self) -> bool:
+        return self.arbiters == ["qnetd"]
 
     @property
     def nodes(self) -> list[int]:
@@ -187,7 +200,11 @@ class Story:
                     (self.heavy, f"node{self.heavy} has two votes"),
                     (self.autostart, "Corosync starts at boot"),
                     (self.sbd, "The nodes have no fence device, but sbd without a disk"),
-                    (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried")]
+                    (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried"),
+                    (self.lms, "The algorithm is lms"),
+                    (self.by_hand, "qarbd replaces corosync-qdevice node by node"),
+                    (self.stock, f"node{self.stock} keeps corosync-qdevice"),
+                    (self.workload, "The administrator has set workload=auto and gateway=auto")]
         lines += [text for present, text in optional if present]
         if self.setting:
             lines.append(PROPERTIES[self.setting][1])
@@ -256,6 +273,15 @@ def choose_cluster(dice: Dice) -> Story:
         autostart=dice.chance(40), desk=dice.one(nodes))
 
 
+def choose_qnetd(dice: Dice, story: Story) -> Story:
+    """The other profiles need slots, or change the file. `qarbctl set` needs qarbd on both nodes."""
+    if (story.count, story.arbiters, story.profile) != (2, ["witness"], "default") or not dice.chance(80):
+        return story
+    way = dice.weighted({"setup": 2, "by hand": 1, "mixed": 1})
+    return replace(story, arbiters=["qnetd"], lms=dice.chance(25), by_hand=way != "setup",
+                   stock=dice.one(story.nodes) if way == "mixed" else 0, workload=way == "setup" and dice.chance(60))
+
+
 class Chooser:
     """Chooses the events for one cluster."""
 
@@ -318,9 +344,11 @@ class Chooser:
             (5, lambda: Event("arbiter-off", arbiter=arbiter, seconds=self.outage())),
             (4, lambda: Event("arbiter-path", self.node(), arbiter, seconds=self.outage())),
             (4 if witness else 0, lambda: Event("storage", arbiter=arbiter)),
-            (6 if story.arbiters == ["witness"] and story.networks == "one" else 0,
+            (8 * story.qnetd, lambda: Event(dice.one(list(SERVER_FAULTS)), seconds=self.outage())),
+            (6 if story.arbiters in (["witness"], ["qnetd"]) and story.networks == "one" else 0,
              lambda: Event("slow", what=dice.one(["300", "1200"]))),
             (6 if witness else 0, lambda: Event("restore-arbiter", arbiter=arbiter, what=dice.one(restores))),
+            (3 * story.qnetd, lambda: Event("restore-arbiter", what="rebooted")),
             (2, lambda: Event("kill", self.node(), what=dice.one(["the quorum device", "the fence bridge"]))),
             (4, lambda: Event("hang", self.node(), what=dice.one(["the quorum device"] * 2 + ["the fence bridge"]),
                               seconds=dice.one([0, 20]))),
@@ -335,6 +363,8 @@ class Chooser:
 
 def choose_faults(seed: int) -> Story:
     story = choose_cluster(Dice(f"cluster {seed}"))
+    if seed >= FIRST_QNETD_SEED:
+        story = choose_qnetd(Dice(f"qnetd {seed}"), story)
     dice = Dice(f"events {seed}")
     chooser = Chooser(dice, story)
     shape = dice.weighted({"blow": 4, "ailment": 1, "ailment blow": 9, "blow ailment": 3, "blow blow": 2,
@@ -403,6 +433,10 @@ def generate(seed: int) -> Story:
     story = choose_faults(seed)
     if suits_sbd(story) and Dice(f"sbd {seed}").chance(33):
         return replace(story, sbd=True)
+    if story.qnetd:
+        # `remove` would take back what was set, and the other commands are about slots.
+        again = not story.by_hand and not story.workload and Dice(f"commands {seed}").chance(50)
+        return put_first(story, Event("setup-again"), 12) if again else story
     # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
     may_go_alone = not story.setting and not story.standby
     if may_need_last_resort(story) and may_go_alone and Dice(f"repair {seed}").chance(40):

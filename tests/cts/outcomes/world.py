@@ -12,7 +12,7 @@ from typing import Callable, Iterable
 from client import Users
 from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, hosts_among, id_of
 from install import WITNESS_STATE, copy_database, recover_database, start_arbiter, take_snapshot
-from story import Event
+from story import SERVER_FAULTS, Event
 
 NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
 ARBITER_FAULTS = ("arbiter-off", "arbiter-path", "storage")
@@ -43,6 +43,8 @@ class World:
             "kill": (self.kill,),
             "hang": (lambda e: self.signal(e, "STOP"), lambda e: self.signal(e, "CONT")),
             "arbiter-off": (self.fail_arbiter, self.repair_arbiter),
+            "server-killed": (lambda e: self.signal_qnetd("KILL"), lambda e: self.start_qnetd()),
+            "server-hangs": (lambda e: self.signal_qnetd("STOP"), lambda e: self.signal_qnetd("CONT")),
             "storage": (self.fail_storage, self.repair_storage),
             "slow": (lambda e: self.delay(e.what), lambda e: self.delay("0")),
             "fence-device": (lambda e: self.c.lab("lab_bmc_fail", *e.nodes),
@@ -58,7 +60,7 @@ class World:
         for event in self.story.events:
             if event.kind == "restore-node":
                 take_snapshot(self.c, event.nodes[0], *NODE_STATE)
-            if event.kind == "restore-arbiter" and not self.c.control:
+            if event.kind == "restore-arbiter" and not self.c.qnetd:
                 host = self.c.arbiter(event.arbiter)
                 take_snapshot(self.c, host, WITNESS_STATE)
                 self.c.must(host, "sync", "-f", WITNESS_STATE)
@@ -202,8 +204,8 @@ class World:
         time.sleep(2)
         for host in hosts:
             start_arbiter(self.c, host)
-        # The reboot has mounted the storage again.
-        self.active = [e for e in self.active if e.kind != "storage"]
+        # The reboot has mounted the storage again, and started the server.
+        self.active = [e for e in self.active if e.kind not in ("storage", *SERVER_FAULTS)]
         self.start(*event.nodes)
 
     def restore_node(self, event: Event) -> None:
@@ -222,7 +224,7 @@ class World:
 
     def signal(self, event: Event, signal: str) -> None:
         unit = {"corosync": "corosync", "the fence bridge": "qarb-fence-bridge",
-                "the quorum device": "corosync-qdevice" if self.c.control else "qarbd"}[event.what]
+                "the quorum device": "qarbd" if self.c.has_qarbd(event.nodes[0]) else "corosync-qdevice"}[event.what]
         if self.c.runs(event.nodes[0], unit):
             # The processes of a unit may be in several process groups, but they are in one session.
             self.c.run(event.nodes[0], "sh", "-c", f"kill -{signal} $(ps -o pid= -s $(cat /run/units/{unit}/pid))")
@@ -269,6 +271,13 @@ class World:
         if host in self.c.arbiter_hosts() and not self.c.pid(host):
             start_arbiter(self.c, host)
 
+    def signal_qnetd(self, signal: str) -> None:
+        self.c.lab("lab_signal", "qnetd", signal, "corosync-qnetd")
+
+    def start_qnetd(self) -> None:
+        if self.c.pid("qnetd") and not self.c.lab("lab_pids_of", "qnetd", "corosync-qnetd"):
+            self.c.lab("lab_qnetd_serve")
+
     def fail_storage(self, event: Event) -> None:
         """corosync-qnetd writes nothing, so nothing happens to it."""
         if not self.c.control:
@@ -285,8 +294,8 @@ class World:
             return
         self.crash(host)
         self.active = [e for e in self.active
-                       if e.kind not in ("storage", "arbiter-off") or e.arbiter != event.arbiter]
-        if c.control:
+                       if e.kind not in ("storage", "arbiter-off", *SERVER_FAULTS) or e.arbiter != event.arbiter]
+        if c.qnetd:
             start_arbiter(c, host)
             return
         if event.what == "set back to a snapshot":
