@@ -32,6 +32,8 @@ static void agent_read_status(void)
 
 	if (error != NULL)
 		agent_fail("%s", error);
+	if (agent_status.arb.policy.qnetd)
+		agent_fail("no node can be fenced through the arbiter: " NEEDS_WITNESS);
 }
 
 /* Read the status. returns: the id of the node that the parameter "plug" names, or exits. */

@@ -101,8 +101,6 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	config_take_arbiters(&p);
 	config_check_votequorum(&p);
 	c->hashed_evict_after_ms = c->policy.evict_after_ms;
-	if (c->policy.qnetd)
-		config_derive_net_times(&c->policy);
 	timing_derive(&c->policy);
 	config_check_times(&c->policy, problems);
 	/* Earlier releases derive evict_after_ms without totem's times, and hash that value. */

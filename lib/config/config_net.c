@@ -10,8 +10,6 @@
 #include "sys/checkrun.h"
 #include "wire/qnetlink.h"
 
-#define NEEDS_WITNESS "that needs a witness, not a qnetd: see 'qarbctl setup witness:HOST'"
-
 /* The values of a switch of corosync-qdevice. Some switches have a third word. */
 enum net_switch { NET_OFF = 0, NET_ON, NET_THIRD };
 
@@ -185,15 +183,4 @@ void config_take_execs(struct config_parser *p)
 				sizeof(p->section)))
 		if (p->section[0] != 0 && config_text(p, KEY_exec_command) != NULL)
 			net_take_exec(p, &times);
-}
-
-/* The file's timeout and sync_timeout were chosen for corosync-qdevice, and are not used. qarbd
- * puts the derived ones into cmap. They stay there until the next reload, so reload corosync before
- * corosync-qdevice is started again. */
-void config_derive_net_times(struct policy *y)
-{
-	if (y->dead_ms == 0)
-		y->dead_ms = timing_dead_ms(y->token_ms);
-	y->timeout_ms = y->dead_ms / 2;
-	y->sync_timeout_ms = y->dead_ms;
 }

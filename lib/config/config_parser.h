@@ -47,7 +47,6 @@ void config_take_fitness(struct config_parser *p);
 void config_take_net(struct config_parser *p);
 void config_take_qnetd(struct config_parser *p);
 void config_take_execs(struct config_parser *p);
-void config_derive_net_times(struct policy *y);
 void config_check_votequorum(struct config_parser *p);
 
 #endif

@@ -243,8 +243,25 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 	return true;
 }
 
+static bool warn_of_late_qnetd(const struct policy *y, struct config_problems *w)
+{
+	unsigned long long takeover = timing_qnetd_takeover_ms(y), kept = timing_quorum_kept_ms(y);
+
+	if (takeover <= kept)
+		return false;
+	config_problem(
+		w,
+		"totem.token = %u: corosync waits for the vote until %llu ms after a node "
+		"dies, but with a qnetd it takes %llu ms, so the survivor loses quorum for a "
+		"while; raise the token, or remove dead_ms and totem.consensus",
+		y->token_ms, kept, takeover);
+	return true;
+}
+
 bool config_warn_failover(const struct policy *y, struct config_problems *warnings)
 {
+	if (y->qnetd)
+		return warn_of_late_qnetd(y, warnings);
 	if (warn_of_late_vote(y, warnings))
 		return true;
 	/* The profile fast-patient was undone only in part, or qarbd has refused the key. */
@@ -273,8 +290,11 @@ static void warn_of_times(const struct config_items *items, const struct config 
 	unsigned long long takeover = timing_own_takeover_ms(&c->policy);
 	unsigned long long detection = timing_detection_ms(&c->policy);
 
-	if (takeover > detection && !c->policy.qnetd &&
-	    warn_of_missing_times(items, &c->policy, takeover, w))
+	if (c->policy.qnetd) {
+		(void)config_warn_failover(&c->policy, w);
+		return;
+	}
+	if (takeover > detection && warn_of_missing_times(items, &c->policy, takeover, w))
 		return;
 	if (!config_warn_failover(&c->policy, w) && takeover > detection)
 		config_problem(

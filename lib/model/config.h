@@ -62,6 +62,9 @@ struct arbiter_config {
 			*/
 };
 
+/* The end of every line that refuses a feature because a qnetd has no slots. */
+#define NEEDS_WITNESS "that needs a witness, not a qnetd: see 'qarbctl setup witness:HOST'"
+
 enum { QNETD_PORT_DEFAULT = 5403, NET_HOST_SIZE = 128 };
 /* With NET_TLS_ON, TLS is used if the server offers it. */
 enum net_tls { NET_TLS_OFF = 0, NET_TLS_ON, NET_TLS_REQUIRED };

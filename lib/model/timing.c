@@ -80,8 +80,35 @@ static uint32_t timing_dead_default(const struct policy *p)
 	return dead_ms;
 }
 
+static void timing_derive_for_qnetd(struct policy *p, uint32_t dead_ms)
+{
+	p->dead_ms = dead_ms;
+	p->timeout_ms = dead_ms / 2;
+	p->sync_timeout_ms = dead_ms;
+	timing_derive_others(p);
+}
+
+/* A qnetd takes its time to drop a dead node, whatever the token is. So with a short token, less is
+ * left for the rest of the takeover time. */
+static uint32_t timing_qnetd_dead_default(const struct policy *p)
+{
+	uint32_t dead_ms = timing_dead_ms(p->token_ms);
+
+	for (; dead_ms > DEAD_MS_LEAST; dead_ms -= 10) {
+		struct policy tried = *p;
+
+		timing_derive_for_qnetd(&tried, dead_ms);
+		if (timing_qnetd_takeover_ms(&tried) <= timing_quorum_kept_ms(&tried))
+			break;
+	}
+	return dead_ms;
+}
+
 void timing_derive(struct policy *p)
 {
+	if (p->qnetd)
+		timing_derive_for_qnetd(p, p->dead_ms != 0 ? p->dead_ms
+							   : timing_qnetd_dead_default(p));
 	if (p->dead_ms == 0)
 		p->dead_ms = timing_dead_default(p);
 	timing_derive_others(p);
@@ -121,6 +148,18 @@ uint64_t timing_own_takeover_ms(const struct policy *p)
 	struct timings t = timing_of(p);
 
 	return timing_takeover_ms(&t);
+}
+
+uint32_t timing_qnetd_heartbeat_ms(const struct policy *p)
+{
+	return max_u32(p->hold_ms * 2 / 3, QNETD_HEARTBEAT_MIN_MS);
+}
+
+uint64_t timing_qnetd_takeover_ms(const struct policy *p)
+{
+	struct timings t = timing_of(p);
+
+	return timing_qnetd_heartbeat_ms(p) * 3 / 2 + timing_takeover_ms(&t) - t.interval_ms;
 }
 
 uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms)

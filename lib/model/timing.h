@@ -16,6 +16,7 @@ enum {
 	/* A multipath device needs 5 to 30 s to switch to another path. */
 	OUTAGE_MS_DEFAULT = 30000,
 	OUTAGE_MS_MAX = 600000,
+	QNETD_HEARTBEAT_MIN_MS = 1000, /* unless the server was started with another limit */
 };
 
 /* The recommended dead_ms, which is three quarters of the token. With timeout = dead_ms / 2 and
@@ -24,7 +25,10 @@ enum {
 uint32_t timing_dead_ms(uint32_t token_ms);
 
 /* Fill in every field of p that is 0 and can be derived. dead_ms follows from the token and from
- * the configured times. The result is not checked. */
+ * the configured times. The result is not checked.
+ * With a qnetd, timeout and sync_timeout are always derived, because those of the file were chosen
+ * for corosync-qdevice. qarbd puts them into cmap, where they stay until the next reload. So reload
+ * corosync before corosync-qdevice is started again. */
 void timing_derive(struct policy *p);
 
 /* The default of evict_after_ms, unless totem needs longer to declare a node dead. */
@@ -45,6 +49,12 @@ uint64_t timing_takeover_ms(const struct timings *t);
 uint64_t timing_normal_takeover_ms(const struct timings *t);
 /* The takeover time of a node that runs with this policy. */
 uint64_t timing_own_takeover_ms(const struct policy *p);
+
+/* The heartbeat with which qarbd logs in to a qnetd, if its peer runs qarbd too. */
+uint32_t timing_qnetd_heartbeat_ms(const struct policy *p);
+/* From the death of a node until the other one may take the vote from a qnetd. The server drops the
+ * node after one and a half heartbeats, and only then does the wait for its vote begin. */
+uint64_t timing_qnetd_takeover_ms(const struct policy *p);
 
 /* A node feeds its watchdog while its last complete round is younger than a lease. So a node
  * whose watchdog has this timeout is dead when its slot was silent for 1.021 (timeout +

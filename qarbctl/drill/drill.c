@@ -116,7 +116,8 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 		r.step == RANK_ONLY ? "" : " by ", r.step == RANK_ONLY ? "" : status_rank(r.step),
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
 	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
-	if (!d->loses && fencing_works(&s->arb.evict))
+	/* A qnetd does not show whether the loser still runs. */
+	if (!d->loses && fencing_works(&s->arb.evict) && !p->qnetd)
 		expect(d, SIGN_DOWN, by_ms + DRILL_FENCING_MS);
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
@@ -145,6 +146,8 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 	uint64_t after_ms = max_u64(p->evict_after_ms, timing_evict_earliest_ms(p));
 
+	if (p->qnetd)
+		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted: " NEEDS_WITNESS);
 	if (d->node_id == s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "drill hang needs the name of another node, because the "

@@ -253,6 +253,9 @@ bool explain_begin(const struct policy *p, const struct nodelist *list, const ui
 	/* Arbiters without faults all decide the same, so one is enough. */
 	policy.arbiter_count = 1;
 	nodes = *list;
+	/* A qnetd ranks as the core does, but it counts nodes, not votes. */
+	for (uint32_t i = 0; i < nodes.count && policy.qnetd; i++)
+		nodes.votes[i] = 1;
 	world_size = offsetof(struct world, node) + nodes.count * sizeof(struct node);
 	memset(w, 0, world_size);
 	w->now_ms = START_MS;
@@ -279,7 +282,7 @@ static void set_state(struct node *n, const struct explain_split *s)
 
 	if (s->unfit.count != 0)
 		feed_fitness(&n->feed, &fitness);
-	if (members_contain(&s->unable, n->feed.node_id))
+	if (members_contain(&s->unable, n->feed.node_id) && (!policy.qnetd || policy.workload_auto))
 		feed_bridge(&n->feed, &standby);
 	n->up = !members_contain(&s->cut_off, n->feed.node_id);
 }

@@ -44,6 +44,8 @@ static int evict_order(int argc, char **argv, enum ipc_type type, const char *he
 
 	ctl_parse(&line, &argc, &argv);
 	q.u.evict.node_id = evict_find(argv[0]);
+	if (ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status.arb.policy.qnetd)
+		return command_refuse(COMMAND_FAILED, "nothing was ordered: " NEEDS_WITNESS);
 	(void)ctl_answer(&q);
 	(void)printf("%s: %s ordered\n", argv[0], type == IPC_EVICT ? "eviction" : "poison");
 	return COMMAND_DONE;

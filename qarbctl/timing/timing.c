@@ -101,6 +101,8 @@ static void timing_view_complete(struct timing_view *v)
 	s->heartbeat_ms = v->policy.heartbeat_ms;
 	v->advance = timing_advance_here(v, &v->policy, takeover_ms);
 	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
+	if (v->policy.qnetd)
+		timing_qnetd_complete(v);
 }
 
 enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
@@ -174,6 +176,9 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 
 	(void)!config_parse(&f->items, &c, &ignored);
 	timing_require_pair(v->profile, c.nodes.count);
+	if (v->profile != NULL && v->profile->end_consensus != NULL && c.policy.qnetd)
+		COMMAND_FAIL(COMMAND_UNSAFE, "the profile %s cannot be used: " NEEDS_WITNESS,
+			     v->profile->name);
 	if (v->profile != NULL && v->profile->end_consensus != NULL && !c.policy.poll_ahead)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "the profile %s needs the decision ahead: remove poll_ahead from "
@@ -234,7 +239,13 @@ void timing_write(struct conf *f, struct timing_view *v)
 	if (p->token_ms != v->policy.token_ms || p->consensus_ms != v->policy.consensus_ms)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this line needs --token=%u, and no totem.consensus",
 			     p->token_ms);
-	conf_set_times(f, p);
+	/* corosync-qdevice must find its own times if it comes back. */
+	if (!p->qnetd)
+		conf_set_times(f, p);
+	else if (v->suggestion.bound == TIMES_BY_LINE)
+		conf_set_number(f, QARB "dead_ms", p->dead_ms);
+	else
+		conf_remove(f, QARB "dead_ms");
 	config_problem(&f->notes,
 		       "token %u ms: dead_ms: %u (now %u), timeout: %u, sync_timeout: %u",
 		       p->token_ms, p->dead_ms, v->policy.dead_ms, p->timeout_ms,

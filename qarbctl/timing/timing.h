@@ -30,7 +30,8 @@ enum {
 	X(TIMES_BY_STORAGE, "enough for a heartbeat that takes twice as long as the slowest recent one") \
 	X(TIMES_BY_FAILOVER, "with end_consensus it sets the failover, and how long a node may pause") \
 	X(TIMES_BY_MOST, "the maximum") \
-	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row")
+	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row") \
+	X(TIMES_BY_QNETD, "three quarters of the token, or less if a survivor would lose its quorum")
 /* clang-format on */
 enum times_bound { TIMES_BOUNDS(ROW_ID) };
 
@@ -115,6 +116,13 @@ struct timing_view {
 /* returns: p, without end_consensus if that has no effect on this node. */
 struct policy timing_in_effect(const struct timing_view *v, const struct policy *p);
 
+/* From qnetd.c, if the arbiter is a qnetd. Correct the suggestion and the advances of a view. */
+void timing_qnetd_complete(struct timing_view *v);
+void timing_qnetd_print(const struct timing_view *v);
+
+/* Print one line of the table. */
+void print_time(const char *name, uint64_t ms, const char *why, ...)
+	__attribute__((format(printf, 3, 4)));
 void timing_print(const struct timing_view *v);
 /* Print the failover and the tolerance of the suggested times. */
 void timing_print_outlook(const struct timing_view *v);

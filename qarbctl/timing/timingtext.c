@@ -7,8 +7,7 @@
 
 static const char *const timing_bounds[] = { TIMES_BOUNDS(ROW_WORD) };
 
-__attribute__((format(printf, 3, 4))) static void print_time(const char *name, uint64_t ms,
-							     const char *why, ...)
+void print_time(const char *name, uint64_t ms, const char *why, ...)
 {
 	va_list ap;
 
@@ -19,7 +18,7 @@ __attribute__((format(printf, 3, 4))) static void print_time(const char *name, u
 	(void)putchar('\n');
 }
 
-static void print_values(const struct policy *p)
+static void print_corosync(const struct policy *p)
 {
 	(void)printf("totem\n");
 	print_time("token", p->token_ms, "corosync suspects a node that is silent for this long");
@@ -35,6 +34,10 @@ static void print_values(const struct policy *p)
 		   "corosync forgets a vote that is not renewed within this time");
 	print_time("sync_timeout", p->sync_timeout_ms,
 		   "how long a new membership waits for the first vote");
+}
+
+static void print_values(const struct policy *p)
+{
 	(void)printf("qarb\n");
 	print_time("dead_ms", p->dead_ms,
 		   "a node without a heartbeat for this long counts as dead");
@@ -81,6 +84,8 @@ static const char *timing_advice(const struct timing_view *v, const struct polic
 	uint64_t more_ms = v->suggested.raise_ms;
 	const char *raise = "";
 
+	if (p->qnetd)
+		return "";
 	if (p->heartbeat_ms != 0 && !a->in_time)
 		return "remove totem.heartbeat_failures_allowed";
 	if (a->raise_ms != 0)
@@ -121,7 +126,7 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 	warnings.count = 0;
 	if (config_warn_failover(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
-	if (a->takeover_ms > detection_ms)
+	if (a->takeover_ms > detection_ms && !p->qnetd)
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, which delays "
 			     "each failover; %s\n",
@@ -210,6 +215,12 @@ static void print_meaning(const struct timing_view *v)
 			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
 					       : "a few disk accesses (at most interval_ms, ",
 			   a->round_trips_ms);
+}
+
+static void print_limits(const struct timing_view *v)
+{
+	const struct policy *p = &v->policy;
+
 	print_tolerance(v, p);
 	print_time("pause", p->timeout_ms - p->timeout_ms / 3,
 		   "2/3 of timeout: if its machine pauses for longer, a node that needs the vote "
@@ -219,7 +230,7 @@ static void print_meaning(const struct timing_view *v)
 		   "machine) may\n%29sshow its old quorum until corosync's next membership: token "
 		   "+ consensus.\n%29sOnly fencing and watchdogs close that gap",
 		   "", "");
-	print_change(v, p, a);
+	print_change(v, p, &v->advance);
 }
 
 /* What the line costs, and the times of totem if they must change. */
@@ -257,11 +268,12 @@ static void print_suggestion(const struct timing_view *v)
 			   ? "ends before corosync notices a dead node"
 			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
-	print_advance(a);
+	if (!p->qnetd)
+		print_advance(a);
 	timing_print_outlook(v);
 	if (v->round_trip_ms != 0)
 		print_line(v);
-	if (v->beat_ms_max == 0)
+	if (v->beat_ms_max == 0 && !p->qnetd)
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, a);
 	if (p->consensus_ms < p->token_ms)
@@ -272,10 +284,16 @@ static void print_suggestion(const struct timing_view *v)
 		(void)printf("totem {\n  token: %" PRIu64 "\n%s}\n", v->token_ms,
 			     p->end_consensus ? status_text("  consensus: %u\n", p->consensus_ms)
 					      : "");
-	(void)printf("quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
-		     "      dead_ms: %u\n%s    }\n  }\n}\n",
-		     p->timeout_ms, p->sync_timeout_ms, p->dead_ms,
-		     p->end_consensus ? "      end_consensus: on\n" : "");
+	if (p->qnetd && v->suggestion.bound == TIMES_BY_LINE)
+		(void)printf("run: qarbctl set dead_ms=%u\n", p->dead_ms);
+	else if (p->qnetd)
+		(void)printf("qarbd derives these times by itself, unless dead_ms is set\n");
+	else
+		(void)printf(
+			"quorum {\n  device {\n    timeout: %u\n    sync_timeout: %u\n    qarb {\n"
+			"      dead_ms: %u\n%s    }\n  }\n}\n",
+			p->timeout_ms, p->sync_timeout_ms, p->dead_ms,
+			p->end_consensus ? "      end_consensus: on\n" : "");
 }
 
 void timing_print(const struct timing_view *v)
@@ -285,10 +303,16 @@ void timing_print(const struct timing_view *v)
 		print_suggestion(v);
 		return;
 	}
-	print_values(&v->policy);
-	if (v->live != NULL)
-		print_live_takeover(v);
-	print_meaning(v);
+	print_corosync(&v->policy);
+	if (v->policy.qnetd) {
+		timing_qnetd_print(v);
+	} else {
+		print_values(&v->policy);
+		if (v->live != NULL)
+			print_live_takeover(v);
+		print_meaning(v);
+	}
+	print_limits(v);
 }
 
 static void emit_live(struct emit *e, const struct timing_view *v)

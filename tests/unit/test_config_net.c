@@ -41,7 +41,7 @@ static void test_the_file_of_pcs_needs_no_change(void **state)
 	assert_int_equal(config.net.tls, NET_TLS_ON);
 	assert_int_equal(config.policy.algorithm, ALGORITHM_FFSPLIT);
 	assert_int_equal(config.policy.tie_breaker, TIE_LOWEST);
-	assert_true(timing_own_takeover_ms(&config.policy) < timing_ring_ms(&config.policy));
+	assert_true(timing_qnetd_takeover_ms(&config.policy) < timing_detection_ms(&config.policy));
 }
 
 static void test_the_keys_mean_what_they_meant(void **state)
@@ -81,6 +81,18 @@ static void test_the_times_follow_the_token_alone(void **state)
 	accepted();
 	assert_int_equal(config.policy.timeout_ms, 4000);
 	assert_int_equal(config.policy.sync_timeout_ms, 8000);
+}
+
+static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **state)
+{
+	(void)state;
+	set("totem.token", "1000");
+	assert_int_equal(warning_count(), 0);
+	assert_true(timing_qnetd_takeover_ms(&config.policy) <=
+		    timing_quorum_kept_ms(&config.policy));
+	set(QARB "dead_ms", "750");
+	assert_int_equal(warning_count(), 1);
+	assert_non_null(strstr(problems.line[0], "the survivor loses quorum"));
 }
 
 static void test_a_named_arbiter_replaces_the_qnetd(void **state)
@@ -163,6 +175,8 @@ int main(void)
 		cmocka_unit_test_setup(test_the_file_of_pcs_needs_no_change, start_net),
 		cmocka_unit_test_setup(test_the_keys_mean_what_they_meant, start_net),
 		cmocka_unit_test_setup(test_the_times_follow_the_token_alone, start_net),
+		cmocka_unit_test_setup(test_a_survivor_keeps_quorum_or_the_token_is_named,
+				       start_net),
 		cmocka_unit_test_setup(test_a_named_arbiter_replaces_the_qnetd, start_net),
 		cmocka_unit_test_setup(test_all_heuristics_must_pass, start_net),
 		cmocka_unit_test_setup(test_a_wrong_key_is_named, start_net),

@@ -284,6 +284,25 @@ static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
 	}
 }
 
+static void a_qnetd_asks_for_standby_only_with_workload_auto(void **state)
+{
+	static const char *const rows[][2] = { { "agent", " 1 wins by tie_breaker" },
+					       { "auto", " 2 wins by " } };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		write_conf(status_text(
+			"totem {\n cluster_name: demo\n}\nquorum {\n provider: "
+			"corosync_votequorum\n"
+			" device {\n  model: net\n  votes: 1\n  net {\n   host: third\n  }\n"
+			"  qarb {\n   workload: %s\n  }\n }\n}\nnodelist {\n"
+			" node {\n  nodeid: 1\n }\n node {\n  nodeid: 2\n }\n}\n",
+			rows[i][0]));
+		assert_int_equal(call(explain_main, "explain", "-c", conf, "--standby=1", NULL), 0);
+		assert_non_null(strstr(out, rows[i][1]));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -295,6 +314,7 @@ int main(void)
 		cmocka_unit_test(the_dead_are_waited_for),
 		cmocka_unit_test(fitness_decides_and_where_no_node_is_fit_nothing_changes),
 		cmocka_unit_test(a_part_that_can_run_resources_wins_whatever_its_size),
+		cmocka_unit_test(a_qnetd_asks_for_standby_only_with_workload_auto),
 		cmocka_unit_test(cold_start_keeps_out_parts_only_after_a_full_stop),
 	};
 

@@ -156,6 +156,25 @@ static void a_long_consensus_without_end_consensus_is_reported(void **state)
 	prints("warning: totem.consensus = 20000: ");
 }
 
+static void a_qnetd_has_times_of_its_own(void **state)
+{
+	(void)state;
+	write_conf("totem {\n cluster_name: demo\n}\n" PAIR
+		   "quorum {\n provider: corosync_votequorum\n device {\n  model: net\n"
+		   "  votes: 1\n  net {\n   host: third\n  }\n }\n}\n");
+	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+	assert_int_equal(shown("failover"), 6600);
+	assert_in_range(shown("lone start"), 33000, 35000);
+	assert_null(strstr(out, "disk"));
+	assert_null(strstr(out, "warning"));
+	assert_int_equal(timing("--suggest"), 0);
+	assert_int_equal(shown("dead_ms"), 2250);
+	assert_null(strstr(out, "device {"));
+	assert_int_equal(timing("--round-trip=400"), 0);
+	prints("run: qarbctl set dead_ms=");
+	refused(timing("--profile=fast-patient"), COMMAND_UNSAFE, "qarbctl setup witness:");
+}
+
 static void mistakes_are_refused(void **state)
 {
 	(void)state;
@@ -181,6 +200,7 @@ int main(void)
 		cmocka_unit_test(the_present_configuration_has_the_same_lines),
 		cmocka_unit_test(with_end_consensus_dead_ms_and_the_consensus_stay),
 		cmocka_unit_test(a_long_consensus_without_end_consensus_is_reported),
+		cmocka_unit_test(a_qnetd_has_times_of_its_own),
 		cmocka_unit_test(mistakes_are_refused),
 	};
 
