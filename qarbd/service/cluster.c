@@ -15,6 +15,7 @@
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
+#include "qarbd/shared/qdevice.h"
 
 enum {
 	CLUSTER_RETRY_MS = 500,
@@ -267,6 +268,18 @@ static void cluster_check_paths(struct cluster *c)
 	c->paths_ms = kind == PATHS_UNKNOWN ? clock_now_ms() + CLUSTER_PATHS_MS : 0;
 }
 
+/* Beside a corosync-qdevice, the short times and a second connection to the qnetd would cost this
+ * node its vote. The voter takes the lock only when it has a configuration. */
+static bool cluster_waits_for_qdevice(struct cluster *c)
+{
+	if (!c->next.policy.qnetd || !qdevice_is_locked(QDEVICE_DIR))
+		return false;
+	if (atomic_exchange(&c->m->waits_for, SHM_WAIT_QDEVICE) != SHM_WAIT_QDEVICE)
+		log_notice(QDEVICE_PROGRAM " runs on this node: qarbd waits until it ends");
+	c->read_ms = clock_now_ms() + CLUSTER_RETRY_MS;
+	return true;
+}
+
 static void cluster_take_config(struct cluster *c)
 {
 	bool changed = false;
@@ -303,6 +316,8 @@ static void cluster_take_config(struct cluster *c)
 		cluster_refuse(c, running);
 		return;
 	}
+	if (!running && cluster_waits_for_qdevice(c))
+		return;
 	/* The qnetd needs 12 s to drop a dead stock client, and corosync must wait for that. */
 	if (c->beside_stock)
 		c->next.policy.sync_timeout_ms = max_u32(c->next.policy.sync_timeout_ms,

@@ -118,6 +118,9 @@ static void ipc_server_send_status(qb_ipcs_connection_t *c, enum ipc_type type, 
 				     "model qarb, with 'pcs quorum device add' or by hand"),
 		[SHM_WAIT_CORRECTION] =
 			("waiting: corosync.conf was refused; 'qarbctl check' shows why"),
+		[SHM_WAIT_QDEVICE] =
+			("waiting: corosync-qdevice runs on this node; 'qarbctl setup' lets "
+			 "qarbd take over"),
 	};
 	struct ipc_response r = { .type = type };
 	struct config config;

@@ -3,11 +3,17 @@
 #ifndef QARBD_SHARED_QDEVICE_H
 #define QARBD_SHARED_QDEVICE_H
 
+#include <stdbool.h>
+
 #define QDEVICE_PROGRAM "corosync-qdevice"
 #define QDEVICE_NAME "Qdevice" /* of the device in votequorum */
 #define QDEVICE_DIR "/run/corosync-qdevice"
 #define QDEVICE_DIR_MODE 0770
 #define QDEVICE_LOCK "corosync-qdevice.pid"
 #define QDEVICE_SOCKET "corosync-qdevice.sock"
+
+/* Whether another process has the lock in this directory. The caller must not have it, because it
+ * would lose it. */
+bool qdevice_is_locked(const char *dir);
 
 #endif

@@ -42,7 +42,7 @@ enum proc_id {
 };
 
 /* Why the service has not published a configuration yet. */
-enum shm_wait { SHM_WAIT_COROSYNC = 0, SHM_WAIT_DEVICE, SHM_WAIT_CORRECTION };
+enum shm_wait { SHM_WAIT_COROSYNC = 0, SHM_WAIT_DEVICE, SHM_WAIT_CORRECTION, SHM_WAIT_QDEVICE };
 
 enum {
 	SHM_WRITE_SIZE = SLOTWIRE_SIZE,

@@ -244,9 +244,12 @@ static bool another_process_locks(void)
 static void only_one_of_the_two_programs_has_the_lock(void **state)
 {
 	(void)state;
+	assert_false(qdevice_is_locked(dir));
 	assert_true(another_process_locks());
+	assert_true(qdevice_is_locked(dir));
 	assert_false(qdevice_lock_hold(dir));
 	end_child();
+	assert_false(qdevice_is_locked(dir));
 	assert_true(qdevice_lock_hold(dir));
 	assert_true(qdevice_lock_hold(dir));
 	assert_false(another_process_locks());
