@@ -97,7 +97,24 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 
 static const char *device_key(const struct cluster_config *cfg, const char *key)
 {
-	return config_find(cfg->corosync, text_make("quorum.device.%s.%s", cfg->model, key));
+	return config_find(cfg->corosync, text_make("quorum.device.qarb.%s", key));
+}
+
+/* With a qnetd, such a key is in the section net, whichever program is the device. */
+static const char *arbiter_key(const struct cluster_config *cfg, const char *key)
+{
+	if (config_uses_qnetd(cfg->corosync))
+		return config_find(cfg->corosync, text_make("quorum.device.net.%s", key));
+	return device_key(cfg, key);
+}
+
+/* Without a section qarb, qarbd ranks the sides of a split as corosync-qdevice does. */
+static bool has_section_qarb(const struct config_items *items)
+{
+	for (uint32_t i = 0; i < items->count; i++)
+		if (text_starts_with(items->item[i].key, "quorum.device.qarb."))
+			return true;
+	return false;
 }
 
 static void read_device(struct cluster_config *cfg)
@@ -110,14 +127,15 @@ static void read_device(struct cluster_config *cfg)
 								     : CLUSTER_SYNC_TIMEOUT_MS;
 	if (cfg->model == NULL)
 		return;
-	cfg->halves = text_is_one_of(device_key(cfg, "algorithm"), "ffsplit");
-	tie = device_key(cfg, "tie_breaker");
+	cfg->halves = text_is_one_of(arbiter_key(cfg, "algorithm"), "ffsplit");
+	tie = arbiter_key(cfg, "tie_breaker");
 	cfg->tie_highest = text_is_one_of(tie, "highest");
 	/* Like qarbd, use "lowest" if no node has that id. */
 	for (ARRAY_EACH(n, cfg->node))
 		if (n->id == number_of(tie))
 			cfg->tie_node = n->id;
-	cfg->qarb = strcmp(cfg->model, "qarb") == 0;
+	cfg->qarb = strcmp(cfg->model, "qarb") == 0 ||
+		    (config_model_is_net(cfg->corosync) && has_section_qarb(cfg->corosync));
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
 	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");
