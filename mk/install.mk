@@ -39,6 +39,7 @@ AGENT_MANUAL_DATE := November 23, 2026
 # only-pacemaker FILES: those that belong to Pacemaker's programs.
 only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service),$1)
 UNITS   := $(wildcard systemd/*.service)
+QDEVICE_DROPIN := systemd/standin/corosync-qdevice.service.d/qarbd.conf
 MANUALS := $(filter-out doc/qarb-cts.8,$(wildcard doc/*.8))
 SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.json \
 	$(foreach c,status health why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
@@ -54,7 +55,7 @@ $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md doc/*.svg),
 $(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-witness.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
-$(call $1,$(pkgdatadir),755,systemd/standin/qdevice-stop,$(FILL))
+$(call $1,$(pkgdatadir),644,$(QDEVICE_DROPIN),$(FILL),corosync-qdevice.conf)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarbctl)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-crm)
 endef
@@ -84,13 +85,8 @@ $(call $1,$(mandir)/man8,644,doc/qarb-witness.8)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-witness)
 endef
 
-# Replaces corosync-qdevice, so that pcs finds the service that it starts and the tool that it asks.
-define files.qdevice
-$(call $1,$(unitdir),644,systemd/standin/corosync-qdevice.service,$(FILL))
-$(call $1,$(unitdir)/corosync-qdevice.service.d,644,systemd/standin/corosync-qdevice.service.d/qarbd.conf,$(FILL))
-$(call $1,$(sbindir),755,systemd/standin/corosync-qdevice-tool,$(FILL))
-$(call $1,$(mandir)/man8,644,systemd/standin/corosync-qdevice-tool.8)
-endef
+# Lets the unit of corosync-qdevice start qarbd.
+files.qdevice = $(call $1,$(unitdir)/corosync-qdevice.service.d,644,$(QDEVICE_DROPIN),$(FILL))
 
 # For the machine outside the cluster that runs Pacemaker's Cluster Test Suite.
 define files.cts

@@ -20,6 +20,7 @@ static const char main_help[] =
 static const struct command_choice main_commands[] = {
 #define COMMAND(name, help) { #name, name##_main },
 #include "qarbctl/commands.def"
+	{ "standin", standin_main },
 	{ "step", step_main },
 	{ NULL, NULL },
 };

@@ -31,6 +31,10 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 	uint32_t count = 0, gone = 0;
 
 	change_begin(&f);
+	if (config_uses_qnetd(&f.items))
+		return command_refuse(COMMAND_FAILED,
+				      "the arbiter is a qnetd: move to a witness or "
+				      "a disk with 'qarbctl setup ARBITER'");
 	ctl_validate(&f.items, &old);
 	for (int i = 0; i < going; i++) {
 		uint32_t at = conf_find_arbiter(&old, word[i]), none = old.policy.arbiter_count;

@@ -12,6 +12,7 @@
 #include "qarbctl/change/keys.h"
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
+#include "qarbctl/change/unit.h"
 #include "qarbctl/change/votes.h"
 
 /* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
@@ -55,6 +56,20 @@ const char *change_unfinished_goal(void)
 	return goal;
 }
 
+bool change_goal_is_taken_over(void)
+{
+	return access(NODE_SAVED_NEW_TAKEN, F_OK) == 0;
+}
+
+/* With more than two nodes, the stand-in runs corosync-qdevice. */
+static bool change_is_taken_over(const struct conf *f)
+{
+	static struct node_file file;
+
+	node_parse(&file, f->text);
+	return file.qnetd && file.cluster.nodes.count <= 2 && unit_is_standin();
+}
+
 void change_begin(struct conf *f)
 {
 	struct unfinished unfinished;
@@ -62,8 +77,13 @@ void change_begin(struct conf *f)
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
 	votes_begin_usual(f);
 	unfinished = change_find_unfinished();
-	if (unfinished.old != NULL)
+	if (unfinished.old != NULL) {
 		conf_begin(f, unfinished.old);
+		f->taken_over = access(NODE_SAVED_OLD_TAKEN, F_OK) == 0;
+	} else {
+		f->taken_over = change_is_taken_over(f);
+	}
+	f->origin_taken_over = f->taken_over;
 	free(unfinished.old);
 	free(unfinished.new);
 	f->origin = status_text("%s", f->text);
@@ -82,7 +102,14 @@ static bool change_is_empty(const struct change *change)
 
 	if (job->flags.resumed || change->options->initialise)
 		return false;
-	return node_same(job->before.text, job->after.text);
+	return node_same(job->before.text, job->after.text) &&
+	       job->before.device == job->after.device;
+}
+
+static void change_set_goal(struct job *job, const char *text, bool taken_over)
+{
+	node_parse_as(&job->after, text, taken_over);
+	job->flags.new_taken = node_is_taken_over(&job->after);
 }
 
 /* Fill in the two files of the job, and its direction.  returns: COMMAND_GO_ON, or the exit code.
@@ -93,24 +120,33 @@ static int change_define(struct change *change, const struct conf *f)
 	const char *unfinished = change_unfinished_goal();
 	struct job *job = &change->job;
 
-	node_parse(&job->before, f->origin);
+	node_parse_as(&job->before, f->origin, f->origin_taken_over);
+	job->flags.old_taken = node_is_taken_over(&job->before);
 	job->flags.resumed = unfinished != NULL;
 	job->flags.back = o->undo;
 	job->flags.reverts = o->reverts;
 	if (o->undo) {
 		if (unfinished == NULL)
 			return change_nothing_to_do();
-		node_parse(&job->after, unfinished);
+		change_set_goal(job, unfinished, change_goal_is_taken_over());
 		return COMMAND_GO_ON;
 	}
-	node_parse(&job->after, node_raise_version(f->text, f->origin));
+	change_set_goal(job, node_raise_version(f->text, f->origin), f->taken_over);
+	if (job_keeps_file(job))
+		change_set_goal(job, f->origin, f->taken_over);
 	if (change_is_empty(change) && !o->repair)
 		return change_nothing_to_do();
-	if (unfinished != NULL && !o->reverts && !node_same(f->text, unfinished))
+	if (unfinished != NULL && !o->reverts &&
+	    (!node_same(f->text, unfinished) ||
+	     job->flags.new_taken != change_goal_is_taken_over()))
 		return command_refuse(COMMAND_UNSAFE, "another change is unfinished: run its "
 						      "command again, or 'qarbctl setup --undo'");
-	if (!job_leaves(job))
-		ctl_validate(&f->items, &job->after.config);
+	if (job_leaves(job))
+		return COMMAND_GO_ON;
+	ctl_validate(&f->items, &job->after.config);
+	if (job->after.device != NODE_QARB)
+		return command_refuse(COMMAND_FAILED,
+				      "qarb is not the quorum device: first run 'qarbctl setup'");
 	return COMMAND_GO_ON;
 }
 

@@ -23,6 +23,7 @@
  *   job.c           what a task is told about the change
  *   votes.c         the votes that a node takes over while others are off
  *   outdated.c      the lists of the nodes that were left out
+ *   unit.c          the unit corosync-qdevice of a node
  *   node.c          the files of a node
  */
 #ifndef QARBCTL_CHANGE_CHANGE_H
@@ -36,6 +37,8 @@ bool change_is_unfinished(void);
 
 /* returns: the new file of that change, or NULL if there is none. */
 const char *change_unfinished_goal(void);
+/* As taken_over of struct conf, for that file. */
+bool change_goal_is_taken_over(void);
 
 /* Load the file to edit: corosync.conf, or after an unfinished change the file that was in force
  * before it. So the same command computes the same result again. */

@@ -14,7 +14,9 @@
 /* The struct is too large for the stack. It must be zero at first. */
 struct conf {
 	char *text;
-	const char *origin;	      /* the text as change_begin() loaded it, or NULL */
+	const char *origin; /* the text as change_begin() loaded it, or NULL */
+	/* If the arbiter of the text or of the origin is a qnetd: whether qarbd is the device. */
+	bool taken_over, origin_taken_over;
 	struct config_items items;    /* the keys of the text */
 	struct config_problems notes; /* what the edits chose or left out, for the plan */
 };
@@ -33,11 +35,15 @@ void conf_remove(struct conf *f, const char *path);
 /* The same, and remove each section within the section qarb that is empty then. */
 void conf_unset(struct conf *f, const char *path);
 
+bool conf_has_key_in(const struct conf *f, const char *section);
+
 /* Whether qarb is the quorum device. */
 bool conf_has_qarb(const struct conf *f);
-/* Make qarb the quorum device, with the times for the token, and remove the options of votequorum
- * that conflict with it. The settings of corosync-qdevice are converted. If the device already is
- * qarb, its settings stay.  in: pacemaker, whether it is installed. */
+/* Whether it is, and uses disks or witnesses. */
+bool conf_has_slots(const struct conf *f);
+/* Prepare the device for disks or witnesses, with the times for the token, and remove the options
+ * of votequorum that conflict with it. The settings of corosync-qdevice are converted. If the
+ * device has such arbiters already, its settings stay.  in: pacemaker, whether it is installed. */
 void conf_use_qarb(struct conf *f, bool pacemaker);
 /* Give the device the votes that an algorithm needs with this node list. */
 void conf_fit_votes(struct conf *f, enum algorithm algorithm);

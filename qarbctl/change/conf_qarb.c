@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "config/config_parser.h"
+#include "qarbctl/change/model.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 #include "wire/witnessaddr.h"
@@ -19,8 +20,11 @@ static bool conf_has(const struct conf *f, const char *key, const char *value)
 
 void conf_set_times(struct conf *f, const struct policy *p)
 {
-	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
-	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
+	/* With a qnetd, qarbd derives these two, and the file's values are for corosync-qdevice. */
+	if (!config_uses_qnetd(&f->items)) {
+		conf_set_number(f, DEVICE "timeout", p->timeout_ms);
+		conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
+	}
 	conf_set_number(f, QARB "dead_ms", p->dead_ms);
 }
 
@@ -66,7 +70,7 @@ void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
 	notes->count = kept;
 }
 
-static bool conf_has_key_in(const struct conf *f, const char *section)
+bool conf_has_key_in(const struct conf *f, const char *section)
 {
 	size_t length = strlen(section);
 
@@ -121,6 +125,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	conf_remove(f, "quorum.wait_for_all");
 	convert_corosync(&old, &c);
 	convert_finish(&c);
+	model_choose(f, &old);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
 		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL && is_proxmox)
 			config_problem(&f->notes,
@@ -138,14 +143,21 @@ static void conf_convert(struct conf *f, bool pacemaker)
 			    "the vote last");
 }
 
+bool conf_has_slots(const struct conf *f)
+{
+	if (config_model_is_net(&f->items))
+		return !config_uses_qnetd(&f->items);
+	return conf_has(f, DEVICE "model", "qarb");
+}
+
 bool conf_has_qarb(const struct conf *f)
 {
-	return conf_has(f, DEVICE "model", "qarb");
+	return conf_has_slots(f) || (config_uses_qnetd(&f->items) && f->taken_over);
 }
 
 void conf_use_qarb(struct conf *f, bool pacemaker)
 {
-	if (!conf_has_qarb(f))
+	if (!conf_has_slots(f))
 		conf_convert(f, pacemaker);
 	FOR_EACH_KEY (k) {
 		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])
@@ -228,6 +240,14 @@ static void conf_add_arbiter(struct conf *f, const struct config *c, const char 
 	conf_set(f, key, word);
 }
 
+/* With the model net, a file seems to have a qnetd until it gets its first arbiter. */
+static void conf_read_arbiters(const struct conf *f, struct config *c)
+{
+	config_arbiters(&f->items, c);
+	if (config_uses_qnetd(&f->items))
+		c->policy.arbiter_count = 0;
+}
+
 void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 {
 	static struct config old, now;
@@ -235,7 +255,7 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 
 	if (count > ARBITERS_MAX)
 		COMMAND_FAIL(COMMAND_USAGE, "there must be at most %d arbiters", ARBITERS_MAX);
-	config_arbiters(&f->items, &old);
+	conf_read_arbiters(f, &old);
 	for (uint32_t i = 0; i < count; i++)
 		staying |= 1U << conf_find_arbiter(&old, arbiters[i]);
 	for (uint32_t i = 0; i < old.policy.arbiter_count; i++)
@@ -251,7 +271,7 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 				     "'%s': an arbiter must be witness:HOST, a path or a label, "
 				     "without blanks, # or braces",
 				     word);
-		config_arbiters(&f->items, &now);
+		conf_read_arbiters(f, &now);
 		/* Every release knows the keys for a single arbiter. */
 		if (count == 1 && witnessaddr_is(word))
 			conf_set(f, QARB "witness", strchr(word, ':') + 1);

@@ -9,6 +9,8 @@ static void cost_print_arbiters(const struct job *job)
 {
 	const struct config *old = &job->before.config;
 
+	if (job->before.qnetd && job->after.qnetd)
+		return;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]))
 			(void)printf("cost: %s%s is no longer an arbiter.\n",

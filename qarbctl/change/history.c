@@ -42,8 +42,13 @@ struct history_change history_find(enum history_kind kind)
 	before[kind] = node_load_conf(history_path(kind, "before.conf"));
 	after[kind] = node_load_conf(history_path(kind, "after.conf"));
 	if (before[kind] == NULL || after[kind] == NULL)
-		return (struct history_change){ NULL, NULL };
-	return (struct history_change){ before[kind], after[kind] };
+		return (struct history_change){ 0 };
+	return (struct history_change){
+		.before = before[kind],
+		.after = after[kind],
+		.before_taken_over = access(history_path(kind, "before.taken"), F_OK) == 0,
+		.after_taken_over = access(history_path(kind, "after.taken"), F_OK) == 0,
+	};
 }
 
 static bool history_forget(enum history_kind kind)
@@ -55,6 +60,8 @@ static bool history_forget(enum history_kind kind)
 static bool history_keep(enum history_kind kind, const struct job *job)
 {
 	return history_forget(kind) && CHANGE_RUN("mkdir", history_directory(kind)) &&
+	       node_mark(history_path(kind, "before.taken"), job->flags.old_taken) &&
+	       node_mark(history_path(kind, "after.taken"), job->flags.new_taken) &&
 	       change_write(history_path(kind, "before.conf"), job->before.text, 0600) &&
 	       change_write(history_path(kind, "after.conf"), job->after.text, 0600);
 }
@@ -62,6 +69,9 @@ static bool history_keep(enum history_kind kind, const struct job *job)
 /* The undo of a removal goes on with the earlier setup, which knows the original device. */
 static bool history_is_setup(const struct job *job)
 {
+	/* The move from a qnetd is where `remove` returns to, however qarbd took over. */
+	if (job->flags.old_taken)
+		return job->after.device == NODE_QARB && !job->after.qnetd;
 	if (job->before.device == NODE_QARB)
 		return false;
 	return !job->flags.reverts || history_find(HISTORY_SETUP).before == NULL;
@@ -71,10 +81,11 @@ bool history_add(const struct job *job)
 {
 	const char *old = job->before.text;
 
-	if (node_same(old, job->after.text))
+	if (node_same(old, job->after.text) && job->before.device == job->after.device)
 		return true;
-	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", HISTORY) ||
-	    !change_write(history_dated_path(old), old, 0600))
+	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", HISTORY))
+		return false;
+	if (!job_keeps_file(job) && !change_write(history_dated_path(old), old, 0600))
 		return false;
 	if (history_is_setup(job) && !history_keep(HISTORY_SETUP, job))
 		return false;

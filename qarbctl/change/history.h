@@ -15,6 +15,7 @@ enum history_kind {
 /* corosync.conf before and after a change. Both are NULL if the node knows of no such change. */
 struct history_change {
 	const char *before, *after;
+	bool before_taken_over, after_taken_over; /* as in struct conf */
 };
 
 /* The texts are valid until the next call for this kind. */

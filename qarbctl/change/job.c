@@ -15,7 +15,8 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, node_lost),	 offsetof(struct job_flags, others_off),
 	offsetof(struct job_flags, too_few),	 offsetof(struct job_flags, unretired),
 	offsetof(struct job_flags, catch_up),	 offsetof(struct job_flags, dropped),
-	offsetof(struct job_flags, reverts),
+	offsetof(struct job_flags, reverts),	 offsetof(struct job_flags, old_taken),
+	offsetof(struct job_flags, new_taken),
 };
 
 _Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),
@@ -35,6 +36,11 @@ const struct node_file *job_goal(const struct job *job)
 bool job_leaves(const struct job *job)
 {
 	return job->before.device == NODE_QARB && job->after.device != NODE_QARB;
+}
+
+bool job_keeps_file(const struct job *job)
+{
+	return job->before.qnetd && node_same(job->before.text, job->after.text);
 }
 
 bool job_lowers_quorum(const struct job *job)
@@ -136,8 +142,8 @@ static const char *job_read_text(void)
 
 void job_read_texts(struct job *job)
 {
-	node_parse(&job->before, job_read_text());
-	node_parse(&job->after, job_read_text());
+	node_parse_as(&job->before, job_read_text(), job->flags.old_taken);
+	node_parse_as(&job->after, job_read_text(), job->flags.new_taken);
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++) {
 		const char *key = job_read_text();
 

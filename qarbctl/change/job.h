@@ -13,6 +13,8 @@ struct job_flags {
 	bool maintenance; /* maintenance mode is switched on and off */
 	bool one_way;	  /* once the switch has begun, the old file must not be used again */
 	bool reverts;	  /* it takes back another change */
+	/* The arbiter of the old or the new file is a qnetd, and the device is qarbd. */
+	bool old_taken, new_taken;
 	/* While nodes are off. absent.c decides that. */
 	bool others_off; /* nodes may be left out, and one member takes over their votes */
 	bool too_few;	 /* the others have no quorum even with the device, and keep these votes */
@@ -40,6 +42,8 @@ const struct node_file *job_goal(const struct job *job);
 
 /* Whether the old file has qarb, and the new one does not. */
 bool job_leaves(const struct job *job);
+/* Whether only the program changes that asks the qnetd, or qarbd is restarted. */
+bool job_keeps_file(const struct job *job);
 /* Whether fewer nodes have quorum without a device in the new file. A node that drops out may have
  * loaded it. So the others cannot go back, where the device could give them quorum, too. */
 bool job_lowers_quorum(const struct job *job);

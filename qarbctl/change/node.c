@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/number.h"
 #include "config/confile.h"
@@ -17,13 +18,15 @@ static char *node_copy(const char *text)
 	return copy;
 }
 
-static enum node_device node_device_of(const struct config_items *items)
+static enum node_device node_device_of(const struct config_items *items, bool taken_over)
 {
 	const char *model = config_find(items, "quorum.device.model");
 
 	if (model == NULL)
 		return NODE_NO_DEVICE;
-	return strcmp(model, "qarb") == 0 ? NODE_QARB : NODE_QDEVICE;
+	if (config_uses_qnetd(items))
+		return taken_over ? NODE_QARB : NODE_QDEVICE;
+	return strcmp(model, "qarb") == 0 || config_model_is_net(items) ? NODE_QARB : NODE_QDEVICE;
 }
 
 /* returns: the value of a key, or "". */
@@ -72,19 +75,38 @@ static void node_parse_votes(struct node_file *f, const struct conf *parsed)
 		f->quorum = 1;
 }
 
-void node_parse(struct node_file *f, const char *text)
+void node_parse_as(struct node_file *f, const char *text, bool taken_over)
 {
 	static struct conf parsed;
 
 	conf_begin(&parsed, text);
 	free(f->text);
 	f->text = node_copy(parsed.text);
-	f->device = node_device_of(&parsed.items);
-	f->valid = config_parse(&parsed.items, &f->config, &parsed.notes) == RC_OK;
+	f->device = node_device_of(&parsed.items, taken_over);
+	f->qnetd = config_uses_qnetd(&parsed.items);
+	f->valid = f->device == NODE_QARB &&
+		   config_parse(&parsed.items, &f->config, &parsed.notes) == RC_OK;
 	if (!f->valid)
 		memset(&f->config, 0, sizeof(f->config));
 	node_parse_cluster(f, &parsed);
 	node_parse_votes(f, &parsed);
+}
+
+void node_parse(struct node_file *f, const char *text)
+{
+	node_parse_as(f, text, false);
+}
+
+bool node_is_taken_over(const struct node_file *f)
+{
+	return f->qnetd && f->device == NODE_QARB;
+}
+
+bool node_mark(const char *path, bool present)
+{
+	if (present)
+		return change_write(path, "", 0600);
+	return access(path, F_OK) != 0 || CHANGE_RUN("rm", "-f", path);
 }
 
 char *node_load(const char *path)
@@ -190,6 +212,8 @@ bool node_reaches(const struct config *c, uint32_t arbiter)
 	char path[BLKDEV_PATH_SIZE];
 	int fd;
 
+	if (c->policy.qnetd)
+		return false;
 	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
 		return false;
 	blkdev_close(fd);

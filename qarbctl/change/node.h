@@ -11,6 +11,9 @@
 #define NODE_SAVED_NEW NODE_SAVED "/new.conf"
 /* It exists if that change is the work of `qarbctl undo`. */
 #define NODE_SAVED_REVERTS NODE_SAVED "/reverts"
+/* Each exists if qarbd has taken over with that file. */
+#define NODE_SAVED_OLD_TAKEN NODE_SAVED "/old.taken"
+#define NODE_SAVED_NEW_TAKEN NODE_SAVED "/new.taken"
 /* The usual corosync.conf, while `qarbctl alone` is in force. */
 #define CHANGE_ALONE "/var/lib/qarb/alone.conf"
 /* Proxmox VE copies this file to corosync.conf on all nodes, if its version is higher. */
@@ -22,6 +25,7 @@ enum node_device { NODE_NO_DEVICE, NODE_QARB, NODE_QDEVICE };
 struct node_file {
 	char *text;
 	enum node_device device;
+	bool qnetd;	      /* the arbiter is a qnetd, whichever program is the device */
 	bool valid;	      /* whether qarbd accepts the file */
 	struct config config; /* zero unless the file is valid */
 	/* The cluster's name, the node list and totem's times, which every file has. A node without
@@ -32,8 +36,15 @@ struct node_file {
 	uint32_t quorum;			    /* the votes that a partition needs */
 };
 
-/* in: f, zero or parsed before. */
+/* A file with a qnetd does not show which program votes with it.
+ * in: f, zero or parsed before; taken_over, whether that is qarbd. */
+void node_parse_as(struct node_file *f, const char *text, bool taken_over);
+/* The same, for corosync-qdevice. */
 void node_parse(struct node_file *f, const char *text);
+/* Whether qarbd votes with the file, and its arbiter is a qnetd. */
+bool node_is_taken_over(const struct node_file *f);
+/* Create or remove an empty file.  returns: whether it succeeded; the reason was printed. */
+bool node_mark(const char *path, bool present);
 /* returns: the text of a file, which the caller may free; NULL if it cannot be read. */
 char *node_load(const char *path);
 /* Like node_load(), but NULL also unless the file has the syntax of corosync.conf. The other
@@ -52,7 +63,7 @@ const char *node_address(const struct conf *f, uint32_t id);
 const char *node_name(const struct node_file *f, uint32_t id);
 /* Whether c has this arbiter, under any name. */
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
-/* Whether this node can open an arbiter. For a witness, blknet_why() has the reason. */
+/* Whether this node can open a disk or a witness. For a witness, blknet_why() has the reason. */
 bool node_reaches(const struct config *c, uint32_t arbiter);
 
 #endif

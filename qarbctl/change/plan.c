@@ -41,7 +41,7 @@ static bool plan_needs_initialise(const struct change *change)
 	/* A change that leaves the file as it is can only be a repair. */
 	bool repair = node_same(job->before.text, job->after.text);
 
-	if (job_leaves(job))
+	if (job_leaves(job) || job->after.qnetd)
 		return false;
 	return change->options->initialise || repair || !plan_keeps_arbiters(job);
 }
@@ -119,7 +119,7 @@ void plan_choose(struct change *change)
 	struct job *job = &change->job;
 
 	job->flags.initialise = plan_needs_initialise(change);
-	job->flags.pause = job->flags.initialise || plan_needs_restart(job);
+	job->flags.pause = job->flags.initialise || job_keeps_file(job) || plan_needs_restart(job);
 	job->flags.maintenance = plan_needs_maintenance(job);
 	job->flags.one_way = plan_is_one_way(job) || (job->flags.pause && job_lowers_quorum(job));
 }
@@ -202,6 +202,10 @@ static void plan_print_diff(const struct job *job)
 {
 	const char *source = job_source(job)->text, *goal = job_goal(job)->text;
 
+	if (job_keeps_file(job)) {
+		(void)puts("corosync.conf and the machine with corosync-qnetd stay as they are.");
+		return;
+	}
 	if (node_same(source, goal)) {
 		(void)puts("The settings in corosync.conf stay as they are.");
 		return;

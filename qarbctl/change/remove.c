@@ -18,7 +18,7 @@ static const char *remove_unfinished_goal(bool no_device)
 
 	if (text == NULL)
 		return NULL;
-	node_parse(&goal, text);
+	node_parse_as(&goal, text, change_goal_is_taken_over());
 	if (goal.device == NODE_QARB || (no_device && goal.device != NODE_NO_DEVICE))
 		return NULL;
 	return text;
@@ -40,9 +40,11 @@ int remove_main(int argc, char **argv)
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
 	goal = remove_unfinished_goal(no_device);
-	if (goal != NULL)
+	if (goal != NULL) {
 		conf_begin(&f, goal);
-	else if (conf_has_qarb(&f))
+		f.taken_over = false;
+	} else if (conf_has_qarb(&f)) {
 		revert_setup(&f, history_find(HISTORY_SETUP), no_device);
+	}
 	return change_apply(&o, &f);
 }

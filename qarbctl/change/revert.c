@@ -189,7 +189,7 @@ static void revert_consensus(struct conf *f, const char *before)
 		"totem.consensus is removed: without qarbd, each failover would wait for it.");
 }
 
-void revert_setup(struct conf *f, struct history_change setup, bool no_device)
+static void revert_device(struct conf *f, struct history_change setup, bool no_device)
 {
 	static struct node_file old, now;
 	bool is_known = setup.before != NULL, was_patient;
@@ -212,4 +212,16 @@ void revert_setup(struct conf *f, struct history_change setup, bool no_device)
 		revert_fit_votes(f, &now);
 	if (was_patient)
 		revert_consensus(f, setup.before);
+}
+
+void revert_setup(struct conf *f, struct history_change setup, bool no_device)
+{
+	/* qarbd has taken over without a change of the file, so any history is about another one.
+	 */
+	if (!config_uses_qnetd(&f->items))
+		revert_device(f, setup, no_device);
+	else if (no_device)
+		revert_device(f, (struct history_change){ 0 }, true);
+	conf_remove(f, DEVICE "qarb");
+	f->taken_over = false;
 }

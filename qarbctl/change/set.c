@@ -76,11 +76,18 @@ static void set_one(struct conf *f, const char *word)
 		conf_fit_votes(f, algorithm);
 }
 
+static int set_refuse_no_arbiter(void)
+{
+	return command_refuse(COMMAND_UNSAFE,
+			      "no arbiter would be left: see 'qarbctl remove --help'");
+}
+
 int set_main(int argc, char **argv)
 {
 	static struct config config;
 	static struct conf f;
 	struct change_options o = { 0 };
+	bool had_slots;
 	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
 	const struct command_line line = {
 		"set", set_help, options, 1, SET_WORDS_MAX, "KEY=VALUE"
@@ -95,11 +102,19 @@ int set_main(int argc, char **argv)
 	if (!conf_has_qarb(&f))
 		return command_refuse(COMMAND_FAILED,
 				      "qarb is not the quorum device: first run 'qarbctl setup'");
+	had_slots = conf_has_slots(&f);
 	for (int i = 0; i < argc; i++)
 		set_one(&f, argv[i]);
+	if (!had_slots && conf_has_slots(&f))
+		return command_refuse(COMMAND_FAILED,
+				      "the arbiter is a qnetd: move to a witness or "
+				      "a disk with 'qarbctl setup ARBITER'");
+	if (had_slots && !conf_has_slots(&f))
+		return set_refuse_no_arbiter();
+	if (!had_slots && !conf_has_key_in(&f, DEVICE "qarb"))
+		conf_remove(&f, DEVICE "qarb");
 	ctl_validate(&f.items, &config);
 	if (config.policy.arbiter_count == 0)
-		return command_refuse(COMMAND_UNSAFE,
-				      "no arbiter would be left: see 'qarbctl remove --help'");
+		return set_refuse_no_arbiter();
 	return change_apply(&o, &f);
 }

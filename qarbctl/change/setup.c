@@ -3,16 +3,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/gateway.h"
+#include "qarbctl/change/node.h"
 #include "qarbctl/change/undo.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =
-	"Usage: qarbctl setup [OPTION]... ARBITER...\n"
+	"Usage: qarbctl setup [OPTION]... [ARBITER]...\n"
 	"       qarbctl setup [OPTION]... --undo\n"
 	"Make qarb the quorum device of this running cluster.  Run it on one node.\n"
 	"ARBITER is witness:HOST[:PORT][/EXPORT], or a shared disk in /dev/disk/by-id.\n"
+	"Without one, qarbd takes over from corosync-qdevice on a pair, and keeps the qnetd.\n"
 	"\n"
 	"      --algorithm=lms|ffsplit\n"
 	"                        lms: the last node can go on; ffsplit: half of the nodes can\n"
@@ -39,10 +42,52 @@ static void name_nodes(struct conf *f)
 	}
 }
 
-int setup_main(int argc, char **argv)
+static int setup_refuse_arguments(void)
+{
+	return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed, unless the "
+					     "cluster has a qnetd (see 'qarbctl setup --help')");
+}
+
+static void setup_refuse_options(const struct conf *f)
 {
 	static const char *const fixed[] = { "quorum.auto_tie_breaker",
 					     "quorum.last_man_standing" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(fixed); i++) {
+		const char *value = config_find(&f->items, fixed[i]);
+
+		if (value != NULL && strcmp(value, "0") != 0)
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "%s excludes a quorum device: remove it, and restart "
+				     "corosync on all nodes",
+				     fixed[i]);
+	}
+}
+
+/* qarbd takes the place of corosync-qdevice, and the file stays. */
+static int setup_take_over(const struct change_options *o, struct conf *f)
+{
+	static struct node_file file;
+
+	node_parse(&file, f->text);
+	if (!file.qnetd)
+		return setup_refuse_arguments();
+	if (file.cluster.nodes.count > 2)
+		return command_refuse(COMMAND_FAILED,
+				      "qarbd uses a qnetd only for two nodes, so corosync-qdevice "
+				      "goes on: for %u nodes, run 'qarbctl setup witness:HOST'",
+				      file.cluster.nodes.count);
+	if (config_find(&f->items, QARB "workload") == NULL)
+		config_problem(&f->notes,
+			       "the same node wins a split as with corosync-qdevice. To let the "
+			       "node that serves win, run afterwards: qarbctl set workload=auto "
+			       "gateway=auto");
+	f->taken_over = true;
+	return change_apply(o, f);
+}
+
+int setup_main(int argc, char **argv)
+{
 	static struct conf f;
 	struct change_options o = { 0 };
 	struct timing_view times = { .suggest = true };
@@ -60,27 +105,24 @@ int setup_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	times.profile = timing_profile(profile);
-	if (undo == (argc != 0))
-		return command_refuse(COMMAND_USAGE, "either an ARBITER or --undo is needed (see "
-						     "'qarbctl setup --help')");
+	if (undo && argc != 0)
+		return setup_refuse_arguments();
 	if (undo && (profile != NULL || algorithm != NULL))
 		return command_refuse(COMMAND_USAGE, "--undo takes no --profile or --algorithm");
+	if (argc == 0 && (profile != NULL || algorithm != NULL))
+		return command_refuse(COMMAND_USAGE, "--profile and --algorithm need an ARBITER");
 	if (algorithm != NULL && !conf_read_algorithm(algorithm, &chosen))
 		return command_refuse(COMMAND_USAGE, "--algorithm=%s: must be lms or ffsplit",
 				      algorithm);
 	change_begin(&f);
 	if (undo)
 		return undo_unfinished(&o, &f);
-	for (size_t i = 0; i < ARRAY_SIZE(fixed); i++) {
-		const char *value = config_find(&f.items, fixed[i]);
-
-		if (value != NULL && strcmp(value, "0") != 0)
-			return command_refuse(COMMAND_UNSAFE,
-					      "%s excludes a quorum device: remove it, and restart "
-					      "corosync on all nodes",
-					      fixed[i]);
-	}
-	is_new = !conf_has_qarb(&f);
+	o.repair = true;
+	o.survey_pacemaker = true;
+	if (argc == 0)
+		return setup_take_over(&o, &f);
+	setup_refuse_options(&f);
+	is_new = !conf_has_slots(&f);
 	conf_use_qarb(&f, CHANGE_ASK("crm_node", "--version"));
 	conf_set_arbiters(&f, argv, (uint32_t)argc);
 	name_nodes(&f);
@@ -90,7 +132,5 @@ int setup_main(int argc, char **argv)
 		timing_write(&f, &times);
 	if (is_new)
 		o.without_routers = gateway_propose(&f);
-	o.repair = true;
-	o.survey_pacemaker = true;
 	return change_apply(&o, &f);
 }

@@ -22,9 +22,30 @@ static bool if_initialise(const struct job *job)
 	return job->flags.initialise;
 }
 
+static bool if_file_changes(const struct job *job)
+{
+	return !job_keeps_file(job);
+}
+
+/* With a qnetd, the unit corosync-qdevice starts qarbd, and no arbiter needs to be emptied. */
+static bool if_qnetd_stays(const struct job *job)
+{
+	return job->before.qnetd && job->after.qnetd;
+}
+
+static bool if_qarbd_goes(const struct job *job)
+{
+	return job_leaves(job) && !if_qnetd_stays(job);
+}
+
 static bool if_qarbd_starts(const struct job *job)
 {
 	return job->flags.pause && !job_leaves(job);
+}
+
+static bool if_qarbd_stays(const struct job *job)
+{
+	return if_qarbd_starts(job) && !if_qnetd_stays(job);
 }
 
 static bool if_qdevice_starts(const struct job *job)
@@ -108,7 +129,7 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_SWITCH,
 		.sentence = "Write corosync.conf on all nodes",
-		.is_needed = always,
+		.is_needed = if_file_changes,
 		.tasks = { { TASK_PUBLISH, ON_ONE_NODE }, { TASK_WRITE, ON_ALL_NODES } },
 		.undo = { { TASK_PUBLISH, ON_ONE_NODE },
 			  { TASK_WRITE, ON_ALL_NODES },
@@ -118,7 +139,7 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_SWITCH,
 		.sentence = "Reload corosync.conf",
-		.is_needed = always,
+		.is_needed = if_file_changes,
 		.tasks = { { TASK_RELOAD, ON_ALL_NODES } },
 	},
 	{
@@ -150,7 +171,7 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_KEEP,
 		.sentence = "Disable qarbd, and empty its arbiters",
-		.is_needed = job_leaves,
+		.is_needed = if_qarbd_goes,
 		.tasks = { { TASK_DISABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
 	},
 	{
@@ -169,7 +190,7 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_KEEP,
 		.sentence = "Let qarbd start with corosync from now on",
-		.is_needed = if_qarbd_starts,
+		.is_needed = if_qarbd_stays,
 		.tasks = { { TASK_ENABLE, ON_ALL_NODES }, { TASK_RELEASE, ON_ONE_NODE } },
 	},
 	{

@@ -51,6 +51,10 @@ struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh
 /* The part of task_check() for a new file without qarb. */
 bool task_check_leaving(const struct job *job);
 
+/* End the program unless corosync-qdevice is installed, and the qnetd of the new file answers.
+ * in: other_way, for the end of the message. */
+void task_require_qnetd(const struct job *job, const char *other_way);
+
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 
@@ -60,7 +64,5 @@ bool task_leaves_old_majority(const struct job *job);
 
 /* How often a task looks at what it waits for, and how long it waits beyond the expected time. */
 enum { TASK_POLL_MS = 100, TASK_SPARE_MS = 20000 };
-/* This file exists if pcs manages the cluster. */
-#define TASK_PCS_HOSTS "/var/lib/pcsd/known-hosts"
 
 #endif

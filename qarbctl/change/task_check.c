@@ -170,6 +170,9 @@ static void refuse_unfit_daemon(const struct job *job)
 {
 	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
+	if (job->flags.pause && job->before.qnetd && quorumstate_ask().needs_device)
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum while the device is "
+					     "stopped: first add the second node");
 	if (job->flags.pause) {
 		refuse_nowayout(job->before.config.watchdog);
 		refuse_nowayout(job->after.config.watchdog);
@@ -217,7 +220,7 @@ static void measure_new_arbiters(const struct job *job, struct config_problems *
 {
 	const struct config *c = with_new_keys(job);
 
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+	for (uint32_t i = 0; i < c->policy.arbiter_count && !c->policy.qnetd; i++)
 		if (!node_has_arbiter(&job->before.config, &c->arbiter[i]))
 			survey_line(c, i, warnings);
 }
@@ -237,6 +240,8 @@ bool task_check(const struct job *job)
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	survey_require_votequorum(job);
+	if (job->after.qnetd && job->flags.pause)
+		task_require_qnetd(job, "");
 	if (job_resizes(job))
 		refuse_resize_without_quorum(job);
 	refuse_conflict_with_sbd(job);

@@ -6,13 +6,10 @@
 #include "model/config_key.h"
 #include "model/timing.h"
 #include "qarbctl/change/maintenance.h"
+#include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/unit.h"
 #include "sys/clock.h"
-
-#define QDEVICE "corosync-qdevice"
-/* pcs starts and stops corosync-qdevice with any quorum device, and gives up if that fails. So a
- * unit of that name stands in for it, and starts qarbd. */
-#define STANDIN "/etc/systemd/system/" QDEVICE ".service"
 
 enum { RELOAD_MS = 3000 };
 
@@ -30,48 +27,12 @@ bool task_maintenance_off(const struct job *job)
 
 static bool pcs_manages_cluster(void)
 {
-	return access(TASK_PCS_HOSTS, F_OK) == 0;
-}
-
-/* pcs starts the local node even if it knows no hosts. */
-static bool pcs_may_start_cluster(void)
-{
-	static const char *const paths[] = { "/usr/sbin/pcs", "/usr/bin/pcs",
-					     "/usr/local/sbin/pcs" };
-
-	for (size_t i = 0; i < ARRAY_SIZE(paths); i++)
-		if (access(paths[i], X_OK) == 0)
-			return true;
-	return pcs_manages_cluster();
+	return access(MODEL_PCS_HOSTS, F_OK) == 0;
 }
 
 static bool is_enabled(const char *unit)
 {
 	return CHANGE_ASK("systemctl", "is-enabled", unit);
-}
-
-static bool has_standin(void)
-{
-	return CHANGE_ASK("systemctl", "cat", QDEVICE) && strstr(change_output, "qarbd") != NULL;
-}
-
-static bool install_standin(void)
-{
-	const char *unit = node_load("/usr/share/qarb/" QDEVICE ".service");
-
-	if (unit == NULL)
-		unit = node_load("/usr/local/share/qarb/" QDEVICE ".service");
-	if (unit == NULL || access(STANDIN, F_OK) == 0)
-		COMMAND_FAIL(COMMAND_FAILED, "copy qarb's " QDEVICE ".service to " STANDIN);
-	return change_write(STANDIN, unit, 0644) && CHANGE_RUN("systemctl", "daemon-reload");
-}
-
-static bool remove_standin(void)
-{
-	if (access(STANDIN, F_OK) != 0 || !has_standin())
-		return true;
-	return CHANGE_RUN("systemctl", "disable", "--now", QDEVICE) &&
-	       CHANGE_RUN("rm", "-f", STANDIN) && CHANGE_RUN("systemctl", "daemon-reload");
 }
 
 static bool start_standin(void)
@@ -83,9 +44,11 @@ static bool start_standin(void)
 
 bool task_enable(const struct job *job)
 {
-	bool standin = has_standin();
+	bool standin = unit_is_standin();
 
-	(void)job;
+	/* task_start() has done all that is needed. */
+	if (job_goal(job)->qnetd)
+		return true;
 	/* The unit may be missing. corosync-qdevice sometimes fails when it is stopped. */
 	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
 	if (!standin)
@@ -95,9 +58,9 @@ bool task_enable(const struct job *job)
 	if (is_enabled("qarb-fence-bridge") &&
 	    !CHANGE_RUN("systemctl", "start", "qarb-fence-bridge"))
 		return false;
-	if (!pcs_may_start_cluster())
+	if (!model_has_pcs() && !job_goal(job)->config.model_net)
 		return true;
-	if (!standin && !install_standin())
+	if (!standin && !unit_install_whole())
 		return false;
 	return start_standin();
 }
@@ -106,7 +69,7 @@ bool task_enable(const struct job *job)
  * in: device, the one that the node returns to. */
 static bool undo_enable(enum node_device device)
 {
-	if (!remove_standin())
+	if (!unit_remove_own())
 		return false;
 	if (device == NODE_QDEVICE && (!pcs_manages_cluster() || is_enabled("corosync")))
 		(void)CHANGE_ASK("systemctl", "enable", QDEVICE);
@@ -118,7 +81,8 @@ bool task_disable(const struct job *job)
 	if (!CHANGE_RUN("systemctl", "unmask", "qarbd") || !undo_enable(job->after.device))
 		return false;
 	/* That is the stand-in of the package qarb-qdevice. */
-	if (has_standin() && !CHANGE_RUN("systemctl", "disable", "--now", QDEVICE))
+	if (job->after.device == NODE_NO_DEVICE && unit_is_standin() &&
+	    !CHANGE_RUN("systemctl", "disable", "--now", QDEVICE))
 		return false;
 	(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge"); /* It may not be installed. */
 	return true;
@@ -127,10 +91,12 @@ bool task_disable(const struct job *job)
 /* The mask keeps a node that drops out now from voting with a file that the others do not have. */
 bool task_stop(const struct job *job)
 {
-	bool has_qdevice = job->before.device == NODE_QDEVICE || job->after.device == NODE_QDEVICE;
+	bool has_qdevice = job->before.qnetd || job->after.qnetd ||
+			   job->before.device == NODE_QDEVICE;
 
 	/* An earlier run may have come as far as task_disable(). */
-	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !has_standin())
+	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !job->before.qnetd &&
+	    !unit_is_standin())
 		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
 	if (has_qdevice && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
 	    !CHANGE_RUN("systemctl", "stop", QDEVICE))
@@ -138,30 +104,52 @@ bool task_stop(const struct job *job)
 	return CHANGE_RUN("systemctl", "stop", "qarbd") && CHANGE_RUN("systemctl", "mask", "qarbd");
 }
 
-/* For a change that takes qarb out.  in: device, that of the goal. */
-static bool start_for_leaving(const struct job *job, enum node_device device)
+/* The unit corosync-qdevice stays enabled or disabled as it is, and starts qarbd. */
+static bool start_with_qnetd(const struct job *job)
 {
-	if (device == NODE_QARB)
-		return CHANGE_RUN("systemctl", "start", "qarbd") && task_enable(job);
-	return remove_standin() && CHANGE_RUN("systemctl", "start", QDEVICE);
+	/* task_enable() was for the arbiters of the other file. */
+	if (!job_source(job)->qnetd && !undo_enable(NODE_QDEVICE))
+		return false;
+	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
+	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
+	       CHANGE_RUN("systemctl", "start", "qarbd");
+}
+
+static bool start_qdevice(const struct job *job)
+{
+	static struct conf f;
+	/* With more nodes, the stand-in of the package runs corosync-qdevice anyway. */
+	bool is_pair = job_goal(job)->cluster.nodes.count <= 2;
+
+	if (!(is_pair ? unit_restore_original() : unit_remove_own()))
+		return false;
+	if (job_source(job)->qnetd) {
+		conf_begin(&f, job_goal(job)->text);
+		unit_restore_times(&f.items);
+		(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge");
+		if (!CHANGE_RUN("systemctl", "disable", "qarbd"))
+			return false;
+	}
+	return CHANGE_RUN("systemctl", "start", QDEVICE);
 }
 
 bool task_start(const struct job *job)
 {
-	enum node_device device = job_goal(job)->device;
+	const struct node_file *goal = job_goal(job);
 
 	if (!CHANGE_RUN("systemctl", "unmask", "qarbd"))
 		return false;
-	if (job_leaves(job))
-		return start_for_leaving(job, device);
-	if (device == NODE_QARB)
-		return CHANGE_RUN("systemctl", "start", "qarbd");
+	if (node_is_taken_over(goal))
+		return start_with_qnetd(job);
+	/* A change that takes qarb out may have come as far as task_disable(). */
+	if (goal->device == NODE_QARB)
+		return CHANGE_RUN("systemctl", "start", "qarbd") &&
+		       (!job_leaves(job) || task_enable(job));
 	/* Only an earlier run can have come as far as task_enable(). */
-	if (job->flags.resumed && !undo_enable(device))
+	if (job->flags.back && job->flags.resumed && !job->after.qnetd &&
+	    !undo_enable(goal->device))
 		return false;
-	if (device == NODE_QDEVICE)
-		return CHANGE_RUN("systemctl", "start", QDEVICE);
-	return true;
+	return goal->device != NODE_QDEVICE || start_qdevice(job);
 }
 
 /* qarbd takes a reload a moment after corosync, and may refuse it. */

@@ -4,6 +4,7 @@
 
 #include "disk/witness.h"
 #include "qarbctl/change/history.h"
+#include "qarbctl/change/model.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/task.h"
@@ -113,6 +114,9 @@ bool task_save(const struct job *job)
 		return false;
 	if (job->flags.others_off && !save_absent_nodes(job))
 		return false;
+	if (!node_mark(NODE_SAVED_OLD_TAKEN, job->flags.old_taken) ||
+	    !node_mark(NODE_SAVED_NEW_TAKEN, job->flags.new_taken))
+		return false;
 	if (!change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
 	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))
 		return false;
@@ -146,7 +150,7 @@ bool task_publish(const struct job *job)
 	/* Both tools wait a minute for a dead node. If they fail, task_write() does their work. */
 	if (job->flags.node_lost)
 		return true;
-	if (access(TASK_PCS_HOSTS, F_OK) == 0)
+	if (access(MODEL_PCS_HOSTS, F_OK) == 0)
 		(void)CHANGE_ASK("timeout", "10", "pcs", "cluster", "sync", "corosync");
 	else
 		(void)CHANGE_ASK("timeout", "10", "crm", "corosync", "push");

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The check and the wait of a change whose new file does not have qarb. */
-#include <unistd.h>
-
 #include "base/number.h"
 #include "model/config_key.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/unit.h"
 #include "qarbctl/manage/check.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
@@ -22,21 +21,21 @@ static const char *leave_value(const struct conf *f, const char *key, const char
 	return value != NULL ? value : fallback;
 }
 
-static void refuse_missing_qdevice(const struct conf *f)
+void task_require_qnetd(const struct job *job, const char *other_way)
 {
-	const char *host = leave_value(f, DEVICE "net.host", "");
-	const char *port = leave_value(f, DEVICE "net.port", "5403");
-	const char *why;
+	static struct conf f;
+	const char *host, *port, *why;
 
-	if (access("/usr/sbin/corosync-qdevice", X_OK) != 0 &&
-	    access("/usr/local/sbin/corosync-qdevice", X_OK) != 0)
-		COMMAND_FAIL(COMMAND_FAILED,
-			     "corosync-qdevice is not installed: install it" LEAVE_OR_NO_DEVICE);
+	conf_begin(&f, job->after.text);
+	host = leave_value(&f, DEVICE "net.host", "");
+	port = leave_value(&f, DEVICE "net.port", "5403");
+	if (unit_find_qdevice() == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "corosync-qdevice is not installed: install it%s",
+			     other_way);
 	why = qnetd_why_unreachable(host, port);
 	if (why != NULL)
-		COMMAND_FAIL(COMMAND_FAILED,
-			     "corosync-qnetd on %s, port %s: %s: start it" LEAVE_OR_NO_DEVICE, host,
-			     port, why);
+		COMMAND_FAIL(COMMAND_FAILED, "corosync-qnetd on %s, port %s: %s: start it%s", host,
+			     port, why, other_way);
 }
 
 /* sbd follows the sync_timeout of any device. */
@@ -63,7 +62,7 @@ bool task_check_leaving(const struct job *job)
 			     "qarbd: remove them first");
 	if (job->after.device == NODE_QDEVICE) {
 		conf_begin(&f, job->after.text);
-		refuse_missing_qdevice(&f);
+		task_require_qnetd(job, LEAVE_OR_NO_DEVICE);
 		refuse_qdevice_with_sbd(job, &f);
 	}
 	check_require_corosync(ctl_memory_file(job->after.text));

@@ -17,7 +17,9 @@ static uint32_t corosync_digest(const struct job *job)
 {
 	uint32_t release = crc32c_sum(QARB_VERSION, strlen(QARB_VERSION));
 	uint32_t file = crc32c_sum(job->after.text, strlen(job->after.text));
-	const struct job_flags direction = { .back = job->flags.back };
+	const struct job_flags direction = { .back = job->flags.back,
+					     .old_taken = job->flags.old_taken,
+					     .new_taken = job->flags.new_taken };
 
 	return release + file + job_pack_flags(&direction);
 }

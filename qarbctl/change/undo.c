@@ -30,6 +30,7 @@ int undo_unfinished(struct change_options *o, struct conf *f)
 	 */
 	if (goal != NULL && job_lowers_quorum(&job)) {
 		f->origin = goal;
+		f->origin_taken_over = change_goal_is_taken_over();
 		o->reverts = true;
 	} else {
 		o->undo = true;
@@ -46,9 +47,9 @@ static int undo_finished(struct change_options *o, struct conf *f)
 		(void)puts("Nothing to do: this node knows of no change that can be taken back.");
 		return COMMAND_DONE;
 	}
-	node_parse(&before, last.before);
-	node_parse(&after, last.after);
-	node_parse(&present, f->text);
+	node_parse_as(&before, last.before, last.before_taken_over);
+	node_parse_as(&after, last.after, last.after_taken_over);
+	node_parse_as(&present, f->text, f->taken_over);
 	if (present.device != after.device)
 		return command_refuse(COMMAND_FAILED,
 				      "the cluster has another quorum device than after the last "
@@ -57,8 +58,9 @@ static int undo_finished(struct change_options *o, struct conf *f)
 		revert_setup(f, last, false);
 	else
 		revert_change(f, last);
+	f->taken_over = last.before_taken_over;
 	/* Then there is no plan that would show the notes. */
-	if (node_same(f->text, f->origin))
+	if (node_same(f->text, f->origin) && f->taken_over == f->origin_taken_over)
 		confile_show(stdout, "note: ", &f->notes);
 	o->reverts = true;
 	return change_apply(o, f);
@@ -81,6 +83,7 @@ int undo_main(int argc, char **argv)
 		return undo_unfinished(&o, &f);
 	/* As with every command, a second run finishes the work of the first. */
 	conf_begin(&f, goal);
+	f.taken_over = change_goal_is_taken_over();
 	o.reverts = true;
 	return change_apply(&o, &f);
 }

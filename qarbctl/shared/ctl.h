@@ -66,6 +66,7 @@ uint32_t evict_find(const char *word);
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
 #define COMMAND(name, help) int name##_main(int argc, char **argv);
 #include "qarbctl/commands.def"
-int step_main(int argc, char **argv); /* internal: one task of a change */
+int standin_main(int argc, char **argv); /* internal: the unit corosync-qdevice */
+int step_main(int argc, char **argv);	 /* internal: one task of a change */
 
 #endif

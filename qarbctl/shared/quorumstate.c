@@ -11,9 +11,8 @@
 enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
 
 /* returns: whether corosync has answered. */
-static bool quorumstate_flags(uint32_t node_id, unsigned int *flags)
+static bool quorumstate_get(uint32_t node_id, struct votequorum_info *info)
 {
-	struct votequorum_info info;
 	votequorum_handle_t handle;
 	cs_error_t error = CS_ERR_TRY_AGAIN;
 
@@ -22,11 +21,9 @@ static bool quorumstate_flags(uint32_t node_id, unsigned int *flags)
 	for (int i = 0; i < QUORUMSTATE_TRIES && error == CS_ERR_TRY_AGAIN; i++) {
 		if (i > 0)
 			clock_sleep_ms(QUORUMSTATE_PAUSE_MS);
-		error = votequorum_getinfo(handle, node_id, &info);
+		error = votequorum_getinfo(handle, node_id, info);
 	}
 	(void)votequorum_finalize(handle);
-	if (error == CS_OK)
-		*flags = info.flags;
 	return error == CS_OK;
 }
 
@@ -35,13 +32,16 @@ struct quorumstate quorumstate_of(uint32_t node_id)
 	const unsigned int voting = VOTEQUORUM_INFO_QDEVICE_REGISTERED |
 				    VOTEQUORUM_INFO_QDEVICE_ALIVE |
 				    VOTEQUORUM_INFO_QDEVICE_CAST_VOTE;
-	unsigned int flags = 0;
-	bool answers = quorumstate_flags(node_id, &flags);
+	struct votequorum_info info = { 0 };
+	bool answers = quorumstate_get(node_id, &info);
+	unsigned int flags = answers ? info.flags : 0;
 
 	return (struct quorumstate){
 		.answers = answers,
 		.quorate = (flags & VOTEQUORUM_INFO_QUORATE) != 0,
 		.device_votes = (flags & voting) == voting,
+		.needs_device = (flags & voting) == voting && info.total_votes >= info.quorum &&
+				info.total_votes < info.quorum + info.qdevice_votes,
 		.two_node = (flags & VOTEQUORUM_INFO_TWONODE) != 0,
 		.wait_for_all = (flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0,
 		.auto_tie_breaker = (flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0,

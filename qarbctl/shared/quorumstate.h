@@ -10,6 +10,7 @@ struct quorumstate {
 	bool answers;
 	bool quorate;
 	bool device_votes; /* a quorum device votes for this node */
+	bool needs_device; /* this node has quorum, but only with that vote */
 	bool two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale;
 };
 

@@ -25,6 +25,7 @@
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/change/line.h"
 #include "qarbctl/change/qnetd.h"
+#include "qarbctl/change/unit.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "config/paths.h"
@@ -32,6 +33,7 @@
 
 #define MOCK_SECRET "00112233445566778899aabbccddeeff"
 #define MOCK_PVE "/etc/pve/corosync.conf"
+#define MOCK_PACKAGE "/lib/systemd/system/corosync-qdevice.service.d/qarbd.conf"
 
 enum { MOCK_FILES = 32, MOCK_TEXT_SIZE = 1024 };
 
@@ -149,7 +151,26 @@ static inline void mock_violate(const char *what)
 
 static inline bool mock_votes(int node)
 {
-	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: qarb") != NULL;
+	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: ") != NULL;
+}
+
+static inline bool mock_has_qnetd(int node)
+{
+	const char *text = mock->node[node].loaded;
+
+	return strstr(text, "model: net") != NULL && strstr(text, "witness") == NULL;
+}
+
+/* returns: as `systemctl cat corosync-qdevice`, without the original unit. */
+static inline const char *mock_unit(int node)
+{
+	const char *whole = mock_text(node, UNIT_WHOLE), *dropin = mock_text(node, UNIT_DROPIN);
+
+	if (dropin == NULL)
+		dropin = mock_text(node, MOCK_PACKAGE);
+	if (whole != NULL)
+		return whole;
+	return dropin != NULL ? dropin : "";
 }
 
 static inline void mock_audit(void)
@@ -157,7 +178,12 @@ static inline void mock_audit(void)
 	for (int n = 0; n < 2; n++) {
 		const struct mock_node *other = &mock->node[1 - n];
 
-		if (mock_votes(n) && (strstr(other->loaded, "two_node") != NULL || other->qdevice))
+		if (mock->node[n].qarbd && mock->node[n].qdevice && mock_has_qnetd(n))
+			mock_violate("qarbd and corosync-qdevice run on one node");
+		if (mock_votes(0) && mock_votes(1) && mock_has_qnetd(0) != mock_has_qnetd(1))
+			mock_violate("only one node votes with the qnetd");
+		if (mock_votes(n) && (strstr(other->loaded, "two_node") != NULL ||
+				      (other->qdevice && !mock_has_qnetd(n))))
 			mock_violate("one node has qarb's vote, and the other has quorum without");
 		if (mock_votes(0) && mock_votes(1) &&
 		    (strstr(mock->node[n].loaded, "w3") != NULL) !=
@@ -188,6 +214,12 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 	bool qarbd = strcmp(unit, "qarbd") == 0;
 	bool qdevice = strcmp(unit, "corosync-qdevice") == 0 && strstr(n->loaded, "model: net");
 
+	/* The stand-in starts qarbd instead. */
+	if (qdevice && strcmp(verb, "start") == 0 &&
+	    strstr(mock_unit(mock_here), "Wants=") != NULL) {
+		n->qarbd |= !n->masked && !n->qdevice;
+		return;
+	}
 	if (qarbd && strcmp(verb, "stop") == 0 && n->qarbd && mock->agents && !mock->maintenance)
 		mock_violate("qarbd stops while its agents are monitored");
 	if (qarbd && strcmp(verb, "start") == 0 && n->masked)
@@ -345,7 +377,6 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
-	const char *unit = mock_text(mock_here, "/etc/systemd/system/corosync-qdevice.service");
 	const char *timeout = mock->fences_by_timeout ? "10s\n" : "0\n";
 	const struct {
 		const char *line;
@@ -368,7 +399,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		  "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-enabled", true, "" },
-		{ "systemctl cat", true, unit != NULL ? unit : "" },
+		{ "systemctl cat", true, mock_unit(mock_here) },
 	};
 	char line[512] = "";
 
@@ -518,7 +549,7 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	(void)q;
 	if (!mock_votes(mock_here))
 		return COMMAND_NOT_RUNNING;
-	node_parse(&loaded, mock->node[mock_here].loaded);
+	node_parse_as(&loaded, mock->node[mock_here].loaded, true);
 	s->policy = loaded.config.policy;
 	if (mock->node[mock_here].keeps_cold_start)
 		s->policy.cold_start = COLD_START_ANY;
@@ -639,7 +670,8 @@ static inline void mock_reset(const char *text)
 	for (int n = 0; n < 2; n++) {
 		mock_put(n, CTL_CONFIG, text);
 		mock_put(n, "/usr/sbin/corosync-qdevice", "");
-		mock_put(n, "/usr/share/qarb/corosync-qdevice.service", "qarbd");
+		mock_put(n, "/usr/share/qarb/corosync-qdevice.service", "Wants=qarbd.service");
+		mock_put(n, "/usr/share/qarb/corosync-qdevice.conf", "Wants=qarbd.service");
 		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);
 		mock->node[n].qdevice = strstr(text, "model: net") != NULL;
 		mock->node[n].qarbd = mock->node[n].enabled = strstr(text, "model: qarb") != NULL;

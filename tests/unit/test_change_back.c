@@ -14,7 +14,7 @@
 	"# ours\ntotem {\n cluster_name: lab\n config_version: 7\n}\nnodelist {\n" nodes           \
 	"}\nquorum {\n provider: corosync_votequorum\n" quorum "}\n"
 #define TWO_NODE " # for two\n two_node:\t1\n"
-#define QDEVICE                                                                                    \
+#define MODEL_NET                                                                                  \
 	" device {\n  votes: 1\n  model: net\n  net {\n   # in the cellar\n   host: qnetd\n"       \
 	"   algorithm: ffsplit\n  }\n }\n"
 #define QARB_WITH(keys)                                                                            \
@@ -32,7 +32,7 @@
 	} while (0)
 
 static const char two_node[] = FILE_OF(PAIR, TWO_NODE);
-static const char qdevice[] = FILE_OF(PAIR, QDEVICE);
+static const char qdevice[] = FILE_OF(PAIR, MODEL_NET);
 static const char one_witness[] = FILE_OF(PAIR, QARB_WITH("   witness: w1\n"));
 
 static int stride = 7; /* 1 for a fault at every change */
@@ -162,8 +162,6 @@ static void a_file_keeps_its_links_owner_and_group(void **state)
 	assert_int_equal(after.st_mode, before.st_mode);
 }
 
-#define STANDIN "/etc/systemd/system/corosync-qdevice.service"
-
 /* Whether both nodes run with this file, whatever its version, and with nothing else. */
 static bool cluster_has(const char *text)
 {
@@ -176,7 +174,7 @@ static bool cluster_has(const char *text)
 		    n->masked || n->qarbd != qarb || n->enabled != qarb ||
 		    n->qdevice != (strstr(text, "model: net") != NULL) ||
 		    mock_text(i, NODE_SAVED_OLD) != NULL ||
-		    (!qarb && mock_text(i, STANDIN) != NULL))
+		    (!qarb && mock_text(i, UNIT_WHOLE) != NULL))
 			return false;
 	}
 	return !mock->maintenance;
@@ -274,7 +272,7 @@ static void the_votes_follow_the_algorithm(void **state)
 	begin(one_witness);
 	demand(run(set, "--yes", "algorithm=ffsplit") == 0 && loaded("  votes: 1\n"));
 	demand(run(set, "--yes", "algorithm=") == 0 && cluster_has(one_witness));
-	conf_begin(&f, FILE_OF(PAIR " node {\n  nodeid: 3\n  quorum_votes: 3\n }\n", QDEVICE));
+	conf_begin(&f, FILE_OF(PAIR " node {\n  nodeid: 3\n  quorum_votes: 3\n }\n", MODEL_NET));
 	conf_fit_votes(&f, ALGORITHM_LMS);
 	assert_string_equal(config_find(&f.items, "quorum.device.votes"), "4");
 }
@@ -346,8 +344,9 @@ static void remove_follows_a_new_node_list(void **state)
 {
 	static struct conf f;
 	struct history_change setup = {
-		FILE_OF(PAIR, " expected_votes: 2\n" TWO_NODE),
-		FILE_OF(NODE(1) " node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n  name: b\n }\n",
+		.before = FILE_OF(PAIR, " expected_votes: 2\n" TWO_NODE),
+		.after = FILE_OF(
+			NODE(1) " node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n  name: b\n }\n",
 			QARB_WITH("")),
 	};
 
@@ -388,7 +387,7 @@ static void remove_refuses_what_cannot_work(void **state)
 	mock->no_qnetd = false;
 	mock->qnetd_refuses = true;
 	demand(run(remove, "--yes") == 1 && said("does not vote") && said("as it was before"));
-	demand(mock_votes(0) && mock_votes(1) && mock_text(1, STANDIN) != NULL);
+	demand(mock_votes(0) && mock_votes(1) && mock_text(1, UNIT_WHOLE) != NULL);
 	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") && !loaded("net"));
 }
 

@@ -41,6 +41,7 @@ systemctl_by_hand()
 				# corosync-qdevice registers before it refuses the model. Let qarbd be first.
 				until corosync-quorumtool -s | grep -q '^Flags:.*Qdevice'; do sleep 0.1; done
 				;;
+			start:/etc/*/corosync-qdevice.service) ;; # the stand-in, whose qarbd runs already
 			start:*/corosync-qdevice.service)
 				command=\$(sed -n 's/^ExecStart=//p' \$unit)
 				eval \"\$command\" </dev/null >/run/qdevice.out 2>&1

@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * `qarbctl standin` is not for administrators:
+ *
+ *   run [OPTION]...   is the process of the unit corosync-qdevice. It starts qarbd, and stops it at
+ *                     SIGTERM. Where qarbd cannot serve, it becomes corosync-qdevice with OPTIONs
+ *   update            is for an installation or upgrade: a running unit becomes the stand-in
+ *   leave             is for the removal of a package: the unit runs corosync-qdevice again
+ *
+ * The messages go to standard output, because the original unit discards standard error.
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "config/confile.h"
+#include "model/config_key.h"
+#include "qarbctl/change/model.h"
+#include "qarbctl/change/unit.h"
+#include "qarbctl/shared/quorumstate.h"
+#include "sys/clock.h"
+#include "sys/notify.h"
+
+enum { STANDIN_LOOK_S = 2, STANDIN_RETRY_MS = 100 };
+
+/* What corosync.conf asks for. */
+struct standin_file {
+	struct conf conf;
+	bool qnetd;    /* it names no other arbiter */
+	bool too_many; /* and it has more than two nodes */
+	bool refused;  /* a qarbd that starts would not vote with it */
+	char why[CONFIG_LINE_SIZE];
+};
+
+static const struct standin_file *standin_read(void)
+{
+	static struct config_problems problems;
+	static struct standin_file f;
+	static struct config c;
+	char *text = node_load_conf(CTL_CONFIG);
+
+	conf_begin(&f.conf, text != NULL ? text : "");
+	f.qnetd = f.too_many = false;
+	if (text == NULL) {
+		f.refused = access(CTL_CONFIG, F_OK) == 0;
+		(void)snprintf(f.why, sizeof(f.why), "it cannot be read: see 'qarbctl check'");
+		return &f;
+	}
+	free(text);
+	f.refused = config_parse(&f.conf.items, &c, &problems) != RC_OK &&
+		    !config_only_votes(&problems) && config_has_device(&f.conf.items);
+	if (f.refused)
+		(void)snprintf(f.why, sizeof(f.why), "%s", problems.line[0]);
+	f.qnetd = config_uses_qnetd(&f.conf.items);
+	f.too_many = f.qnetd && c.nodes.count > 2;
+	return &f;
+}
+
+/* returns: the status, or NULL unless qarbd runs and has a configuration. */
+static const struct ipc_status *standin_ask_qarbd(void)
+{
+	static struct ipc_response r;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return NULL;
+	return &r.status;
+}
+
+/* Whether the cluster's services would stop here without the device. */
+static bool standin_is_needed(void)
+{
+	return quorumstate_ask().needs_device && CHANGE_ASK("systemctl", "is-active", "pacemaker");
+}
+
+static bool standin_stop_qarbd(void)
+{
+	/* The bridge may not be installed. */
+	(void)CHANGE_ASK("systemctl", "--no-block", "stop", "qarb-fence-bridge");
+	return CHANGE_RUN("systemctl", "stop", "qarbd");
+}
+
+/* pcs stops the unit with the cluster, before it removes the device from corosync.conf, and for a
+ * moment after `pcs quorum device update`. */
+static int standin_stop(void)
+{
+	const struct standin_file *f = standin_read();
+
+	if (f->refused && standin_ask_qarbd() != NULL)
+		(void)printf("qarbd keeps running, because it could not start again with "
+			     "corosync.conf: %s\n",
+			     f->why);
+	else if (standin_is_needed())
+		(void)puts("qarbd keeps running: without its vote this node would lose quorum. To "
+			   "stop it: systemctl stop qarbd");
+	else if (!standin_stop_qarbd())
+		return COMMAND_FAILED;
+	return COMMAND_DONE;
+}
+
+/* in: options, ended by NULL.  returns: only after a failure. */
+static int standin_become_qdevice(const struct standin_file *f, char **options)
+{
+	const char *argv[64] = { unit_find_qdevice(), "-f" };
+	sigset_t none;
+
+	(void)printf("qarbd does not take over, so " QDEVICE " runs: %s\n", f->why);
+	if (argv[0] == NULL) {
+		(void)puts(QDEVICE " is not installed");
+		return COMMAND_FAILED;
+	}
+	for (size_t i = 0; options[i] != NULL && i + 3 < ARRAY_SIZE(argv); i++)
+		argv[i + 2] = options[i];
+	if (!standin_stop_qarbd())
+		return COMMAND_FAILED;
+	unit_restore_times(&f->conf.items);
+	(void)sigemptyset(&none);
+	(void)sigprocmask(SIG_SETMASK, &none, NULL);
+	(void)execv(argv[0], (char *const *)(uintptr_t)argv);
+	(void)printf("%s: %s\n", argv[0], strerror(errno));
+	return COMMAND_FAILED;
+}
+
+/* Whether corosync has loaded a third node, and this node can do without the device for a moment.
+ * Until then qarbd goes on with the settings of the pair. */
+static bool standin_must_hand_over(const struct standin_file *f)
+{
+	const struct ipc_status *s = f->too_many ? standin_ask_qarbd() : NULL;
+
+	return f->too_many && (s == NULL || (s->config_refused && !standin_is_needed()));
+}
+
+/* Whether the file has changed since the last call. */
+static bool standin_file_changed(void)
+{
+	static struct stat known;
+	struct stat now = { 0 };
+	bool changed;
+
+	(void)stat(CTL_CONFIG, &now);
+	changed = now.st_ino != known.st_ino || now.st_ctim.tv_sec != known.st_ctim.tv_sec ||
+		  now.st_ctim.tv_nsec != known.st_ctim.tv_nsec;
+	known = now;
+	return changed;
+}
+
+/* A section qarb shows that the administrator wants qarbd, and not a silent return. */
+static bool standin_falls_back(const struct standin_file *f)
+{
+	return f->too_many || (f->qnetd && f->refused && !conf_has_key_in(&f->conf, DEVICE "qarb"));
+}
+
+static int standin_run(char **options)
+{
+	const struct timespec look = { .tv_sec = STANDIN_LOOK_S };
+	const struct standin_file *f = standin_read();
+	bool runs = standin_ask_qarbd() != NULL;
+	sigset_t term;
+
+	if (standin_falls_back(f) && !runs)
+		return standin_become_qdevice(f, options);
+	if (f->refused && runs && !f->too_many) {
+		(void)printf("qarbd has refused corosync.conf, and keeps its old settings: %s\n",
+			     f->why);
+		return COMMAND_UNSAFE;
+	}
+	(void)sigemptyset(&term);
+	(void)sigaddset(&term, SIGTERM);
+	(void)sigprocmask(SIG_BLOCK, &term, NULL);
+	/* Wants= is not enough: in a restart of this unit, systemd finds qarbd still running. */
+	(void)CHANGE_ASK("systemctl", "--no-block", "start", "qarbd");
+	(void)CHANGE_ASK("systemctl", "--no-block", "start", "qarb-fence-bridge");
+	while (!notify_ready())
+		clock_sleep_ms(STANDIN_RETRY_MS);
+	/* While this unit is active, `crm report` asks the qnetd, and fails if there is none. */
+	if (model_lacks_qnetd(&f->conf.items))
+		return COMMAND_DONE;
+	while (sigtimedwait(&term, NULL, &look) != SIGTERM) {
+		if (standin_file_changed())
+			f = standin_read();
+		if (standin_must_hand_over(f))
+			return standin_become_qdevice(f, options);
+	}
+	return standin_stop();
+}
+
+static bool standin_unit_has(const char *property, const char *value)
+{
+	return CHANGE_ASK("systemctl", "show", "--value", "--property", property, QDEVICE) &&
+	       strcmp(change_output, value) == 0;
+}
+
+/* in: name, as the kernel shortens it. */
+static bool standin_unit_runs(const char *name)
+{
+	const char *found;
+
+	if (!CHANGE_ASK("systemctl", "show", "--value", "--property", "MainPID", QDEVICE))
+		return false;
+	found = node_load(status_text("/proc/%ld/comm", strtol(change_output, NULL, 10)));
+	return found != NULL && strcmp(found, status_text("%s\n", name)) == 0;
+}
+
+static bool standin_update(void)
+{
+	const struct standin_file *f = standin_read();
+
+	if (!unit_update_whole())
+		return false;
+	if (!unit_is_standin())
+		return true;
+	/* The stand-in of release 0.3.0 has no process. Its end does not stop qarbd any more. */
+	if (standin_unit_has("SubState", "exited") && CHANGE_ASK("systemctl", "is-active", "qarbd"))
+		return CHANGE_RUN("systemctl", "restart", QDEVICE);
+	if (!standin_unit_runs("corosync-qdevic"))
+		return true;
+	if (f->refused) {
+		(void)printf("qarbd does not take over, so " QDEVICE " goes on: %s\n", f->why);
+		return true;
+	}
+	if (standin_is_needed()) {
+		(void)puts("This node has quorum only with the device's vote, so qarbd takes over "
+			   "later. When the other node is back, run: systemctl restart " QDEVICE);
+		return true;
+	}
+	(void)puts("qarbd takes over from " QDEVICE ": see 'qarbctl health'");
+	return CHANGE_RUN("systemctl", "stop", QDEVICE) &&
+	       CHANGE_RUN("systemctl", "start", QDEVICE);
+}
+
+static bool standin_leave(void)
+{
+	const struct standin_file *f = standin_read();
+	bool runs = standin_unit_runs("qarbctl");
+
+	if (!unit_remove_dropin() || !CHANGE_RUN("systemctl", "daemon-reload"))
+		return false;
+	if (!runs || unit_is_standin())
+		return true;
+	if (!f->qnetd)
+		return CHANGE_RUN("systemctl", "stop", QDEVICE);
+	if (standin_is_needed()) {
+		(void)puts(
+			"This node has quorum only with the vote of qarbd, so qarbd goes on. When "
+			"the other node is back, run: systemctl stop qarbd " QDEVICE
+			" && corosync-cfgtool -R && systemctl start " QDEVICE);
+		return true;
+	}
+	if (!CHANGE_RUN("systemctl", "stop", QDEVICE) || !standin_stop_qarbd())
+		return false;
+	unit_restore_times(&f->conf.items);
+	return CHANGE_RUN("systemctl", "disable", "qarbd") &&
+	       CHANGE_RUN("systemctl", "start", QDEVICE);
+}
+
+int standin_main(int argc, char **argv)
+{
+	(void)setvbuf(stdout, NULL, _IOLBF, 0);
+	if (argc >= 2 && strcmp(argv[1], "run") == 0)
+		return standin_run(argv + 2);
+	if (argc == 2 && strcmp(argv[1], "update") == 0)
+		return standin_update() ? COMMAND_DONE : COMMAND_FAILED;
+	if (argc == 2 && strcmp(argv[1], "leave") == 0)
+		return standin_leave() ? COMMAND_DONE : COMMAND_FAILED;
+	return command_refuse(COMMAND_USAGE, "standin is only for the unit " QDEVICE
+					     " and for packages: see qarbd(8)");
+}

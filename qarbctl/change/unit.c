@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/unit.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "model/config_key.h"
+
+/* Every release has this line in the files that make the stand-in. */
+#define UNIT_SIGN "Wants=qarbd.service"
+/* A drop-in in /etc replaces one of the same name elsewhere. */
+#define UNIT_SWITCHED_OFF                                                                          \
+	"# 'qarbctl remove' has switched off the drop-in of the package qarb-qdevice.\n"
+
+static bool unit_reload(void)
+{
+	return CHANGE_RUN("systemctl", "daemon-reload");
+}
+
+static bool unit_file_has(const char *path, const char *words)
+{
+	const char *text = node_load(path);
+
+	return text != NULL && strstr(text, words) != NULL;
+}
+
+/* in: name, of a file that was installed with qarb. */
+static bool unit_copy(const char *name, const char *to)
+{
+	const char *text = node_load(status_text("/usr/share/qarb/%s", name));
+
+	if (text == NULL)
+		text = node_load(status_text("/usr/local/share/qarb/%s", name));
+	if (text == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "copy qarb's %s to %s", name, to);
+	return change_write(to, text, 0644) && unit_reload();
+}
+
+bool unit_is_standin(void)
+{
+	return CHANGE_ASK("systemctl", "cat", QDEVICE) && strstr(change_output, UNIT_SIGN) != NULL;
+}
+
+bool unit_install_whole(void)
+{
+	if (access(UNIT_WHOLE, F_OK) == 0)
+		COMMAND_FAIL(COMMAND_FAILED, "copy qarb's " QDEVICE ".service to " UNIT_WHOLE);
+	return unit_copy(QDEVICE ".service", UNIT_WHOLE);
+}
+
+bool unit_update_whole(void)
+{
+	if (!unit_file_has(UNIT_WHOLE, "/qdevice-stop"))
+		return unit_reload();
+	return unit_copy(QDEVICE ".service", UNIT_WHOLE);
+}
+
+bool unit_remove_dropin(void)
+{
+	if (access(UNIT_DROPIN, F_OK) != 0)
+		return true;
+	if (!CHANGE_RUN("rm", "-f", UNIT_DROPIN))
+		return false;
+	(void)CHANGE_ASK("rmdir", UNIT_WHOLE ".d"); /* It may have other files. */
+	return unit_reload();
+}
+
+bool unit_install_dropin(void)
+{
+	if (unit_file_has(UNIT_DROPIN, UNIT_SWITCHED_OFF) && !unit_remove_dropin())
+		return false;
+	if (unit_is_standin())
+		return true;
+	return CHANGE_RUN("mkdir", "-p", UNIT_WHOLE ".d") &&
+	       unit_copy(QDEVICE ".conf", UNIT_DROPIN);
+}
+
+bool unit_remove_own(void)
+{
+	if (unit_file_has(UNIT_DROPIN, UNIT_SIGN) &&
+	    !(CHANGE_RUN("systemctl", "stop", QDEVICE) && unit_remove_dropin()))
+		return false;
+	if (!unit_file_has(UNIT_WHOLE, UNIT_SIGN))
+		return true;
+	return CHANGE_RUN("systemctl", "disable", "--now", QDEVICE) &&
+	       CHANGE_RUN("rm", "-f", UNIT_WHOLE) && unit_reload();
+}
+
+bool unit_restore_original(void)
+{
+	if (!unit_remove_own())
+		return false;
+	if (!unit_is_standin())
+		return true;
+	return CHANGE_RUN("systemctl", "stop", QDEVICE) &&
+	       CHANGE_RUN("mkdir", "-p", UNIT_WHOLE ".d") &&
+	       change_write(UNIT_DROPIN, UNIT_SWITCHED_OFF, 0644) && unit_reload();
+}
+
+const char *unit_find_qdevice(void)
+{
+	static const char *const paths[] = { "/usr/sbin/" QDEVICE, "/usr/local/sbin/" QDEVICE };
+
+	for (size_t i = 0; i < ARRAY_SIZE(paths); i++)
+		if (access(paths[i], X_OK) == 0)
+			return paths[i];
+	return NULL;
+}
+
+/* It is no failure if corosync does not run, or does not have the key. */
+void unit_restore_times(const struct config_items *file)
+{
+	static const char *const keys[] = { DEVICE "timeout", DEVICE "sync_timeout" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		const char *value = config_find(file, keys[i]);
+
+		if (value != NULL)
+			(void)CHANGE_ASK("corosync-cmapctl", "-s", keys[i], "u32", value);
+		else
+			(void)CHANGE_ASK("corosync-cmapctl", "-d", keys[i]);
+	}
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The unit corosync-qdevice of this node. pcs and crm start and stop it with the quorum device, so
+ * it runs the stand-in of standin.c wherever the device is qarbd. Two files can make it do so:
+ *
+ *   a whole unit in /etc   for a disk or a witness, where corosync-qdevice need not be installed
+ *   a drop-in              for a qnetd; it is in /etc, or belongs to the package qarb-qdevice
+ *
+ * A function that returns bool has printed the reason for a failure.
+ */
+#ifndef QARBCTL_CHANGE_UNIT_H
+#define QARBCTL_CHANGE_UNIT_H
+
+#include "qarbctl/change/node.h"
+
+#define QDEVICE "corosync-qdevice"
+#define UNIT_WHOLE "/etc/systemd/system/" QDEVICE ".service"
+#define UNIT_DROPIN UNIT_WHOLE ".d/qarbd.conf"
+
+bool unit_is_standin(void);
+bool unit_install_whole(void);
+/* Replace a whole unit of release 0.3.0, which needs a script that is gone. */
+bool unit_update_whole(void);
+bool unit_install_dropin(void);
+/* Remove the drop-in in /etc, even one that only switches off that of the package. */
+bool unit_remove_dropin(void);
+/* Stop the stand-in if a file in /etc makes it, and remove these files. */
+bool unit_remove_own(void);
+/* Also switch off the drop-in of the package, until unit_install_dropin() is called. */
+bool unit_restore_original(void);
+
+/* returns: the path of the program corosync-qdevice, or NULL. */
+const char *unit_find_qdevice(void);
+/* With a qnetd, qarbd has set shorter times in cmap, which corosync-qdevice would take for those of
+ * corosync.conf. Call this after qarbd has stopped, right before corosync-qdevice starts. */
+void unit_restore_times(const struct config_items *file);
+
+#endif

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* qarbd takes over from corosync-qdevice and gives back, and the model that `setup` chooses. */
+#include "fixture_change.h"
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/model.h"
+
+#define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"
+#define FILE_OF(nodes, quorum)                                                                     \
+	"totem {\n cluster_name: lab\n config_version: 7\n}\nnodelist {\n" nodes                   \
+	"}\nquorum {\n provider: corosync_votequorum\n" quorum "}\n"
+#define NET                                                                                        \
+	" device {\n  votes: 1\n  model: net\n  net {\n   host: qnetd\n   algorithm: ffsplit\n  "  \
+	"}\n }\n"
+
+#define run(command, ...)                                                                          \
+	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
+#define said(text) (strstr(mock_output, text) != NULL)
+#define loaded(text) (strstr(mock->node[1].loaded, text) != NULL)
+#define demand(condition)                                                                          \
+	do {                                                                                       \
+		if (!(condition))                                                                  \
+			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
+				 mock_output);                                                     \
+	} while (0)
+
+static const char pair[] = FILE_OF(NODE(1) NODE(2), NET);
+static const char two_node[] = FILE_OF(NODE(1) NODE(2), " two_node: 1\n");
+
+static void put_everywhere(const char *path, const char *text)
+{
+	mock_put(0, path, text);
+	mock_put(1, path, text);
+}
+
+static void install_package(int node)
+{
+	mock_put(node, MOCK_PACKAGE, "Wants=qarbd.service");
+	mock->node[node].qdevice = false;
+	mock->node[node].qarbd = true;
+}
+
+/* Whether both nodes ask the qnetd with one of the two programs, also after a reboot. */
+static bool program_is(bool qarbd)
+{
+	for (int i = 0; i < 2; i++) {
+		const struct mock_node *n = &mock->node[i];
+
+		if (!mock_has_qnetd(i) || n->qarbd != qarbd || n->qdevice == qarbd || n->masked ||
+		    n->enabled || (strstr(mock_unit(i), "Wants=") != NULL) != qarbd ||
+		    mock_text(i, NODE_SAVED_OLD) != NULL)
+			return false;
+	}
+	return true;
+}
+
+static bool file_is_untouched(void)
+{
+	return strstr(mock->log, CTL_CONFIG) == NULL && strstr(mock->log, "cfgtool") == NULL;
+}
+
+static void setup_and_remove_leave_the_file_alone(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0 && program_is(true));
+	demand(said("qarbctl set workload=auto gateway=auto") && !said("cost:"));
+	demand(run(setup, "--yes") == 0 && said("Nothing to do"));
+	demand(run(remove, "--yes") == 0 && program_is(false) && !said("cost:"));
+	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != NULL);
+	demand(mock_text(0, UNIT_DROPIN) == NULL && mock_text(1, UNIT_DROPIN) == NULL);
+	demand(run(remove, "--yes") == 0 && said("Nothing to do"));
+	demand(run(undo, "--yes") == 0 && program_is(true));
+	demand(run(remove, "--yes") == 0 && run(setup, "--yes") == 0);
+	demand(run(undo, "--yes") == 0 && program_is(false) && file_is_untouched());
+}
+
+static void what_cannot_be_taken_over_is_refused(void **state)
+{
+	(void)state;
+	mock_reset(FILE_OF(NODE(1) NODE(2) NODE(3), NET));
+	demand(run(setup, "--yes") == COMMAND_FAILED && said("'qarbctl setup witness:HOST'"));
+	mock_reset(two_node);
+	demand(run(setup, "--yes") == COMMAND_USAGE);
+	mock_reset(pair);
+	demand(run(setup, "--algorithm=lms") == COMMAND_USAGE);
+	demand(run(set, "--yes", "workload=auto") == COMMAND_FAILED && said("'qarbctl setup'"));
+	demand(run(timing, "--apply", "--yes", "--token=5000") == COMMAND_FAILED);
+	mock->no_qnetd = true;
+	demand(run(setup, "--yes") == COMMAND_FAILED && said("Connection refused"));
+	mock->no_qnetd = false;
+	mock->node[1].started_with.needs_device = true;
+	demand(run(setup, "--yes") == COMMAND_UNSAFE && mock->changes == 0);
+}
+
+static void without_a_vote_corosync_qdevice_returns(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	mock->no_vote = true;
+	demand(run(setup, "--yes") == COMMAND_FAILED && said("as it was before"));
+	demand(program_is(false) && file_is_untouched());
+}
+
+static void set_adds_a_section_that_remove_takes_away(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0);
+	demand(run(set, "--yes", "workload=auto", "gateway=auto") == 0 && said("does not pause"));
+	demand(loaded("workload: auto") && program_is(true));
+	demand(run(undo, "--yes") == 0 && !loaded("qarb") && program_is(true));
+	demand(run(set, "--yes", "workload=auto") == 0 && run(set, "--yes", "workload=") == 0);
+	demand(node_same(mock->node[1].loaded, pair));
+	demand(run(timing, "--apply", "--yes") == 0 && loaded("dead_ms") && !loaded("timeout"));
+	demand(run(set, "--yes", "witness=w1") == COMMAND_FAILED && said("setup ARBITER"));
+	demand(run(arbiter, "add", "witness:w1") == COMMAND_FAILED && said("setup ARBITER"));
+	demand(run(set, "--yes", "workload=auto") == 0 && run(remove, "--yes") == 0);
+	demand(node_same(mock->node[1].loaded, pair) && program_is(false));
+}
+
+static void the_pair_moves_on_to_a_witness_and_back(void **state)
+{
+	(void)state;
+	for (int package = 0; package < 2; package++) {
+		mock_reset(pair);
+		for (int n = 0; n < 2 && package; n++)
+			install_package(n);
+		demand(run(setup, "--yes") == 0 && run(set, "--yes", "workload=auto") == 0);
+		demand(run(setup, "--yes", "witness:w1") == 0 && loaded("witness: w1"));
+		demand(run(undo, "--yes") == 0 && program_is(true) && loaded("workload: auto"));
+		demand(run(setup, "--yes", "witness:w1") == 0 && run(remove, "--yes") == 0);
+		demand(node_same(mock->node[1].loaded, pair) && program_is(false));
+	}
+}
+
+static void the_commands_work_beside_the_package(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	install_package(0);
+	demand(run(setup, "--yes") == 0 && program_is(true));
+	demand(mock_text(0, UNIT_DROPIN) == NULL && mock_text(1, UNIT_DROPIN) != NULL);
+	demand(run(remove, "--yes") == 0 && program_is(false));
+	demand(run(setup, "--yes") == 0 && program_is(true) && mock_text(0, UNIT_DROPIN) == NULL);
+	demand(file_is_untouched());
+	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") &&
+	       !loaded("model"));
+}
+
+/* in: back, whether an unfinished change is then taken back instead of finished. */
+static void try_faults(bool in, enum mock_fault fault, bool back)
+{
+	static const char *const argv[] = { "command", "--yes", NULL };
+	int (*command)(int, char **) = in ? setup_main : remove_main;
+	static struct mock start;
+	int changes;
+
+	mock_reset(pair);
+	demand(in || run(setup, "--yes") == 0);
+	mock->changes = 0;
+	start = *mock;
+	demand(mock_run(command, argv) == 0);
+	changes = mock->changes;
+	for (int at = 1 + ((int)fault + back) % 2; at <= changes; at += 2) {
+		*mock = start;
+		mock->fault = fault;
+		mock->fault_at = at;
+		(void)mock_run(command, argv);
+		mock->lost = false;
+		if (back && change_is_unfinished())
+			demand(run(setup, "--undo", "--yes") == 0 && program_is(!in));
+		else
+			demand(mock_run(command, argv) == 0 && program_is(in));
+		demand(file_is_untouched());
+	}
+}
+
+static void both_ways_survive_a_fault_at_any_point(void **state)
+{
+	(void)state;
+	for (enum mock_fault fault = FAULT_FAIL; fault <= FAULT_NODE_LOST; fault++) {
+		for (int back = 0; back < 2; back++) {
+			try_faults(true, fault, back);
+			try_faults(false, fault, back);
+		}
+	}
+}
+
+static void the_model_suits_the_tool(void **state)
+{
+	static const struct {
+		const char *file, *program, *hosts;
+		const char *host; /* of the section net; NULL: the model is qarb */
+	} cases[] = {
+		{ two_node, "/usr/sbin/pcs", "{}", NULL },
+		{ two_node, "/usr/bin/none", NULL, NULL },
+		{ two_node, "/usr/sbin/crm", "{}", NULL },
+		{ two_node, "/usr/sbin/crm", NULL, "host: localhost" },
+		{ pair, "/usr/sbin/crm", NULL, "host: localhost" },
+		{ pair, "/usr/sbin/pcs", "{ \"qnetd2\": {} }", NULL },
+		{ pair, "/usr/sbin/pcs", "{ \"qnetd\": {} }", "host: qnetd" },
+		{ pair, "/usr/bin/none", NULL, "host: qnetd" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		mock_reset(cases[i].file);
+		put_everywhere(cases[i].program, "");
+		if (cases[i].hosts != NULL)
+			put_everywhere(MODEL_PCS_HOSTS, cases[i].hosts);
+		demand(run(setup, "--yes", "witness:w1") == 0 && loaded("witness: w1"));
+		if (cases[i].host == NULL)
+			demand(loaded("model: qarb") && !loaded("net {"));
+		else
+			demand(loaded("model: net") && loaded(cases[i].host) &&
+			       loaded("algorithm: qarb") && mock_text(1, UNIT_WHOLE) != NULL);
+		demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE || cases[i].host == NULL);
+		demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, cases[i].file));
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(setup_and_remove_leave_the_file_alone),
+		cmocka_unit_test(what_cannot_be_taken_over_is_refused),
+		cmocka_unit_test(without_a_vote_corosync_qdevice_returns),
+		cmocka_unit_test(set_adds_a_section_that_remove_takes_away),
+		cmocka_unit_test(the_pair_moves_on_to_a_witness_and_back),
+		cmocka_unit_test(the_commands_work_beside_the_package),
+		cmocka_unit_test(both_ways_survive_a_fault_at_any_point),
+		cmocka_unit_test(the_model_suits_the_tool),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
