@@ -48,7 +48,7 @@ add_qdevice() {
 clear_node() {
 	on "$1" sh -e -c '
 		systemctl disable --now qarbd qarb-fence-bridge corosync-qdevice
-		rm -rf /etc/systemd/system/corosync-qdevice.service /etc/qarb /var/lib/qarb/*
+		rm -rf /etc/systemd/system/corosync-qdevice.service* /etc/qarb /var/lib/qarb/*
 		systemctl daemon-reload'
 }
 

@@ -13,7 +13,7 @@ step "the witness gets its command" add_witness arbiter
 step "a node gets its command" told on node1 qarbctl setup --yes witness:arbiter.example.org
 step "node2 is healthy" within 60 is_healthy
 
-step "qarbd is disabled" on node2 systemctl disable qarbd
+step "qarbd is disabled, and so is the stand-in that would start it" on node2 systemctl disable qarbd corosync-qdevice
 step "health reports that" within 15 reports not-enabled
 step "it names the command" advises "systemctl enable qarbd"
 step "the command is typed" on node2 systemctl enable qarbd

@@ -14,12 +14,18 @@ runs() {
 	fi
 }
 
+has_own_tool() {
+	! on "$1" dpkg-divert --list | grep qdevice && on "$1" corosync-qdevice-tool -s | grep '^State:\s*Connected' &&
+		on "$1" systemctl show -p SubState corosync-qdevice | grep running
+}
+
 # change TREE MACHINE...: the releases run together for longer than an eviction takes.
 change() {
 	local machine
 	for machine in "${@:2}"; do
 		step "$machine gets $1" set_up "$machine" "$1"
 		step "$machine runs it" runs "$machine" "$1"
+		[[ $machine == arbiter || $1 == previous ]] || step "the script for the tool is gone" within 10 has_own_tool "$machine"
 		recovers
 		[ "$machine" = arbiter ] || step "both nodes keep the vote" throughout 25 both votes
 		undisturbed

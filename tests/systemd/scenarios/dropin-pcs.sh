@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# On a pair that pcs made with a qnetd, setup and remove change no file, cost no quorum, and restart nothing.
+# Needs: own-cluster
+
+# shellcheck source=../lab/dropin.sh
+. "${here:?}/lab/dropin.sh"
+from_source=yes
+
+in_and_out() {
+	step "setup names the keys that let the serving node win" eval "change setup | grep 'qarbctl set workload=auto gateway=auto'"
+	step "qarbd votes on both nodes" within 5 both qarbd_votes
+	step "no file has changed, and nothing was restarted" is_untouched
+	step "pcs shows the device" shows pcs quorum device status --full
+	"$@"
+	step "remove goes back" change remove
+	step "corosync-qdevice votes on both nodes" both stock_votes
+	step "both nodes are as they were before the setup" within 15 as_before_setup
+	step "no file has changed, and nothing was restarted" is_untouched
+	steady
+}
+
+with_settings() {
+	step "set adds a section" change set workload=auto
+	step "both nodes keep the vote" throughout 3 both qarbd_votes
+	step "arbiter names the way to a witness" eval "change arbiter add witness:$third | grep \"'qarbctl setup ARBITER'\""
+}
+
+make_pcs_pair
+step "qarb is installed on the nodes" both install_qarb
+remember_before_setup
+step "the files are recorded" remember_untouched
+in_and_out true
+in_and_out with_settings
