@@ -162,8 +162,9 @@ event_client_killed()
 	start_peer
 	sleep 5
 	event_begin client-killed
+	# qarbd has several processes. They may end with the first one, before they get the signal.
 	# shellcheck disable=SC2016
-	lab_in "$serving" sh -c 'kill -KILL $(pgrep "^(qarbd|corosync-qdevic)")'
+	lab_in "$serving" sh -c 'pids=$(pgrep "^(qarbd|corosync-qdevic)") || exit 1; kill -KILL $pids 2>/dev/null || :'
 	event_end 90 serves_alone "$peer" "$serving"
 }
 
