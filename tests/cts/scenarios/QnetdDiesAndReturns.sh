@@ -20,10 +20,11 @@ LAB_DEATHS=20
 scenario_audit()
 {
 	local k rc=0 said
+	rounds_requests
 	while read -r k; do
 		said=$("$LAB_BIN/labaudit" --round "$k" "$LAB_DIR" 2>&1) && continue
 		rc=1
-		sed -n "s/^FAIL .*/& (death $k)/p" <<<"$said"
+		sed "/^audits failed/d; s/\$/ (death $k)/" <<<"$said"
 	done < <(awk '$3 == "round" && $5 == "begin" { print $4 }' "$LAB_DIR/events")
 	awk '
 		$2 == "lab" && $3 == "round" && $5 == "begin" { waiting = 1; death = "" }
