@@ -74,6 +74,15 @@ static enum reach peer_reach(const struct arb *a, const struct arbiter *at, uint
 	return a->now_ms >= at->ready_ms + a->policy.dead_ms ? REACH_SILENT : REACH_UNKNOWN;
 }
 
+/* Other nodes have unconfirmed hellos too, but only until the next read. */
+static bool peer_unshared(const struct arb *a, const struct arbiter *at, uint8_t i)
+{
+	uint64_t since_ms = at->shown[i].hello_since_ms;
+
+	return at->not_shared && since_ms != 0 &&
+	       at->read_taken_ms >= since_ms + timing_normal_takeover_ms(&a->round.own.timings);
+}
+
 /* What the content of an arbiter shows to be wrong. Only its worker knows why a request fails. */
 static enum arbiter_failure slot_failure(const struct arb *a, const struct arbiter *at)
 {
@@ -154,6 +163,7 @@ static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64
 		s->peer[i].silent_ms = silent_ms(a, at, i, now_ms);
 		s->peer[i].reach = peer_reach(a, at, i);
 		s->peer[i].changed_ms = at->shown[i].changed_ms;
+		s->peer[i].unshared = peer_unshared(a, at, i);
 	}
 	if (RULE(decisions_are_reported))
 		s->decision = a->decision;

@@ -270,6 +270,7 @@
 	  "Time since the node's slot last changed.") \
 	X(BYTE, 24, 9, enum reach, reach, REACH_SILENT) \
 	X(MEMBER, 25, 9, uint64_t, changed_ms) /* when it last wrote to this arbiter; 0: unknown */ \
+	X(MEMBER, 26, 10, bool, unshared) /* its hello is why this arbiter is not shared */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \
