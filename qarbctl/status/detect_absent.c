@@ -14,45 +14,75 @@ static bool seems_outdated(const struct health *h, const struct health_node *n, 
 	return member && (h->this_node->reached & ~n->reached) != 0;
 }
 
-static void find_outdated_nodes(struct health *h)
+/* returns: whether any node is outdated. */
+static bool mark_listed_nodes(struct health *h)
 {
+	uint32_t all = (1U << h->s->arb.arbiter_count) - 1;
 	struct members outdated, unretired;
+	bool any = false;
 
 	if (!outdated_load(OUTDATED, &outdated) || h->this_node == NULL)
-		return;
+		return false;
 	(void)outdated_load(OUTDATED_UNRETIRED, &unretired);
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
-		const struct health_node *n = &h->node[i];
+		struct health_node *n = &h->node[i];
 		bool member = (h->members & slot_bit(i)) != 0;
 
 		if (!members_contain(&outdated, n->node_id) || !seems_outdated(h, n, member))
 			continue;
-		if (member)
-			PROBLEM_RAISE(h, NODE_OUTDATED, .node = n);
-		else if (members_contain(&unretired, n->node_id))
-			PROBLEM_RAISE(h, OLD_ARBITER_AT_LARGE, .node = n);
-		else
-			PROBLEM_RAISE(h, ABSENT_OUTDATED, .node = n);
+		any = true;
+		n->outdated = true;
+		n->unretired = members_contain(&unretired, n->node_id);
+		n->elsewhere |= n->peer->state == SLOT_NEVER ? all : n->lost;
+		if (n->unretired)
+			n->vote = ANSWER_SILENT;
 	}
+	return any;
 }
 
 /* Only a retired arbiter proves that this node has missed a change. But an arbiter that has not
- * worked since qarbd started looks just like one that was replaced because it was dead. */
-static void find_own_state(struct health *h)
+ * worked since qarbd started looks just like one that was replaced because it was dead. And if it
+ * is not shared, and no other node is known to be outdated, then this one may be. */
+void health_mark_outdated(struct health *h)
 {
-	bool suspect = health_has(h, PROBLEM_ARBITER_NOT_SHARED);
+	bool others = mark_listed_nodes(h);
+	bool suspect = false, retired = false;
 
-	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
-		if (status_failure(h->s, k) != FAILURE_NONE && h->s->arb.disk[k].beats == 0)
-			suspect = true;
-	if (suspect && h->s->node_count > 1 && !health_has(h, PROBLEM_ARBITER_RETIRED))
-		PROBLEM_RAISE(h, MAYBE_OUTDATED, 0);
+	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
+		const struct disk_status *d = &h->s->arb.disk[k];
+		enum arbiter_failure failure = status_failure(h->s, k);
+
+		suspect |= failure != FAILURE_NONE && d->beats == 0;
+		suspect |= !d->shared && !others;
+		retired |= failure == FAILURE_RETIRED;
+	}
+	h->maybe_outdated = suspect && !retired && h->s->node_count > 1;
+}
+
+static enum problem_id problem_of_outdated(const struct health_node *n, bool member)
+{
+	if (member)
+		return n->unretired ? PROBLEM_OUTDATED_UNRETIRED : PROBLEM_NODE_OUTDATED;
+	return n->unretired ? PROBLEM_OLD_ARBITER_AT_LARGE : PROBLEM_ABSENT_OUTDATED;
 }
 
 void detect_absent(struct health *h)
 {
-	find_outdated_nodes(h);
-	find_own_state(h);
+	/* Other members may use an arbiter in whose place this node finds a wrong one. */
+	bool differs = health_has(h, PROBLEM_ARBITER_NOT_SHARED) &&
+		       !health_has(h, PROBLEM_ARBITER_RETIRED);
+
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		const struct problem_facts f = { .node = &h->node[i] };
+		bool member = (h->members & slot_bit(i)) != 0;
+
+		if (!f.node->outdated)
+			continue;
+		problem_raise(h, problem_of_outdated(f.node, member), &f);
+		differs = false;
+	}
+	if (h->maybe_outdated || differs)
+		PROBLEM_RAISE(h, MAYBE_OUTDATED, 0);
 }
 
 bool health_has_usual_quorum(const struct health *h)
@@ -89,7 +119,7 @@ const char *health_last_resort(const struct health *h)
 	bool without_arbiter = h->lost != 0 && !status_current(h->s);
 
 	if ((h->members & h->self) == 0 || h->missing == 0 ||
-	    health_has(h, PROBLEM_ARBITER_RETIRED))
+	    health_has(h, PROBLEM_ARBITER_RETIRED) || health_has(h, PROBLEM_UNSHARED_WITH_ABSENT))
 		return NULL;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if ((h->missing & slot_bit(i)) != 0 && h->node[i].reached != 0)

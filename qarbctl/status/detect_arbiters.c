@@ -116,6 +116,23 @@ static const char *detail_of(const struct ipc_disk *d)
 		       : d->failure;
 }
 
+/* Only a hello of the node that has caused it makes an arbiter shared again. Without that node,
+ * qarbd must be restarted (doc/protocol.md#hellos). */
+static void raise_not_shared(struct health *h, uint32_t k, struct problem_facts *f)
+{
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		const struct peer_status *p = disk_status_peer(&h->s->arb.disk[k],
+							       h->node[i].node_id);
+
+		f->nodes |= p != NULL && p->unshared ? slot_bit(i) : 0;
+	}
+	f->what = f->nodes != 0 ? health_names(h, f->nodes, false, "and") : "the other nodes";
+	if (f->nodes != 0 && (f->nodes & h->members) == 0)
+		problem_raise(h, PROBLEM_UNSHARED_WITH_ABSENT, f);
+	else
+		problem_raise(h, PROBLEM_ARBITER_NOT_SHARED, f);
+}
+
 static void raise_cause(struct health *h, const struct health_node *n, uint32_t k,
 			enum problem_id id)
 {
@@ -139,7 +156,10 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 				       d->answer_ms, status_answer_limit_ms(h->s));
 		f.value = status_text("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
 	}
-	problem_raise(h, id, &f);
+	if (id == PROBLEM_ARBITER_NOT_SHARED)
+		raise_not_shared(h, k, &f);
+	else
+		problem_raise(h, id, &f);
 }
 
 static void raise_paths(struct health *h, const struct health_node *n, uint32_t paths)
@@ -165,7 +185,7 @@ static void check_member(struct health *h, const struct health_node *n, uint32_t
 
 	if (health_writes_nowhere(h, n))
 		return;
-	for (uint32_t rest = n->lost & ~*explained; rest != 0; rest &= rest - 1) {
+	for (uint32_t rest = n->lost & ~n->elsewhere & ~*explained; rest != 0; rest &= rest - 1) {
 		uint8_t k = slot_first(rest);
 		enum problem_id id = cause_of(h, k);
 

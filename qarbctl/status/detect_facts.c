@@ -45,6 +45,8 @@ static void add_particulars(const struct health *h, const struct fact *fact, enu
 		f->value = health_cluster_unit(h);
 	if (id == PROBLEM_OTHER_DEVICE)
 		f->what = s->other_device;
+	if (id == PROBLEM_ARBITER_NOT_SHARED)
+		f->what = "the other nodes";
 	if (id == PROBLEM_BAD_TIMES)
 		f->what = fact->text;
 	if (id == PROBLEM_WAIT_FOR_ALL)

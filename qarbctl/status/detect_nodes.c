@@ -101,6 +101,11 @@ static bool has_lost_to_missing(const struct health *h)
 	return h->missing != 0 && (reason == REASON_COLD_START || reason == REASON_NOT_GRANTED);
 }
 
+static bool uses_other_arbiters(const struct health *h, const struct health_node *n)
+{
+	return arbiters_are_majority(n->elsewhere, h->s->arb.arbiter_count);
+}
+
 /* The check that the key `gateway` adds has that name. */
 static bool gateway_fails(const struct health *h)
 {
@@ -124,6 +129,12 @@ void detect_nodes(struct health *h)
 					    : problem_of_missing(h, n->peer);
 
 		n->note = notes[id];
+		/* Its slots here say nothing about such a node, and it has its own problem. */
+		if (uses_other_arbiters(h, n)) {
+			n->note = n->outdated ? "has the old corosync.conf"
+					      : "uses another arbiter";
+			id = member ? PROBLEM_NONE : PROBLEM_NODE_ABSENT;
+		}
 		if (id == PROBLEM_NO_VOTE && has_lost_to_missing(h))
 			continue;
 		/* Without corosync this node knows nothing about the membership. */

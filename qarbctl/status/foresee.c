@@ -16,7 +16,8 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 		after_ms = UINT64_MAX;
 	if (n->peer->watchdog_armed)
 		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
-	if (n->lost == 0 || n->peer->state != SLOT_RUNNING || after_ms == UINT64_MAX)
+	if ((n->lost & ~n->elsewhere) == 0 || n->peer->state != SLOT_RUNNING ||
+	    after_ms == UINT64_MAX)
 		return "";
 	/* A node with a slow arbiter still writes, so it does not fall silent. */
 	if (n == h->this_node && status_failure(h->s, slot_first(n->lost)) == FAILURE_SLOW)

@@ -44,6 +44,7 @@ static void survey_arbiter(struct health_node *n, uint32_t k)
 		n->peer = p;
 	n->reached |= (uint32_t)(reach == REACH_OK) << k;
 	n->lost |= (uint32_t)(reach > REACH_OK) << k;
+	n->elsewhere |= (uint32_t)(p != NULL && p->unshared) << k;
 	n->cut_off |= reach == REACH_CUT_OFF;
 }
 
@@ -62,6 +63,8 @@ static void survey_node(struct health_node *n, uint32_t i)
 		h->self = slot_bit(i);
 		h->this_node = n;
 		n->vote = status_has_vote(h->s) && a->registered ? ANSWER_YES : ANSWER_NO;
+	} else if (!arbiters_are_majority(all & ~n->elsewhere, a->arbiter_count)) {
+		n->vote = ANSWER_SILENT;
 	} else if (!arbiters_are_majority(all & ~n->lost, a->arbiter_count)) {
 		n->vote = ANSWER_NO;
 	} else if (status_current(h->s)) {
@@ -218,6 +221,7 @@ const struct health *health_judge(const struct ipc_response *r)
 			h->without_storage |= 1U << k;
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		survey_node(&h->node[i], i);
+	health_mark_outdated(h);
 	count_survivals();
 	for (size_t i = 0; i < ARRAY_SIZE(detectors); i++)
 		detectors[i](h);

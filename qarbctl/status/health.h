@@ -23,6 +23,8 @@ struct health_node {
 	const char *note;		/* what is wrong with the node itself, or empty */
 	enum answer vote;		/* ANSWER_SILENT: not known */
 	uint32_t reached, lost;		/* one bit for each arbiter */
+	uint32_t elsewhere;		/* in place of these arbiters it uses others */
+	bool outdated, unretired;	/* by the lists of change/outdated.h */
 	bool cut_off;			/* its qarbd runs and knows that it has lost an arbiter */
 	uint64_t lost_ms[ARBITERS_MAX]; /* for how long; UINT64_MAX: not known */
 };
@@ -45,7 +47,8 @@ struct health {
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
 	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */
-	bool exposed; /* by the votes alone, the loss of one node or arbiter is fatal */
+	bool exposed;	     /* by the votes alone, the loss of one node or arbiter is fatal */
+	bool maybe_outdated; /* this node may have missed a change of the arbiters */
 	enum problem_voids voids;
 };
 
@@ -76,6 +79,8 @@ uint64_t health_unfenced(const struct health *h);
 uint64_t health_late_write_ms(const struct health *h, uint32_t k);
 /* returns: what is about to happen, or "". */
 const char *health_foresee(const struct health *h);
+/* Before the detectors: mark the nodes that have missed a change of the arbiters, or may have. */
+void health_mark_outdated(struct health *h);
 /* Whether `qarbctl alone --undo` would leave the members their quorum. */
 bool health_has_usual_quorum(const struct health *h);
 /* returns: the command that helps if the missing nodes are off, and would be accepted; or NULL. */

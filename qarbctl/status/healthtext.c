@@ -85,12 +85,17 @@ static void print_row(const struct health *h, uint32_t i, size_t width)
 	print_cell(n->vote == ANSWER_NO ? RED : PLAIN, strlen("VOTE"), votes[n->vote]);
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
 		const char *text = known && (n->reached >> k & 1) != 0 ? "ok" : "?";
-		bool lost = (n->lost >> k & 1) != 0;
+		bool elsewhere = (n->elsewhere >> k & 1) != 0;
+		bool lost = elsewhere || (n->lost >> k & 1) != 0;
 		bool no_storage = (h->without_storage >> k & 1) != 0;
 		uint64_t ms = n->lost_ms[k];
 
 		if (n == h->this_node && status_failure(h->s, k) == FAILURE_SLOW)
 			text = "SLOW";
+		else if (n == h->this_node && status_failure(h->s, k) == FAILURE_NOT_SHARED)
+			text = "NOT SHARED";
+		else if (elsewhere)
+			text = "OTHER";
 		else if (lost)
 			text = ms != UINT64_MAX ? status_text("LOST %s", status_time(ms)) : "LOST";
 		else if (no_storage)

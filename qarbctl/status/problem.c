@@ -95,6 +95,16 @@ static const char *caution_before_a_start(const struct health *h)
 	       "then ";
 }
 
+/* If a replaced arbiter returns, the other nodes lose their vote, or this node gets a second one.
+ */
+static const char *doubt_about_the_arbiters(const struct health *h)
+{
+	if (!h->maybe_outdated)
+		return "";
+	return "if the arbiters were changed while this node was off, keep the old ones off, "
+	       "and run 'qarbctl arbiter sync' on another node; otherwise ";
+}
+
 static void make_texts(const struct health *h, struct problem *p, const struct problem_facts *f)
 {
 	const struct health_node *node = f->node != NULL ? f->node : h->this_node;
@@ -111,6 +121,7 @@ static void make_texts(const struct health *h, struct problem *p, const struct p
 		{ "{left}", status_time(f->left_ms) },
 		{ "{run}", run },
 		{ "{caution}", caution_before_a_start(h) },
+		{ "{doubt}", doubt_about_the_arbiters(h) },
 		{ NULL, NULL },
 	};
 	const char *more = "";

@@ -27,6 +27,7 @@ static struct path {
 	const char *failure; /* as the I/O process reports it */
 	enum arbiter_failure code;
 	enum storage_state storage;
+	uint32_t leads_further; /* to the arbiter whose index is higher by this much */
 	uint64_t since_ms;
 	struct action request;
 	struct slot block;
@@ -51,6 +52,7 @@ static inline void cluster_io(struct lab *l, struct one *n, uint32_t k)
 	struct path *p = &paths[n - l->node][k];
 	struct event e = { .type = EVENT_WRITE_DONE, .arbiter_index = k };
 
+	k += p->leads_further;
 	p->busy = false;
 	e.u.io.token = p->request.token;
 	e.u.io.start_ms = p->since_ms;
@@ -134,7 +136,7 @@ static inline void cluster_start(struct lab *l, uint32_t i, uint64_t host_life)
 	}
 	for (uint32_t k = 0; k < shape.arbiters; k++)
 		paths[i][k].busy = false;
-	l->facts = arbiters[0].facts;
+	l->facts = arbiters[paths[i][0].leads_further].facts;
 	lab_start(l, i, host_life);
 	feed_corosync(&l->node[i].feed, &corosync[i]);
 	for (uint32_t k = 1; k < shape.arbiters; k++)

@@ -21,6 +21,7 @@ START_SECONDS = 15  # for a node that was started to be noticed
 LASTING_SECONDS = 10  # what "if this lasts" means
 MOST_STEPS = 7
 CAUTION = r"^first repair any fault of the cluster network, .*?; then "
+DOUBT = r"^if the arbiters were changed while this node was off, .*?; otherwise "
 
 
 class DeadEnd(Exception):
@@ -57,6 +58,7 @@ class Admin:
             (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
             (r"'qarbctl heuristics'", lambda h: self.repair("cable", "switch")),
             (r"boot node\d, and then run", self.boot_and_type),
+            (r"^make sure that the power of node\d", self.power_off_and_type),
             (r"^on a node that took part in the change", self.type_elsewhere),
             (r"start qarbd on the nodes that 'qarbctl status' names", self.start_qarbd_without_slot),
             (r"\bboot node\d|^start the cluster on|start corosync and Pacemaker|start the missing nodes", self.start),
@@ -143,12 +145,21 @@ class Admin:
             raise DeadEnd(f"no-effect: \"{health.advice}\" does not cure \"{health.problem}\"")
 
     def act(self, health: Health) -> bool:
-        advice, cautions = re.subn(CAUTION, "", health.advice)
+        advice, doubts = re.subn(DOUBT, "", health.advice)
+        if doubts > 0 and self.has_missed_a_change():
+            return self.type_elsewhere(health)
+        advice, cautions = re.subn(CAUTION, "", advice)
         repaired = cautions > 0 and self.repair(*CUTS)
         action = next((a for words, a in self.actions if re.search(words, advice)), None)
         if action is None:
             raise DeadEnd(f"unclear: nobody can follow \"{health.advice or health.text}\"")
         return action(health) or repaired
+
+    def has_missed_a_change(self) -> bool:
+        """`health` on another node knows it."""
+        others = [n for n in self.story.nodes if n != self.desk and self.c.runs(n, "corosync")]
+        said = (self.c.run(n, "qarbctl", "health", timeout=30)[1] for n in others)
+        return any(re.search(rf"^node{self.desk} .* has the old corosync.conf", text, re.M) for text in said)
 
     def named_nodes(self, text: str) -> list[int]:
         return sorted({int(number) for number in re.findall(r"\bnode(\d)\b", text)})
@@ -259,6 +270,10 @@ class Admin:
         node = self.named_nodes(health.advice)[0]
         self.c.lab("lab_power_on", node)
         wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
+        return self.type_commands(health)
+
+    def power_off_and_type(self, health: Health) -> bool:
+        self.world.power_off(self.named_nodes(health.advice))
         return self.type_commands(health)
 
     def type_elsewhere(self, health: Health) -> bool:
