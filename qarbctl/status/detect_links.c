@@ -8,12 +8,15 @@
  * token need not pass between each two members. */
 static bool can_hide_dead_link(const struct health *h)
 {
-	const struct config_items *items = health_file()->items;
+	const struct config_items *items;
 	uint32_t members = h->s->arb.view.members.count;
 
 	if (members < 2)
 		return false;
-	if (members > 3 || items == NULL)
+	if (members > 3)
+		return true;
+	items = health_file()->items;
+	if (items == NULL)
 		return true;
 	/* Corosync demands that all nodes have the same links. */
 	for (uint32_t link = 1; link < LINKS_MAX; link++)

@@ -15,6 +15,7 @@ static struct {
 	const char *conf;
 	const char *links[5]; /* by node ID, a character for each link: 1 up, 0 down, else none */
 	bool refuses, hangs;
+	uint32_t reads; /* of conf */
 } host;
 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
@@ -25,6 +26,7 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
 {
 	(void)path;
+	host.reads++;
 	return confile_parse(host.conf, strlen(host.conf), items, error, size);
 }
 
@@ -135,6 +137,7 @@ static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **s
 	host.links[2] = host.links[4] = "1";
 	host.links[3] = "0";
 	assert_problems(l, "dead-link ");
+	assert_int_equal(host.reads, 0);
 	free(l);
 }
 
