@@ -48,7 +48,7 @@ void detect_cib(struct health *h)
 		return;
 	if (clock_now_ms() >= keep_until_ms) {
 		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, &check);
-		keep_until_ms = clock_now_ms() + HEALTH_CIB_KEEP_MS;
+		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	if (check.result != CRMCHECK_DONE)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = failures[check.result]);

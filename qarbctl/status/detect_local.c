@@ -8,6 +8,7 @@
 #include "qarbctl/status/health.h"
 #include "qarbctl/status/healthfile.h"
 #include "sys/child.h"
+#include "sys/clock.h"
 
 #define FENCER_IPC_NAME "stonith-ng"
 
@@ -26,18 +27,33 @@ static void check_bridge(struct health *h)
 
 /* A disabled qarbd is still started by the stand-in for corosync-qdevice, so `systemctl is-enabled`
  * would be the wrong question. */
-static void check_unit(struct health *h)
+static bool nothing_starts_qarbd(void)
 {
 	static const char *const argv[] = { "systemctl", "show",
 					    "--property=LoadState,WantedBy,RequiredBy", "qarbd",
 					    NULL };
 	const struct child_options options = { .drop_stderr = true, .timeout_ms = SYSTEMD_WAIT_MS };
 	char *unit = NULL;
+	bool unwanted = child_run(argv, &options, &unit) == 0 &&
+			strstr(unit, "LoadState=loaded\n") != NULL &&
+			strstr(unit, "WantedBy=\n") != NULL &&
+			strstr(unit, "RequiredBy=\n") != NULL;
 
-	if (child_run(argv, &options, &unit) == 0 && strstr(unit, "LoadState=loaded\n") != NULL &&
-	    strstr(unit, "WantedBy=\n") != NULL && strstr(unit, "RequiredBy=\n") != NULL)
-		PROBLEM_RAISE(h, NOT_ENABLED, .node = h->this_node);
 	free(unit);
+	return unwanted;
+}
+
+static void check_unit(struct health *h)
+{
+	static uint64_t keep_until_ms;
+	static bool unwanted;
+
+	if (clock_now_ms() >= keep_until_ms) {
+		unwanted = nothing_starts_qarbd();
+		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+	}
+	if (unwanted)
+		PROBLEM_RAISE(h, NOT_ENABLED, .node = h->this_node);
 }
 
 void detect_local(struct health *h)

@@ -113,7 +113,7 @@ static xmlDoc *read_state(void)
 		state = xmlReadMemory(text, (int)strlen(text), NULL, NULL,
 				      XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
 	free(text);
-	keep_until_ms = clock_now_ms() + HEALTH_CIB_KEEP_MS;
+	keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	return state;
 }
 

@@ -8,7 +8,7 @@
 enum {
 	PROBLEMS_MAX = 2 * NODES_MAX,
 	HEALTH_CIB_WAIT_MS = 2000, /* for each of Pacemaker's tools */
-	HEALTH_CIB_KEEP_MS = 5000, /* `monitor` and `health --wait` ask each second */
+	HEALTH_KEEP_MS = 5000,	   /* an answer of another program: `monitor` asks each second */
 };
 
 enum health_verdict { HEALTH_HEALTHY = 0, HEALTH_AT_RISK, HEALTH_UNPROTECTED, HEALTH_NO_QUORUM };

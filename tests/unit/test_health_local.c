@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` finds what is wrong on a node although its qarbd works. */
 #include "client/peer.h"
+#include "fixture_clock.h"
 #include "fixture_health.h"
 #include "qarbctl/status/health.h"
 #include "sys/child.h"
@@ -22,6 +23,7 @@ enum rc __wrap_peer_find(const char *name, int32_t *pid)
 }
 
 static const char *unit = "";
+static uint32_t unit_asked;
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
 
@@ -29,6 +31,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 {
 	assert_string_equal(argv[0], "systemctl");
 	assert_in_range(o->timeout_ms, 1, 1000);
+	unit_asked++;
 	*output = strdup(unit);
 	return unit[0] != 0 ? 0 : 1;
 }
@@ -98,9 +101,15 @@ static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
 	ask_without_bridge();
 	fencer = RC_NOTFOUND;
 	unit = "RequiredBy=\nWantedBy=\nLoadState=loaded\n";
+	slept_ms += HEALTH_KEEP_MS;
+	unit_asked = 0;
 	assert_only(PROBLEM_NOT_ENABLED, "node1");
+	slept_ms += 1000;
+	assert_only(PROBLEM_NOT_ENABLED, "node1");
+	assert_int_equal(unit_asked, 1);
 	for (size_t i = 0; i < ARRAY_SIZE(started); i++) {
 		unit = started[i];
+		slept_ms += HEALTH_KEEP_MS;
 		assert_int_equal(health_examine(&shown)->problem_count, 0);
 	}
 }
