@@ -169,6 +169,14 @@ static const char *disabled_by(const struct cluster_config *cfg)
 	return NULL;
 }
 
+static void advise_start(struct findings *out, const char *device)
+{
+	finding_remedy(out,
+		       "the device %s has the target-role Stopped: run 'pcs stonith enable %s' or "
+		       "'crm resource start %s'",
+		       device, text_word(device), text_word(device));
+}
+
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
 void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 {
@@ -185,8 +193,7 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 			    x.level != NULL ? "in its fencing levels " : "", n->name);
 		finding_add_ids(out, x.level);
 		if (x.stopped != NULL)
-			finding_remedy(out, "start the device %s: its target-role is Stopped",
-				       cibxml_id(x.stopped));
+			advise_start(out, cibxml_id(x.stopped));
 		else
 			finding_remedy(
 				out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
