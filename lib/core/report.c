@@ -36,6 +36,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 		     now_ms - a->round.complete_begin_ms < a->policy.dead_ms;
 	s->available = peer_available(a, i);
 	s->classified = p->classified;
+	s->rejoined = i != a->own_slot && p->joined_ms > p->first_end_ms;
 	s->incarnation = p->slot.incarnation;
 	s->host_life = p->slot.host_life;
 	s->ring = p->slot.view.ring;

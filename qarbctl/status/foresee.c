@@ -19,6 +19,9 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 	if ((n->lost & ~n->elsewhere) == 0 || n->peer->state != SLOT_RUNNING ||
 	    after_ms == UINT64_MAX)
 		return "";
+	/* Its last block is from before its boot, and a node is not evicted for that. */
+	if (n->peer->rejoined)
+		return "";
 	/* A node with a slow arbiter still writes, so it does not fall silent. */
 	if (n == h->this_node && status_failure(h->s, slot_first(n->lost)) == FAILURE_SLOW)
 		return "";

@@ -149,6 +149,23 @@ static void both_nodes_count_down_to_the_eviction(void **state)
 	free(l);
 }
 
+static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 60000);
+	cluster_ring(l, 3); /* its corosync starts before its qarbd */
+	for (uint32_t t = 0; t < 30; t++) {
+		lab_run(l, 1000);
+		health_of(l, 0, 0);
+		assert_not_printed("be fenced");
+	}
+	assert_int_equal(l->node[0].orders, 0);
+	free(l);
+}
+
 static void the_manual_shows_a_real_output(void **state)
 {
 	(void)state;
@@ -365,6 +382,7 @@ int main(void)
 		cmocka_unit_test(a_node_is_fenced),
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
+		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
 		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),
 		cmocka_unit_test(the_only_arbiter_is_away),
