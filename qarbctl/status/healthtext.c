@@ -185,6 +185,17 @@ static void print_problems(const struct health *h)
 			     health_last_resort(h));
 }
 
+/* returns: what follows the verdict in the first line. */
+static const char *reservation(const struct health *h)
+{
+	if (h->verdict != HEALTH_HEALTHY)
+		return h->s->arb.quorate ? ", but has quorum" : "";
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		if (problem_is_gap(h->problems[i]->id))
+			return ", as far as it was checked";
+	return "";
+}
+
 void health_print(const struct health *h, uint32_t rows)
 {
 	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
@@ -194,8 +205,7 @@ void health_print(const struct health *h, uint32_t rows)
 	(void)printf("cluster %s, seen from %s: ", h->s->cluster_name,
 		     health_names(h, h->self, false, ""));
 	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
-	(void)printf("%s\n",
-		     h->verdict != HEALTH_HEALTHY && h->s->arb.quorate ? ", but has quorum" : "");
+	(void)printf("%s\n", reservation(h));
 	print_problems(h);
 	(void)printf("\n");
 	if (h->verdict != HEALTH_NO_QUORUM && count != 0) {

@@ -166,6 +166,25 @@ static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
 	free(l);
 }
 
+static int show_glance(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(health_glance(&shown), NODES_MAX);
+	return 0;
+}
+
+static void the_first_line_admits_what_was_not_checked(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_int_equal(call(show_glance, "health", NULL), 0);
+	assert_printed(": HEALTHY, as far as it was checked\nadvice:  ");
+	free(l);
+}
+
 static void the_manual_shows_a_real_output(void **state)
 {
 	(void)state;
@@ -383,6 +402,7 @@ int main(void)
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
+		cmocka_unit_test(the_first_line_admits_what_was_not_checked),
 		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),
 		cmocka_unit_test(the_only_arbiter_is_away),
