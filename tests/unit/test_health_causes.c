@@ -300,11 +300,14 @@ static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
 	cluster_ring(l, 1);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
-	assert_string_equal(health_judge(&shown)->advice, "boot node2 and start the cluster on it");
+	assert_string_equal(health_judge(&shown)->advice,
+			    "boot node2 and start the cluster on it; if it runs already, run "
+			    "'qarbctl health' there");
 	shown.status.pacemaker.quorum_ignored = true;
 	assert_string_equal(health_judge(&shown)->advice,
 			    "first repair any fault of the cluster network, because Pacemaker "
-			    "ignores quorum; then boot node2 and start the cluster on it");
+			    "ignores quorum; then boot node2 and start the cluster on it; if it "
+			    "runs already, run 'qarbctl health' there");
 	free(l);
 }
 
