@@ -166,6 +166,31 @@ static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
 	free(l);
 }
 
+static void more_votes_on_the_node_that_does_not_serve_get_an_advice(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	feed_weight(&l->node[0].feed, 10);
+	lab_run(l, 1000);
+	cluster_ask(l, 0, 0);
+	shown.status.node[0].votes = 1;
+	shown.status.node[1].votes = 2;
+	shown.status.device_votes = 2;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed(
+		": HEALTHY\nadvice:  node2 has more votes, so it wins a split although node1 "
+		"runs the services\n");
+	assert_printed("(node2 wins)");
+	shown.status.node[0].votes = 2;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_not_printed("more votes");
+	shown.status.node[1].votes = 1;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_not_printed("more votes");
+	free(l);
+}
+
 static int show_glance(int argc, char **argv)
 {
 	(void)argc;
@@ -402,6 +427,7 @@ int main(void)
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
+		cmocka_unit_test(more_votes_on_the_node_that_does_not_serve_get_an_advice),
 		cmocka_unit_test(the_first_line_admits_what_was_not_checked),
 		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),
