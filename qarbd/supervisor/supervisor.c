@@ -184,15 +184,55 @@ static void supervisor_disarm_watchdog(struct supervisor *s)
 			 s->watchdog.timeout_ms);
 }
 
-/* Wake the decider and wait until it sets the flag. Children that die are still restarted. */
+/* Children that die during the shutdown are still restarted. */
+static void supervisor_wait_a_step(struct supervisor *s, int step_ms)
+{
+	(void)supervisor_take_signals(s);
+	(void)children_start_missing(&s->children);
+	supervisor_wait(s, step_ms);
+}
+
+/* Wake the decider and wait until it sets the flag. */
 static void supervisor_wait_for_decider(struct supervisor *s, const _Atomic uint32_t *flag,
 					uint64_t until, int step_ms)
 {
 	shm_wake(s->m, PROC_DECIDER);
-	while (atomic_load(flag) == 0 && clock_now_ms() < until) {
-		(void)supervisor_take_signals(s);
-		(void)children_start_missing(&s->children);
-		supervisor_wait(s, step_ms);
+	while (atomic_load(flag) == 0 && clock_now_ms() < until)
+		supervisor_wait_a_step(s, step_ms);
+}
+
+/* Whether the decider has given up the vote, and no majority of the arbiters has answered within
+ * dead_ms.  in: waited_ms, which stands for the silence of one that has never answered. */
+static bool supervisor_arbiters_are_dead(const struct supervisor *s, uint64_t waited_ms)
+{
+	static struct arb_status status;
+	uint32_t alive = 0;
+
+	if (LATEST_GET(&s->m->report, &status) == 0 || !status.leaving)
+		return false;
+	for (uint32_t i = 0; i < status.arbiter_count; i++) {
+		uint64_t age_ms = status.disk[i].beat_age_ms;
+
+		if ((age_ms != UINT64_MAX ? age_ms : waited_ms) < status.policy.dead_ms)
+			alive |= 1U << i;
+	}
+	return !arbiters_are_majority(alive, status.arbiter_count);
+}
+
+/* Wait until the arbiters show the shutdown. Dead ones are worth the wait only if the watchdog
+ * would otherwise reset this node. */
+static void supervisor_leave(struct supervisor *s, uint64_t until)
+{
+	uint64_t since_ms = clock_now_ms();
+
+	atomic_store(&s->m->leaving, 1);
+	while (atomic_load(&s->m->left) == 0 && clock_now_ms() < until) {
+		if (s->watchdog.fd < 0 &&
+		    supervisor_arbiters_are_dead(s, clock_now_ms() - since_ms))
+			return;
+		atomic_fetch_add(&s->m->report_wanted, 1);
+		shm_wake(s->m, PROC_DECIDER);
+		supervisor_wait_a_step(s, 100);
 	}
 }
 
@@ -261,8 +301,7 @@ static bool supervisor_stop(struct supervisor *s)
 		}
 		until = clock_now_ms() + supervisor_shutdown_ms(s);
 	}
-	atomic_store(&s->m->leaving, 1);
-	supervisor_wait_for_decider(s, &s->m->left, until, 100);
+	supervisor_leave(s, until);
 	late = atomic_load(&s->m->left) == 0 && supervisor_shutdown_ms(s) != 0;
 	if (late)
 		log_err("the clean shutdown could not be recorded in time: the other nodes must "

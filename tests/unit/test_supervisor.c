@@ -384,6 +384,43 @@ static void the_watchdog_outlasts_a_path_failover_unless_witnesses_suffice(void 
 	}
 }
 
+/* returns: how long a shutdown takes that the decider never completes, by the supervisor's clock.
+ */
+static uint64_t time_shutdown(uint64_t beat_age_ms, const char *watchdog)
+{
+	static struct config config = { .policy.dead_ms = 1000 };
+	static struct arb_status status = { .leaving = true, .arbiter_count = 1 };
+	const struct publication publication = { 0 };
+	uint64_t start_ms;
+	int ready;
+
+	start(&ready);
+	assert_int_equal(read_ready(ready), 1);
+	(void)snprintf(config.watchdog, sizeof(config.watchdog), "%s", watchdog);
+	status.policy = config.policy;
+	status.disk[0].beat_age_ms = beat_age_ms;
+	LATEST_PUT(&m->config, &config);
+	LATEST_PUT(&m->publication, &publication);
+	LATEST_PUT(&m->report, &status);
+	atomic_store(&m->alive_until_ms, UINT64_MAX);
+	shm_wake(m, PROC_SUPERVISOR);
+	for (int i = 0; i < 500 && watchdog[0] != 0 && atomic_load(&m->watchdog_ms) == 0; i++)
+		pause_ms(10);
+	start_ms = __wrap_clock_now_ms();
+	assert_int_equal(kill(supervisor, SIGTERM), 0);
+	assert_int_equal(waitpid(supervisor, NULL, 0), supervisor);
+	(void)close(ready);
+	return __wrap_clock_now_ms() - start_ms;
+}
+
+static void a_shutdown_waits_for_dead_arbiters_only_to_disarm_the_watchdog(void **state)
+{
+	(void)state;
+	assert_in_range(time_shutdown(1000, ""), 0, 11000);
+	assert_true(time_shutdown(999, "") >= 12000);
+	assert_true(time_shutdown(1000, "mock") >= 12000);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -400,6 +437,7 @@ int main(void)
 		cmocka_unit_test(a_voter_that_registers_is_not_killed),
 		cmocka_unit_test_teardown(
 			the_watchdog_outlasts_a_path_failover_unless_witnesses_suffice, end_all),
+		cmocka_unit_test(a_shutdown_waits_for_dead_arbiters_only_to_disarm_the_watchdog),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
