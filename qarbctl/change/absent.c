@@ -7,6 +7,7 @@
 #include "qarbctl/change/transport.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/shared/quorumstate.h"
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */
@@ -105,6 +106,42 @@ static void absent_print_way_back(const struct job *job)
 		(void)puts("warning: the old arbiter cannot be reached, so these nodes can lose "
 			   "quorum, and "
 			   "their services\n  stop. To keep quorum, finish the change instead.");
+}
+
+/* returns: how long the vote lasts that this node holds without the arbiters; 0 if it holds none.
+ */
+static uint64_t absent_held_vote_ms(void)
+{
+	static struct ipc_response r;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return 0;
+	if (!status_has_vote(&r.status) || status_current(&r.status))
+		return 0;
+	return status_left(&r.status, r.status.arb.publication.until_ms);
+}
+
+bool absent_warn_of_quorum(const struct job *job)
+{
+	const struct config *usual = &job->before.config;
+	struct members present = job_present(job);
+	uint64_t held_ms;
+
+	if (job->absent.count == 0 || votes_suffice(usual, &present, false))
+		return false;
+	held_ms = absent_held_vote_ms();
+	if (!quorumstate_ask().quorate) {
+		(void)puts("warning: these nodes have no quorum until the votes are taken over.");
+		return true;
+	}
+	if (held_ms == 0 || votes_are_taken() || votes_find_taker(usual, 0) != 0)
+		return false;
+	(void)printf(
+		"warning: the arbiter does not answer, and the vote runs out in %u s. The services "
+		"then stop until\n  the votes are taken over, which is some seconds after "
+		"your answer.\n",
+		(unsigned int)(held_ms / 1000));
+	return true;
 }
 
 void absent_print_plan(const struct job *job)

@@ -10,6 +10,8 @@
 void absent_choose(struct change *change);
 /* Print what the plan must say about these nodes. */
 void absent_print_plan(const struct job *job);
+/* Warn if the members lack quorum, or are about to lose it.  returns: whether it has warned. */
+bool absent_warn_of_quorum(const struct job *job);
 /* Print what is left to do after the change. */
 void absent_print_rest(const struct job *job);
 

@@ -219,3 +219,32 @@ bool node_reaches(const struct config *c, uint32_t arbiter)
 	blkdev_close(fd);
 	return true;
 }
+
+static bool node_status_is_of(const struct ipc_disk *d, const struct arbiter_config *a)
+{
+	return a->label[0] != 0 ? strcmp(d->label, a->label) == 0
+				: strcmp(d->device, a->device) == 0;
+}
+
+static bool node_status_is_silent(const struct ipc_status *s, uint32_t index)
+{
+	const struct disk_status *d = &s->arb.disk[index];
+	enum arbiter_failure failure = status_failure(s, index);
+
+	if (d->phase == DISK_OUT || d->beat_age_ms <= s->arb.policy.hold_ms)
+		return false;
+	return failure == FAILURE_NO_ANSWER || failure == FAILURE_NO_ROUTE ||
+	       failure == FAILURE_NO_NAME;
+}
+
+bool node_knows_silent(const struct config *c, uint32_t arbiter)
+{
+	static struct ipc_response r;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return false;
+	for (uint32_t i = 0; i < r.status.arb.arbiter_count; i++)
+		if (node_status_is_of(&r.status.disk[i], &c->arbiter[arbiter]))
+			return node_status_is_silent(&r.status, i);
+	return false;
+}

@@ -65,5 +65,8 @@ const char *node_name(const struct node_file *f, uint32_t id);
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
 /* Whether this node can open a disk or a witness. For a witness, blknet_why() has the reason. */
 bool node_reaches(const struct config *c, uint32_t arbiter);
+/* Whether the running qarbd keeps trying an arbiter, and gets no answer. To find that out again
+ * takes seconds, in which a vote that the members hold without the arbiter runs out. */
+bool node_knows_silent(const struct config *c, uint32_t arbiter);
 
 #endif

@@ -109,7 +109,7 @@ static bool plan_is_one_way(const struct job *job)
 		return false;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]) &&
-		    !node_reaches(old, i))
+		    (node_knows_silent(old, i) || !node_reaches(old, i)))
 			return true;
 	return false;
 }
@@ -189,6 +189,8 @@ static void plan_print_risks(const struct job *job)
 		(void)printf("warning: %s keeps the old corosync.conf, and must never start "
 			     "corosync with it.\n",
 			     node_name(&job->before, job_removed(job).node_id[0]));
+	if (absent_warn_of_quorum(job))
+		return;
 	if (plan_reload_drops_quorum(job))
 		(void)puts("Quorum can be lost for a moment in the reload.");
 	else if (job->flags.pause)

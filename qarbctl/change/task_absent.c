@@ -36,7 +36,8 @@ bool task_leaves_old_majority(const struct job *job)
 	if (job->absent.count == 0)
 		return false;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
-		if (goes(job, i) && disk_look(old, i) == DISK_UNREACHABLE)
+		if (goes(job, i) &&
+		    (node_knows_silent(old, i) || disk_look(old, i) == DISK_UNREACHABLE))
 			unreached |= 1U << i;
 	return arbiters_are_majority(unreached, old->policy.arbiter_count);
 }
@@ -80,7 +81,8 @@ static void refuse_unwritable_arbiters(const struct job *job)
 	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
 		return;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++) {
-		if (!goes(job, i) || !takes_no_writes(&r.status.disk[i]))
+		if (!goes(job, i) || !takes_no_writes(&r.status.disk[i]) ||
+		    node_knows_silent(old, i))
 			continue;
 		if (needs_retiring(old, i))
 			COMMAND_FAIL(
@@ -100,8 +102,11 @@ bool task_others_are_off(const struct job *job)
 		if (disk_ring_ask(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
 			COMMAND_FAIL(COMMAND_UNSAFE, "%s has joined: run the command again",
 				     node_name(&job->after, job->absent.node_id[i]));
+	/* If a silent arbiter has just come back, no step overwrites it while a node writes to it.
+	 */
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
-		refuse_writers(job, &job->absent, old, i);
+		if (!node_knows_silent(old, i))
+			refuse_writers(job, &job->absent, old, i);
 	/* A node that has dropped out of an earlier run may use the new arbiters. */
 	for (uint32_t i = 0; job->flags.resumed && i < new->policy.arbiter_count; i++)
 		if (!node_has_arbiter(old, &new->arbiter[i]))

@@ -101,7 +101,12 @@ bool task_stop(const struct job *job)
 	if (has_qdevice && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
 	    !CHANGE_RUN("systemctl", "stop", QDEVICE))
 		return false;
-	return CHANGE_RUN("systemctl", "stop", "qarbd") && CHANGE_RUN("systemctl", "mask", "qarbd");
+	if (!CHANGE_RUN("systemctl", "stop", "qarbd"))
+		return false;
+	/* qarbd ends with an error if a dead arbiter could not record its shutdown. */
+	if (CHANGE_ASK("systemctl", "is-failed", "qarbd"))
+		(void)CHANGE_ASK("systemctl", "reset-failed", "qarbd");
+	return CHANGE_RUN("systemctl", "mask", "qarbd");
 }
 
 /* The unit corosync-qdevice stays enabled or disabled as it is, and starts qarbd. */

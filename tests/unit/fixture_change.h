@@ -49,6 +49,7 @@ struct mock_node {
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
+	bool failed; /* the unit qarbd */
 	bool router_answers;
 	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */
@@ -71,6 +72,9 @@ static struct mock {
 	const char *vote_list;		/* the members with their votes, or NULL */
 	uint32_t retired;		/* a bit for the number of each witness */
 	enum storage_state storage;	/* of the first arbiter */
+	bool silent;			/* qarbd gets no answer from it, and holds the vote */
+	int leaves_after;		/* node2 is in the ring for so many more questions */
+	bool corosync_hangs;		/* from the change with the number fault_at on */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */
@@ -226,6 +230,8 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		mock_violate("a masked unit is started");
 	if ((qarbd || qdevice) && (strcmp(verb, "start") == 0 || strcmp(verb, "stop") == 0))
 		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
+	if (qarbd && (strcmp(verb, "stop") == 0 || strcmp(verb, "reset-failed") == 0))
+		n->failed = strcmp(verb, "stop") == 0 && mock->silent;
 	if (qarbd && strcmp(verb, "restart") == 0)
 		n->qarbd = true;
 	if (qarbd && strstr(verb, "mask") != NULL)
@@ -398,6 +404,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "qarb-check gateway auto", mock->node[mock_here].router_answers,
 		  "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
+		{ "systemctl is-failed", mock->node[mock_here].failed, "" },
 		{ "systemctl is-enabled", true, "" },
 		{ "systemctl cat", true, mock_unit(mock_here) },
 	};
@@ -558,7 +565,19 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	r->status.node_count = loaded.config.nodes.count;
 	s->registered = true;
 	s->publication.answer = mock->no_vote ? ANSWER_NO : ANSWER_YES;
-	s->publication.until_ms = 1;
+	s->publication.until_ms = 25000;
+	s->arbiter_count = s->grants = loaded.config.policy.arbiter_count;
+	for (uint32_t i = 0; i < s->arbiter_count; i++) {
+		const char *device = loaded.config.arbiter[i].device;
+		bool silent = mock->silent && strstr(device, "w1") != NULL;
+
+		s->disk[i] = (struct disk_status){ .phase = DISK_BEATING,
+						   .shared = true,
+						   .beats = 1,
+						   .beat_age_ms = silent ? 5000 : 0 };
+		(void)snprintf(r->status.disk[i].device, sizeof(r->status.disk[i].device), "%.99s",
+			       device);
+	}
 	return COMMAND_DONE;
 }
 

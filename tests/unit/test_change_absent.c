@@ -49,6 +49,8 @@ enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter)
 {
 	int number = c->arbiter[arbiter].device[strlen("witness:w")] - '0';
 
+	if (mock->silent && number == 1 && mock->changes == 0)
+		mock_violate("the command waits for an arbiter that qarbd knows to be silent");
 	if ((dead >> number & 1) != 0)
 		return DISK_UNREACHABLE;
 	return (mock->retired >> number & 1) != 0 ? DISK_RETIRED : DISK_IN_SERVICE;
@@ -57,7 +59,8 @@ enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter)
 uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
 				 const struct members *nodes)
 {
-	(void)c, (void)arbiter;
+	if (__wrap_disk_look(c, arbiter) == DISK_UNREACHABLE)
+		return 0;
 	return node2_writes && members_contain(nodes, 2) ? 2 : 0;
 }
 
@@ -427,6 +430,23 @@ static void a_change_of_all_nodes_empties_the_list(void **state)
 	demand(!lists_node2(OUTDATED));
 }
 
+static void a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(replace() == COMMAND_DONE && said("services stay") && !said("runs out"));
+	begin_with_dead_witness();
+	mock->silent = true;
+	demand(replace() == COMMAND_DONE && is_done() && said("cannot be reached"));
+	demand(said("the vote runs out in 25 s") && !said("services stay"));
+	demand(!mock->node[0].failed);
+	begin_alone();
+	mock->silent = true;
+	demand(replace() == COMMAND_DONE && said("services stay") && !said("runs out"));
+	/* It may answer again before qarbd has noticed that. */
+	demand(mock->retired == 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -448,6 +468,8 @@ int main(void)
 		cmocka_unit_test(sync_records_no_votes_that_were_taken_over),
 		cmocka_unit_test(a_second_run_ends_the_maintenance_mode_of_the_first),
 		cmocka_unit_test(a_change_of_all_nodes_empties_the_list),
+		cmocka_unit_test(
+			a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
