@@ -26,18 +26,33 @@ bool task_initialise(const struct job *job)
 	return true;
 }
 
-/* disk_prepare() ends its process if it fails. Here a failure is neither shown nor a problem. */
-static void try_to_reset(const struct config *c, uint32_t arbiter)
+/* disk_prepare() ends its process if it fails. Its message is not shown. */
+static bool try_to_reset(const struct config *c, uint32_t arbiter)
 {
 	pid_t pid = fork();
+	int status;
 
 	if (pid == 0) {
 		(void)dup2(STDOUT_FILENO, STDERR_FILENO);
 		disk_prepare(c, arbiter, DISK_RESET_OWN);
 		_exit(0);
 	}
-	if (pid > 0)
-		(void)waitpid(pid, NULL, 0);
+	return pid > 0 && waitpid(pid, &status, 0) == pid && status == 0;
+}
+
+static void release(const struct config *c, uint32_t arbiter)
+{
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+
+	if (node_reaches(c, arbiter) && try_to_reset(c, arbiter))
+		return;
+	if (a->label[0] != 0)
+		command_warn("the disk %s could not be emptied: a command that takes it again says "
+			     "how to do that",
+			     a->label);
+	else
+		command_warn("%s could not be emptied: before you use it again, run '%s'",
+			     a->device, disk_init_command(a->name, a->device, false));
 }
 
 /* Reset the arbiters that are left behind, so that they can be added again. They may be gone. */
@@ -49,7 +64,7 @@ bool task_release(const struct job *job)
 	if (job->flags.others_off && !job->flags.back)
 		return true;
 	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
-		if (!node_has_arbiter(goal, &source->arbiter[i]) && node_reaches(source, i))
-			try_to_reset(source, i);
+		if (!node_has_arbiter(goal, &source->arbiter[i]))
+			release(source, i);
 	return true;
 }

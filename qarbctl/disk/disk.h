@@ -31,6 +31,9 @@ enum disk_purpose {
 /* Check or initialise a configured arbiter. After an error, end the program. */
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
 
+/* returns: the command that overwrites a device.  in: name, its label, if that is a valid one. */
+const char *disk_init_command(const char *name, const char *device, bool lab);
+
 enum disk_service {
 	DISK_UNREACHABLE,
 	DISK_EMPTY, /* it has no valid header */

@@ -458,14 +458,37 @@ static bool qarbd_uses(const struct disk_header *h)
 	return false;
 }
 
+/* returns: the word as a shell needs it. Messages have the whole command in single quotes. */
+static const char *shell_word(const char *word)
+{
+	const char *escaped = "";
+
+	if (word[strspn(word, LETTERS_AND_DIGITS "/._-:,+@%=")] == 0)
+		return word;
+	for (; word[0] != 0; word++)
+		escaped = status_text("%s%s%c", escaped, strchr("\"$`\\", word[0]) ? "\\" : "",
+				      word[0]);
+	return status_text("\"%s\"", escaped);
+}
+
+static const char *label_or_default(const char *name)
+{
+	return headwire_label_allowed(name) ? name : "qarb";
+}
+
+const char *disk_init_command(const char *name, const char *device, bool lab)
+{
+	return status_text("qarbctl disk init --force%s --label %s %s", lab ? " --lab" : "",
+			   label_or_default(name), shell_word(device));
+}
+
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
 {
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 	bool writes = purpose == DISK_RESET_OWN || purpose == DISK_RETIRE_OWN;
-	struct init i = { .label = headwire_label_allowed(a->name) ? a->name : "qarb",
-			  .hint = " ('qarbctl disk init --force' overwrites it)",
+	struct init i = { .label = label_or_default(a->name),
 			  .own = purpose != DISK_CHECK_NEW,
 			  .take_unused = true,
 			  .cluster = c->cluster_name,
@@ -490,6 +513,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 		i.lab = present.lab;
 		i.own = i.own || qarbd_uses(&present); /* under another address */
 	}
+	i.hint = status_text(" ('%s' overwrites it)", disk_init_command(i.label, dev->path, i.lab));
 	inspect(dev, &i);
 	i.force = i.facts.witness; /* lets the witness replace its disk */
 	if (writes)

@@ -472,6 +472,17 @@ static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
 	demand(run(remove, "--yes") == 0 && cluster_has(qdevice));
 }
 
+static void remove_names_an_arbiter_that_it_could_not_empty(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(remove, "--yes") == 0 && !said("could not be emptied"));
+	begin(one_witness);
+	put_everywhere(CREDENTIALS_DIR "/w1.psk", "wrong");
+	demand(run(remove, "--yes") == 0 && said("witness:w1/lab could not be emptied"));
+	demand(said("'qarbctl disk init --force --label witness witness:w1/lab'"));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
@@ -498,6 +509,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(an_unfinished_undo_names_the_way_back),
 		cmocka_unit_test(undo_names_the_only_key_if_that_was_edited),
 		cmocka_unit_test(the_undo_of_a_removal_still_knows_the_original_device),
+		cmocka_unit_test(remove_names_an_arbiter_that_it_could_not_empty),
 	};
 
 	if (argc > 1 && strcmp(argv[1], "--all") == 0)

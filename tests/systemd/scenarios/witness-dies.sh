@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# The witness has just lost power. `arbiter replace` with a node off, and `remove`, are quick and keep quorum.
+# Needs: own-cluster
+
+. "${here:?}/lab/nodes.sh"
+
+old=witness:arbiter.example.org
+new=witness:arbiter2.example.org
+
+# takes_less SECONDS COMMAND...
+takes_less() {
+	local end=$((SECONDS + $1))
+	"${@:2}" && ((SECONDS < end))
+}
+not_failed() { ! on "$1" systemctl is-failed qarbd; }
+# suggested ARGUMENT...: the command with which qarbctl on node1 proposes to empty an arbiter.
+suggested() { told on node1 qarbctl "$@" | grep -o "'qarbctl disk init [^']*'" | tr -d "'" | grep .; }
+
+make_nodes 4 ''
+step "setup takes the witness" change setup $old
+step "swapped arbiters are an error" answers 1 'the order is OLD NEW' node1 arbiter replace --yes $new $old
+switch_off node4 3
+step "the others have the vote" within 60 each node{1..3} -- votes
+step "they keep it" throughout 5 votes node1
+watch_quorum node{1..3}
+step "the witness loses power" power_off arbiter
+step "it is replaced at once, and the plan says when the vote runs out" \
+	takes_less 40 answers 0 'the vote runs out in' node1 arbiter replace --yes --others-are-off $old $new
+no_loss node{1..3}
+step "they use the new witness" within 15 each node{1..3} -- uses arbiter2.example.org
+step "a second run has nothing to do" answers 0 'Nothing to do' node1 arbiter replace --yes --others-are-off $old $new
+
+step "node4 boots" power_on node4
+step "its cluster starts" on node4 systemctl start corosync qarbd
+step "it joins" within 60 has_members node1 4
+step "it is brought up to date" answers 0 'node4 is up to date' node1 arbiter sync --yes
+
+watch_quorum node{1..4}
+step "the new witness loses power" power_off arbiter2
+step "remove is quick, and names the witness that it could not empty" \
+	takes_less 40 answers 0 "$new/lab could not be emptied" node1 remove --yes
+step "no unit has failed" all not_failed
+step "the witness boots" power_on arbiter2
+step "undo refuses it, and suggests a command" within 60 suggested undo --dry-run
+command=$(tail -n 1 "${lab:?}/output")
+step "that command works as it is printed" told on node1 sh -c "$command"
+step "now undo works" change undo
+step "all nodes use the witness" within 15 all uses arbiter2.example.org
+no_loss node{1..4}
