@@ -54,3 +54,31 @@ bool gateway_try(void)
 			     change_output);
 	return false;
 }
+
+/* returns: as status_text(), the value of the key, or "". */
+static char *gateway_of(const struct node_file *file)
+{
+	static struct conf f;
+	const char *value;
+
+	conf_begin(&f, file->text);
+	value = config_find(&f.items, QARB "gateway");
+	return status_text("%s", value != NULL ? value : "");
+}
+
+void gateway_warn(const struct job *job, struct config_problems *warnings)
+{
+	const char *argv[CONFIG_VALUE_SIZE] = { "qarb-check", "gateway" };
+	const char *value = gateway_of(&job->after);
+	char *rest = status_text("%s", value);
+	size_t count = 2;
+
+	if (value[0] == 0 || strcmp(value, gateway_of(&job->before)) == 0)
+		return;
+	for (const char *host;
+	     count + 1 < ARRAY_SIZE(argv) && (host = strsep(&rest, " ,")) != NULL;)
+		if (host[0] != 0)
+			argv[count++] = host;
+	if (!change_run(argv, false))
+		config_problem(warnings, "gateway: %s would fail here: %s", value, change_output);
+}

@@ -262,6 +262,7 @@ bool task_warn(const struct job *job)
 	check_patience(job, &warnings);
 	survey_votequorum(job, &warnings);
 	measure_new_arbiters(job, &warnings);
+	gateway_warn(job, &warnings);
 	confile_show(stderr, "", &warnings);
 	return true;
 }

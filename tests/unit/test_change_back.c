@@ -483,6 +483,17 @@ static void remove_names_an_arbiter_that_it_could_not_empty(void **state)
 	demand(said("'qarbctl disk init --force --label witness witness:w1/lab'"));
 }
 
+static void set_warns_where_a_new_gateway_does_not_answer(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->node[0].router_answers = true;
+	demand(run(set, "--dry-run", "gateway=auto") == 0 && !said("10.0.0.1: gateway"));
+	demand(said("warning: 10.0.0.2: gateway: auto would fail here"));
+	demand(run(set, "--yes", "gateway=atuo") == 0 && said("gateway: atuo would fail here"));
+	demand(run(set, "--yes", "cold_start=all") == 0 && !said("would fail here"));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
@@ -510,6 +521,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(undo_names_the_only_key_if_that_was_edited),
 		cmocka_unit_test(the_undo_of_a_removal_still_knows_the_original_device),
 		cmocka_unit_test(remove_names_an_arbiter_that_it_could_not_empty),
+		cmocka_unit_test(set_warns_where_a_new_gateway_does_not_answer),
 	};
 
 	if (argc > 1 && strcmp(argv[1], "--all") == 0)
