@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/history.h"
 #include "qarbctl/change/sync.h"
 #include "qarbctl/status/health.h"
 
@@ -43,6 +44,11 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 					      : ARBITERS_MAX + 1;
 
 		gone |= 1U << at;
+		if (at == none && next < none && !history_had_arbiter(word[i]))
+			return command_refuse(
+				COMMAND_FAILED,
+				"%s is not an arbiter, and %s already is one: the order is OLD NEW",
+				word[i], word[going]);
 		if (at == none)
 			command_warn("%s is not an arbiter: see 'qarbctl arbiter list'", word[i]);
 		if (at == none && next == none)

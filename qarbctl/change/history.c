@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define HISTORY_COPY "corosync.conf."
+
 /* returns: a path that has the time in UTC, and that no other text has. */
 static const char *history_dated_path(const char *text)
 {
@@ -15,9 +17,9 @@ static const char *history_dated_path(const char *text)
 
 	if (gmtime_r(&now, &tm) != NULL)
 		(void)strftime(date, sizeof(date), "%Y-%m-%dT%H%M%SZ", &tm);
-	path = status_text(HISTORY "/corosync.conf.%s", date);
+	path = status_text(HISTORY "/" HISTORY_COPY "%s", date);
 	for (uint32_t n = 2; (other = node_load(path)) != NULL && strcmp(other, text) != 0; n++)
-		path = status_text(HISTORY "/corosync.conf.%s.%u", date, n);
+		path = status_text(HISTORY "/" HISTORY_COPY "%s.%u", date, n);
 	return path;
 }
 
@@ -49,6 +51,29 @@ struct history_change history_find(enum history_kind kind)
 		.before_taken_over = access(history_path(kind, "before.taken"), F_OK) == 0,
 		.after_taken_over = access(history_path(kind, "after.taken"), F_OK) == 0,
 	};
+}
+
+static bool history_copy_has_arbiter(const char *name, const char *word)
+{
+	static struct node_file copy;
+	char *text = node_load_conf(status_text(HISTORY "/%s", name));
+
+	if (text == NULL)
+		return false;
+	node_parse(&copy, text);
+	free(text);
+	return conf_find_arbiter(&copy.config, word) < copy.config.policy.arbiter_count;
+}
+
+bool history_had_arbiter(const char *word)
+{
+	char *rest = CHANGE_ASK("ls", HISTORY) ? change_output : NULL;
+
+	for (const char *name; (name = strsep(&rest, "\n")) != NULL;)
+		if (strncmp(name, HISTORY_COPY, strlen(HISTORY_COPY)) == 0 &&
+		    history_copy_has_arbiter(name, word))
+			return true;
+	return false;
 }
 
 static bool history_forget(enum history_kind kind)

@@ -20,6 +20,8 @@ struct history_change {
 
 /* The texts are valid until the next call for this kind. */
 struct history_change history_find(enum history_kind kind);
+/* Whether a dated copy has this arbiter.  in: word, as for conf_find_arbiter(). */
+bool history_had_arbiter(const char *word);
 /* Remember a change that is made, and keep a dated copy of the old file. It can be repeated.
  * returns: whether it succeeded; the reason was printed. */
 bool history_add(const struct job *job);

@@ -381,6 +381,19 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 	return mock_shell(user, argv + 2, o->input_fd, output);
 }
 
+static inline int mock_list(const char *directory, char **output)
+{
+	const char *names = "";
+
+	for (int i = 0; i < MOCK_FILES; i++) {
+		const char *path = mock->node[mock_here].file[i].path;
+
+		if (strncmp(path, directory, strlen(directory)) == 0)
+			names = status_text("%s%s\n", names, path + strlen(directory) + 1);
+	}
+	return mock_answer(output, names, 0);
+}
+
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	const char *timeout = mock->fences_by_timeout ? "10s\n" : "0\n";
@@ -413,6 +426,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		return mock_call(argv, o, output);
 	if (strcmp(argv[0], "ssh") == 0)
 		return mock_ssh(argv, o, output);
+	if (strcmp(argv[0], "ls") == 0)
+		return mock_list(argv[1], output);
 	for (int i = 0; argv[i] != NULL; i++)
 		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
 	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)

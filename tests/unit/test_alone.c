@@ -469,6 +469,12 @@ static void a_failure_is_undone_and_a_second_run_finishes_the_job(void **state)
 		assert_string_equal(node.file, node.loaded);                                       \
 	} while (0)
 
+bool __wrap_history_had_arbiter(const char *word);
+bool __wrap_history_had_arbiter(const char *word)
+{
+	return strcmp(word, "w2") == 0;
+}
+
 static void arbiters_are_added_replaced_and_removed(void **state)
 {
 	(void)state;
@@ -477,6 +483,7 @@ static void arbiters_are_added_replaced_and_removed(void **state)
 	TWICE(arbiter("replace", "w2", "witness:w4"));
 	assert_true(strstr(node.file, "w2") == NULL && strstr(node.file, "w4") != NULL);
 	assert_false(node.initialised);
+	refused(arbiter("replace", "w9", "witness:w4"), COMMAND_FAILED, "the order is OLD NEW");
 	assert_int_equal(arbiter("replace", "w9", "witness:w5"), COMMAND_FAILED);
 	assert_non_null(strstr(err, "w9 is not an arbiter"));
 	TWICE(arbiter("remove", "witness:w4", "/dev/x"));

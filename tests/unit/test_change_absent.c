@@ -447,6 +447,16 @@ static void a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_end
 	demand(mock->retired == 2);
 }
 
+static void swapped_arbiters_are_an_error_and_a_second_run_is_not(void **state)
+{
+	(void)state;
+	begin_with_both();
+	demand(arbiter("replace", "witness:w3", "witness:w1") == COMMAND_FAILED);
+	demand(said("the order is OLD NEW") && mock->changes == 0);
+	for (int run = 0; run < 2; run++)
+		demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -470,6 +480,7 @@ int main(void)
 		cmocka_unit_test(a_change_of_all_nodes_empties_the_list),
 		cmocka_unit_test(
 			a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends),
+		cmocka_unit_test(swapped_arbiters_are_an_error_and_a_second_run_is_not),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
