@@ -163,6 +163,17 @@ void diff_print(FILE *out, const char *old, const char *new)
 	free(d.line);
 }
 
+/* A message would show each tab as a question mark. */
+static const char *diff_for_message(const struct diff_line *line)
+{
+	char *rest = status_text("%s", diff_printable(line));
+	const char *text = strsep(&rest, "\t");
+
+	while (rest != NULL)
+		text = status_text("%s\\t%s", text, strsep(&rest, "\t"));
+	return text;
+}
+
 const char *diff_describe(const char *text, const char *expected)
 {
 	struct diff d = diff_make(expected, text);
@@ -173,12 +184,12 @@ const char *diff_describe(const char *text, const char *expected)
 	for (; line < end && line->kind == DIFF_SAME; line++)
 		number++;
 	if (line < end && line->kind == DIFF_ADDED)
-		result = status_text("line %zu, '%s', is extra", number, diff_printable(line));
+		result = status_text("line %zu, '%s', is extra", number, diff_for_message(line));
 	else if (line + 1 < end && line[1].kind == DIFF_ADDED)
 		result = status_text("line %zu is '%s' instead of '%s'", number,
-				     diff_printable(line + 1), diff_printable(line));
+				     diff_for_message(line + 1), diff_for_message(line));
 	else if (line < end)
-		result = status_text("line %zu should be '%s'", number, diff_printable(line));
+		result = status_text("line %zu should be '%s'", number, diff_for_message(line));
 	free(d.line);
 	return result;
 }

@@ -52,6 +52,8 @@ static void the_first_difference_is_described(void **state)
 	assert_string_equal(diff_describe("a\nx\n", "a\nb\n"), "line 2 is 'x' instead of 'b'");
 	assert_string_equal(diff_describe("x\na\n", "a\n"), "line 1, 'x', is extra");
 	assert_string_equal(diff_describe("a\n", "a\nb\n"), "line 2 should be 'b'");
+	assert_string_equal(diff_describe("\t\ta\n", " a\n"),
+			    "line 1 is '\\t\\ta' instead of ' a'");
 }
 
 static void a_merge_has_both_edits(void **state)
