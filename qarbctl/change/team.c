@@ -4,8 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "model/timing.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/transport.h"
+#include "sys/clock.h"
 
 enum { TEAM_MOMENT_MS = 3000 };
 
@@ -86,6 +88,28 @@ bool team_pair(struct change *change, uint32_t self, uint32_t other)
 	return change->transport->open(change);
 }
 
+static void team_refuse_if_one_has_left(const struct change *change)
+{
+	for (uint32_t n = 0; n < change->node_count; n++)
+		if (n != change->self && !transport_is_member(&change->node[n]))
+			COMMAND_FAIL(COMMAND_FAILED,
+				     "%s has just left the membership: nothing was changed: run "
+				     "the command again",
+				     change->node[n].name);
+}
+
+/* A node that was just switched off is a member until corosync has noticed that. */
+static void team_await_departure(const struct change *change)
+{
+	uint64_t wait_ms = timing_detection_ms(&change->cluster.policy) + TEAM_MOMENT_MS;
+
+	(void)puts("Waiting whether a node that was just switched off leaves the membership.");
+	for (uint64_t ms = 0; ms < wait_ms; ms += TASK_POLL_MS) {
+		team_refuse_if_one_has_left(change);
+		clock_sleep_ms(TASK_POLL_MS);
+	}
+}
+
 /* ssh does not reach some node. Only an administrator who is watching can start the other commands.
  * A script that has started them at the same time needs only a moment. */
 static void team_give_up_ssh(void)
@@ -107,6 +131,8 @@ void team_connect(struct change *change, bool try_ssh)
 		return;
 	}
 	peers_refuse_if_claimed(&change->cluster);
+	if (try_ssh && change->options->others_are_off)
+		team_await_departure(change);
 	if (try_ssh)
 		team_give_up_ssh();
 	else

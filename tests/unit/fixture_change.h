@@ -559,6 +559,11 @@ enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
 				    .cluster_name = "lab",
 				    .self = (uint32_t)mock_here + 1,
 				    .joined = node_id == 1 || (node_id == 2 && !mock->lost) };
+	if (node_id == 2 && mock->leaves_after > 0)
+		ring->joined = --mock->leaves_after > 0;
+	/* The time is up at once, if there is a limit. */
+	if (mock->corosync_hangs && mock->changes >= mock->fault_at && alarm(0) != 0)
+		(void)raise(SIGALRM);
 	return RC_OK;
 }
 

@@ -457,6 +457,15 @@ static void swapped_arbiters_are_an_error_and_a_second_run_is_not(void **state)
 		demand(arbiter("replace", "witness:w1", "witness:w3") == COMMAND_DONE);
 }
 
+static void a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->leaves_after = 10;
+	demand(replace() == COMMAND_FAILED && said("node2 has just left") && mock->changes == 0);
+	demand(!said("repair the login") && replace() == COMMAND_DONE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -481,6 +490,7 @@ int main(void)
 		cmocka_unit_test(
 			a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends),
 		cmocka_unit_test(swapped_arbiters_are_an_error_and_a_second_run_is_not),
+		cmocka_unit_test(a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
