@@ -3,11 +3,11 @@
 
 #include <unistd.h>
 
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/shared/quorumstate.h"
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */
@@ -130,7 +130,7 @@ bool absent_warn_of_quorum(const struct job *job)
 	if (job->absent.count == 0 || votes_suffice(usual, &present, false))
 		return false;
 	held_ms = absent_held_vote_ms();
-	if (!quorumstate_ask().quorate) {
+	if (!limit_ask_quorum().quorate) {
 		(void)puts("warning: these nodes have no quorum until the votes are taken over.");
 		return true;
 	}

@@ -10,6 +10,7 @@
 #include "qarbctl/change/course.h"
 #include "qarbctl/change/ending.h"
 #include "qarbctl/change/keys.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/unit.h"
@@ -252,6 +253,7 @@ static int change_make(struct change *change, const struct conf *f)
 {
 	bool maintenance;
 
+	limit_report("nothing was changed");
 	absent_choose(change);
 	plan_choose(change);
 	maintenance = change->job.flags.maintenance;
@@ -273,6 +275,7 @@ static int change_make(struct change *change, const struct conf *f)
 		return ending_refused(change);
 
 	change_catch_signals();
+	limit_report("the change may be unfinished");
 	if (change->options->undo)
 		return change_report(change, course_undo(change));
 	return change_report(change, course_run(change));
@@ -291,5 +294,6 @@ int change_apply(const struct change_options *o, const struct conf *f)
 		return code;
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
+	limit_fit(&change.job.before.cluster.policy);
 	return change_make(&change, f);
 }

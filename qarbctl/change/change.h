@@ -24,6 +24,7 @@
  *   votes.c         the votes that a node takes over while others are off
  *   outdated.c      the lists of the nodes that were left out
  *   unit.c          the unit corosync-qdevice of a node
+ *   limit.c         the time limit for calls to corosync
  *   node.c          the files of a node
  */
 #ifndef QARBCTL_CHANGE_CHANGE_H

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "qarbctl/change/limit.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
@@ -83,6 +84,26 @@ static void require(cs_error_t error)
 				: "nothing was changed");
 }
 
+static void connect_to_corosync(cpg_handle_t *h, cpg_callbacks_t *callbacks)
+{
+	cs_error_t error;
+
+	do
+		require(error = cpg_initialize(h, callbacks));
+	while (error != CS_OK);
+}
+
+static uint32_t ask_own_id(void)
+{
+	unsigned int id;
+	cs_error_t error;
+
+	do
+		require(error = cpg_local_get(handle, &id));
+	while (error != CS_OK);
+	return id;
+}
+
 static void join(cpg_handle_t h, const struct cpg_name *group)
 {
 	cs_error_t error;
@@ -97,18 +118,21 @@ static void dispatch(void)
 {
 	if (awaited != NULL)
 		peers_refuse_if_claimed(awaited);
+	limit_begin();
 	require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
+	limit_end();
 }
 
 bool peers_join(const struct nodelist *nodes, uint32_t *self)
 {
-	unsigned int id;
+	uint32_t id;
 	cpg_callbacks_t callbacks = { deliver, regroup };
 	const struct cpg_name group = { sizeof(PEERS_GROUP) - 1, PEERS_GROUP };
 
 	nodelist = nodes;
-	require(cpg_initialize(&handle, &callbacks));
-	require(cpg_local_get(handle, &id));
+	limit_begin();
+	connect_to_corosync(&handle, &callbacks);
+	id = ask_own_id();
 	self_bit = bit_of(id);
 	if (self_bit == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "this node, %u, is not in " CTL_CONFIG, id);
@@ -116,6 +140,7 @@ bool peers_join(const struct nodelist *nodes, uint32_t *self)
 	join(handle, &group);
 	while ((members & self_bit) == 0)
 		dispatch();
+	limit_end();
 	return members != self_bit;
 }
 
@@ -134,12 +159,11 @@ void peers_claim(void)
 	const struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
 	cpg_callbacks_t callbacks = { NULL, NULL };
 	cpg_handle_t claim;
-	cs_error_t error;
 
-	do
-		require(error = cpg_initialize(&claim, &callbacks));
-	while (error != CS_OK);
+	limit_begin();
+	connect_to_corosync(&claim, &callbacks);
 	join(claim, &group);
+	limit_end();
 }
 
 void peers_refuse_if_claimed(const struct config *c)
@@ -147,14 +171,19 @@ void peers_refuse_if_claimed(const struct config *c)
 	struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
 	struct cpg_address member[CPG_MEMBERS_MAX];
 	int count = CPG_MEMBERS_MAX;
+	cs_error_t error;
+	uint32_t n;
 
-	if (cpg_membership_get(handle, &group, member, &count) != CS_OK || count == 0)
+	limit_begin();
+	error = cpg_membership_get(handle, &group, member, &count);
+	limit_end();
+	if (error != CS_OK || count == 0)
 		return;
-	for (uint32_t i = 0; i < c->nodes.count; i++)
-		if (c->nodes.node_id[i] == member[0].nodeid)
-			COMMAND_FAIL(COMMAND_UNSAFE,
-				     "a change is under way (process %u on %s): wait until it ends",
-				     member[0].pid, c->node_name[i]);
+	n = nodelist_find(&c->nodes, member[0].nodeid);
+	if (n < c->nodes.count)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "a change is under way (process %u on %s): wait until it ends",
+			     member[0].pid, c->node_name[n]);
 }
 
 void peers_await(const struct config *c, uint32_t digest)
@@ -181,9 +210,14 @@ uint32_t peers_meet(uint32_t flags, uint64_t *lost)
 	cs_error_t error;
 
 	arrived = gathered = 0;
+	limit_begin();
 	do
 		require(error = cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1));
 	while (error != CS_OK);
+	while ((members & self_bit & ~arrived) != 0)
+		dispatch();
+	limit_end();
+	/* Another command may wait for its administrator, for any time. */
 	while ((members & ~arrived) != 0)
 		dispatch();
 	meeting++;

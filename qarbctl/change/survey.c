@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/line.h"
 #include "qarbctl/shared/crmcheck.h"
-#include "qarbctl/shared/quorumstate.h"
 
 enum { SURVEY_PACEMAKER_MS = 20000 };
 
@@ -27,7 +27,7 @@ void survey_require_votequorum(const struct job *job)
 
 	if (job->before.device == NODE_QARB)
 		return;
-	option = survey_excluding_option(quorumstate_ask());
+	option = survey_excluding_option(limit_ask_quorum());
 	if (option != NULL)
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
@@ -48,7 +48,7 @@ static bool survey_has_wait_for_all(const struct node_file *file)
 
 void survey_votequorum(const struct job *job, struct config_problems *warnings)
 {
-	struct quorumstate state = quorumstate_ask();
+	struct quorumstate state = limit_ask_quorum();
 	/* What two_node has switched on goes away with it. */
 	bool implied = state.two_node && !survey_has_wait_for_all(&job->before);
 

@@ -21,6 +21,7 @@
 #include <unistd.h>
 
 #include "base/number.h"
+#include "qarbctl/change/limit.h"
 #include "sys/child.h"
 
 #define TASK_SAYS "qarbctl-step-says: "
@@ -70,6 +71,7 @@ static int task_main(int argc, char **argv)
 	job_merge_flags(&job.flags, (uint32_t)flags);
 	__fpurge(stdin); /* the rest of the answer to the question */
 	job_read_texts(&job);
+	limit_fit(&job.before.cluster.policy);
 	return tasks[task].run(&job) ? COMMAND_DONE : COMMAND_FAILED;
 }
 

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/history.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/task.h"
@@ -99,7 +100,7 @@ bool task_others_are_off(const struct job *job)
 	struct disk_ring ring;
 
 	for (uint32_t i = 0; i < job->absent.count; i++)
-		if (disk_ring_ask(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
+		if (limit_ask_ring(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
 			COMMAND_FAIL(COMMAND_UNSAFE, "%s has joined: run the command again",
 				     node_name(&job->after, job->absent.node_id[i]));
 	/* If a silent arbiter has just come back, no step overwrites it while a node writes to it.
@@ -243,7 +244,7 @@ bool task_catch_up(const struct job *job)
 	if (!take_missed_files(job) || !forget_earlier_commands(job))
 		return false;
 	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
-	if (disk_ring_ask(job->node_id, &ring) != RC_OK)
+	if (limit_ask_ring(job->node_id, &ring) != RC_OK)
 		return CHANGE_RUN("systemctl", "try-restart", "qarbd");
 	return reload_corosync() && CHANGE_RUN("systemctl", "restart", "qarbd");
 }

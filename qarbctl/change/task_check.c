@@ -7,13 +7,13 @@
 #include "config/confile.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
-#include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/timing/patient.h"
 
 static bool file_is_of_cluster(const char *cluster)
@@ -31,10 +31,10 @@ bool task_identify(const struct job *job)
 	const char *cluster = job->after.cluster.cluster_name;
 	struct disk_ring ring;
 
-	if (job->flags.catch_up && disk_ring_ask(job->node_id, &ring) != RC_OK &&
+	if (job->flags.catch_up && limit_ask_ring(job->node_id, &ring) != RC_OK &&
 	    file_is_of_cluster(cluster))
 		return true;
-	if (disk_ring_ask(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
+	if (limit_ask_ring(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
 	    strcmp(ring.cluster_name, cluster) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no corosync runs here as node %u of cluster %s",
 			     job->node_id, cluster);
@@ -70,7 +70,9 @@ static void check_patience(const struct job *job, struct config_problems *proble
 	static struct conf f;
 
 	conf_begin(&f, job->after.text);
+	limit_begin();
 	(void)patient_check(&f.items, &job->after.config, problems);
+	limit_end();
 }
 
 /* A cluster that already has end_consensus must still be able to replace an arbiter. */
@@ -184,7 +186,7 @@ static void refuse_resize_without_quorum(const struct job *job)
 {
 	struct members present = job_present(job);
 
-	if (!quorumstate_ask().device_votes)
+	if (!limit_ask_quorum().device_votes)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node lacks the vote: see 'qarbctl health'");
 	if (!votes_suffice(&job->after.config, &present, true))
 		COMMAND_FAIL(COMMAND_UNSAFE, "the members would lose quorum until the new node has "

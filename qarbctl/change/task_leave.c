@@ -2,12 +2,12 @@
 /* The check and the wait of a change whose new file does not have qarb. */
 #include "base/number.h"
 #include "model/config_key.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/unit.h"
 #include "qarbctl/manage/check.h"
-#include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
 
 #define LEAVE_OR_NO_DEVICE ", or run 'qarbctl remove --no-device'"
@@ -74,7 +74,7 @@ bool task_await_quorum(const struct job *job)
 	bool needs_vote = job->after.device == NODE_QDEVICE;
 
 	for (uint32_t ms = 0; ms < LEAVE_WAIT_MS; ms += TASK_POLL_MS) {
-		struct quorumstate state = quorumstate_ask();
+		struct quorumstate state = limit_ask_quorum();
 
 		if (state.quorate && state.device_votes == needs_vote)
 			return true;

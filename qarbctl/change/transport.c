@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "qarbctl/disk/disk.h"
+#include "qarbctl/change/limit.h"
 
 bool transport_is_member(const struct change_node *node)
 {
 	struct disk_ring ring;
 
-	return disk_ring_ask(node->id, &ring) == RC_OK && ring.joined;
+	return limit_ask_ring(node->id, &ring) == RC_OK && ring.joined;
 }
 
 void transport_show_reply(const struct change_node *node, struct task_reply *reply)

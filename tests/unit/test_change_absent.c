@@ -466,6 +466,17 @@ static void a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login(vo
 	demand(!said("repair the login") && replace() == COMMAND_DONE);
 }
 
+static void the_last_line_is_true_if_corosync_hangs(void **state)
+{
+	(void)state;
+	begin_with_both();
+	mock->corosync_hangs = true;
+	demand(replace() == COMMAND_FAILED && said("nothing was changed") && mock->changes == 0);
+	mock->fault_at = 1;
+	demand(replace() == COMMAND_FAILED && said("may be unfinished") && change_is_unfinished());
+	demand(!said("nothing was changed"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -491,6 +502,7 @@ int main(void)
 			a_silent_arbiter_delays_no_check_and_the_plan_says_when_the_vote_ends),
 		cmocka_unit_test(swapped_arbiters_are_an_error_and_a_second_run_is_not),
 		cmocka_unit_test(a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login),
+		cmocka_unit_test(the_last_line_is_true_if_corosync_hangs),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
