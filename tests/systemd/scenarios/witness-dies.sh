@@ -17,7 +17,7 @@ not_failed() { ! on "$1" systemctl is-failed qarbd; }
 # suggested ARGUMENT...: the command with which qarbctl on node1 proposes to empty an arbiter.
 suggested() { told on node1 qarbctl "$@" | grep -o "'qarbctl disk init [^']*'" | tr -d "'" | grep .; }
 
-make_nodes 4 ''
+make_qdevice_nodes 4 lms
 step "setup takes the witness" change setup $old
 step "swapped arbiters are an error" answers 1 'the order is OLD NEW' node1 arbiter replace --yes $new $old
 switch_off node4 3
@@ -26,7 +26,7 @@ step "they keep it" throughout 5 votes node1
 watch_quorum node{1..3}
 step "the witness loses power" power_off arbiter
 step "it is replaced at once, and the plan says when the vote runs out" \
-	takes_less 40 answers 0 'the vote runs out in' node1 arbiter replace --yes --others-are-off $old $new
+	takes_less 60 answers 0 'the vote runs out in' node1 arbiter replace --yes --others-are-off $old $new
 no_loss node{1..3}
 step "they use the new witness" within 15 each node{1..3} -- uses arbiter2.example.org
 step "a second run has nothing to do" answers 0 'Nothing to do' node1 arbiter replace --yes --others-are-off $old $new
@@ -36,11 +36,14 @@ step "its cluster starts" on node4 systemctl start corosync qarbd
 step "it joins" within 60 has_members node1 4
 step "it is brought up to date" answers 0 'node4 is up to date' node1 arbiter sync --yes
 
+step "the machine of corosync-qnetd boots" power_on arbiter
+step "corosync-qnetd runs" on arbiter systemctl start corosync-qnetd
 watch_quorum node{1..4}
 step "the new witness loses power" power_off arbiter2
 step "remove is quick, and names the witness that it could not empty" \
-	takes_less 40 answers 0 "$new/lab could not be emptied" node1 remove --yes
+	takes_less 60 answers 0 "$new/lab could not be emptied" node1 remove --yes
 step "no unit has failed" all not_failed
+step "corosync-qdevice votes" all qnetd_votes
 step "the witness boots" power_on arbiter2
 step "undo refuses it, and suggests a command" within 60 suggested undo --dry-run
 command=$(tail -n 1 "${lab:?}/output")
