@@ -253,7 +253,8 @@ static void voter_finish(struct voter *v)
 		return;
 	if (v->state.registered && !ring_none(&v->state.ring))
 		(void)voter_poll(v, ANSWER_NO, true);
-	if (atomic_load(&v->m->left) != 0 && v->state.registered)
+	/* Also if no arbiter has recorded the shutdown: another device could not register. */
+	if (atomic_load(&v->m->leaving) != 0 && v->state.registered)
 		voter_unregister(v);
 	vq_close();
 }

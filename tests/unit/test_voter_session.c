@@ -149,7 +149,7 @@ static void begin_to_leave(void)
 {
 	wait_connected();
 	atomic_store(&mock->ring_test, RING_TEST_WAIT);
-	atomic_store(&shm->left, 1);
+	atomic_store(&shm->leaving, 1);
 	atomic_store(&shm->ending, 1);
 	shm_wake(shm, PROC_VOTER);
 	wait_polls(false, 1);
