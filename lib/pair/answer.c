@@ -61,9 +61,11 @@ void answer_run(struct pair *p, struct pair_output *out)
 		p->reason = REASON_GRANTED;
 		p->no_generation = 0;
 		p->stopped = false;
-	} else if (!is_due(p, p->silent_until_ms)) {
+	} else if (!is_due(p, claim_silent_until_ms(p))) {
 		answer = ANSWER_SILENT;
-		until_ms = p->silent_until_ms;
+		until_ms = claim_silent_until_ms(p);
+	} else {
+		p->silent_until_ms = 0;
 	}
 	changed = answer != pub->answer || p->host_life != pub->host_life ||
 		  !ring_same(&p->view.ring, &pub->ring) ||

@@ -159,7 +159,7 @@ void claim_echo(struct pair *p, uint64_t sent_ms)
 	struct pair_times own = peer_own_times(p);
 	uint32_t lease_ms = own.short_ms;
 
-	if (l->acked_ms == 0 || p->leaving)
+	if (l->acked_ms == 0 || p->leaving || p->view.members.count == 0)
 		return;
 	if (is_alone(p)) {
 		if (l->ready_ms == 0 ||
@@ -179,6 +179,15 @@ void claim_echo(struct pair *p, uint64_t sent_ms)
 		lease_ms = min_u32(lease_ms, connection_lasts_ms(p));
 	p->lease.vote_until_ms = max_u64(p->lease.vote_until_ms, sent_ms + lease_ms);
 	p->lease.length_ms = lease_ms;
+}
+
+/* votequorum counts the old yes during a silence. A qarbd waits for that, but a stock client not.
+ */
+uint64_t claim_silent_until_ms(const struct pair *p)
+{
+	if (peer_would_wait(p) || !RULE(a_silence_ends_with_the_connection))
+		return p->silent_until_ms;
+	return min_u64(p->silent_until_ms, p->beat_ms + connection_lasts_ms(p));
 }
 
 void claim_link_ends(struct pair *p)

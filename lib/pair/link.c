@@ -56,14 +56,14 @@ static struct pair_login wanted_login(const struct pair *p)
 	};
 }
 
+/* The other settings can change within a connection. */
 static bool login_is_outdated(const struct pair *p)
 {
 	const struct pair_login *used = &p->link.login;
 	struct pair_login wanted = wanted_login(p);
 
-	return used->algorithm != wanted.algorithm || used->heartbeat_ms != wanted.heartbeat_ms ||
-	       used->tie_breaker != wanted.tie_breaker || used->tie_node_id != wanted.tie_node_id ||
-	       used->keep_active != wanted.keep_active;
+	return used->algorithm != wanted.algorithm || used->tie_breaker != wanted.tie_breaker ||
+	       used->tie_node_id != wanted.tie_node_id;
 }
 
 static void forget_link(struct pair *p, uint32_t retry_ms)
@@ -113,18 +113,12 @@ static void take_refusal(struct pair *p, enum arbiter_failure refusal, struct pa
 static void take_login(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
 	if (r->error != QNET_NO_ERROR) {
-		p->slow_server = p->slow_server || r->error == QNET_ERROR_HEARTBEAT;
 		take_refusal(p, refusal_of(r->error), out);
 	} else if (!r->knows_keep_active_partition) {
 		take_refusal(p, FAILURE_OLD_SERVER, out);
-	} else if (p->view.members.count == 0) {
-		link_close(p, out); /* a knock without a corosync */
-		p->retry_ms += SOON_MS;
 	} else {
 		p->link.phase = LINK_UP;
 		p->refusal = FAILURE_NONE;
-		add_request(p, QNET_SET_OPTION, 0, out)
-			->keep_active_partition = p->link.login.keep_active;
 		pair_log(out, p->lost_logged ? LOG_DISK_BACK : LOG_DISK_OPENED,
 			 p->lost_logged ? p->now_ms - p->beat_ms : 0, 0);
 		p->lost_logged = false;
@@ -138,6 +132,8 @@ static void take_vote(struct pair *p, const struct qnet_reply *r, struct pair_ou
 	if (decides && is_alone(p) && ring_same(&r->ring, &p->view.ring))
 		stance_note_verdict(p, r->vote == QNET_ACK);
 	if (r->vote == QNET_ACK) {
+		if (ring_same(&r->ring, &p->reported_ring))
+			p->farewell_ms = 0;
 		claim_ack(p, &r->ring, out);
 		p->link.nacks = 0;
 	} else if (r->vote == QNET_NACK) {
@@ -166,11 +162,14 @@ static void take_echo(struct pair *p, uint32_t number)
 		return;
 	p->beats++;
 	p->beat_ms = p->now_ms - age_ms;
-	claim_echo(p, RULE(a_lease_begins_with_its_echo) ? p->beat_ms : p->now_ms);
+	/* The server may have answered an older echo with the old heartbeat. */
+	if (p->beat_ms > p->link.options_ms)
+		claim_echo(p, RULE(a_lease_begins_with_its_echo) ? p->beat_ms : p->now_ms);
 }
 
 static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
+	p->slow_server = p->slow_server || r->error == QNET_ERROR_HEARTBEAT;
 	if (r->type == QNET_SERVER_ERROR)
 		take_refusal(p, refusal_of(r->error), out);
 	else if (r->type == QNET_INIT_REPLY && p->link.phase == LINK_LOGIN)
@@ -197,7 +196,7 @@ static void send_login(struct pair *p, struct pair_output *out)
 	r->init.heartbeat_ms = p->link.login.heartbeat_ms;
 	r->init.tie_breaker = p->link.login.tie_breaker;
 	r->init.tie_node_id = p->link.login.tie_node_id;
-	r->init.ring = p->login_ring;
+	r->init.ring = p->reported_ring;
 }
 
 void link_news(struct pair *p, const struct qnet_news *news, struct pair_output *out)
@@ -236,15 +235,16 @@ static bool voter_works(struct pair *p)
 	       !RULE(a_node_without_polls_leaves);
 }
 
-/* A corosync that stops cleanly leaves the ring at once, so the peer has had no time to wait. */
+/* A corosync that stops cleanly leaves the ring at once, so the peer has had no time to wait. Its
+ * node therefore stays connected for a moment, loses the split, and knocks. */
 static bool says_farewell(struct pair *p)
 {
-	return p->host_life == 0 && !is_due(p, p->farewell_ms) && RULE(a_gone_corosync_knocks);
+	return p->host_life == 0 && p->link.phase == LINK_UP && !is_due(p, p->farewell_ms);
 }
 
 static bool wants_link(struct pair *p)
 {
-	return !(p->leaving && p->stopped) && (ring_is_known(p) || says_farewell(p));
+	return says_farewell(p) || (!(p->leaving && p->stopped) && ring_is_known(p));
 }
 
 static uint64_t patience_ms(const struct pair *p)
@@ -299,27 +299,45 @@ static void send_nodes(struct pair *p, struct pair_output *out)
 	p->link.nodes_listed = true;
 }
 
+static void send_options(struct pair *p, struct pair_output *out)
+{
+	struct pair_link *l = &p->link;
+	struct pair_login wanted = wanted_login(p);
+	struct qnet_request *r;
+
+	if (l->options_ms != 0 && l->login.heartbeat_ms == wanted.heartbeat_ms &&
+	    l->login.keep_active == wanted.keep_active)
+		return;
+	r = add_request(p, QNET_SET_OPTION, 0, out);
+	r->heartbeat_ms = l->login.heartbeat_ms = wanted.heartbeat_ms;
+	r->keep_active_partition = l->login.keep_active = wanted.keep_active;
+	l->options_ms = p->now_ms;
+	l->echo_ms = p->now_ms + 1;
+}
+
 static void send_members(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
 	struct qnet_request *r = add_list(p, QNET_MEMBERS, out);
 
-	if (!ring_same(&l->listed, &p->view.ring))
+	if (!ring_same(&l->listed, &p->reported_ring))
 		l->first_list = l->lists;
 	r->list.nodes = p->view.members;
-	r->list.ring = l->listed = p->view.ring;
+	(void)members_add(&r->list.nodes, p->node_id);
+	r->list.ring = l->listed = p->reported_ring;
 	r->list.heuristics = l->stance = stance_of(p);
 	l->ask_ms = p->now_ms + ASK_MS;
 }
 
-/* lms does not tell the holder when another node wins, so there a list is never repeated. */
+/* lms does not tell the holder when another node wins, so there a lone node asks once. */
 static bool list_is_due(struct pair *p)
 {
 	const struct pair_link *l = &p->link;
 
-	if (!ring_same(&l->listed, &p->view.ring))
+	if (!ring_same(&l->listed, &p->reported_ring))
 		return true;
-	if (l->login.algorithm == QNET_LMS || l->answered != l->lists || l->owed_ms != 0)
+	if ((l->login.algorithm == QNET_LMS && is_alone(p)) || l->answered != l->lists ||
+	    l->owed_ms != 0)
 		return false;
 	return (is_alone(p) && l->stance != stance_of(p)) ||
 	       (!l->ring_acked && is_due(p, l->ask_ms) && RULE(a_list_is_repeated));
@@ -354,8 +372,8 @@ void link_run(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
 
-	if (l->phase == LINK_CLOSED && wants_link(p) && claim_may_connect(p) &&
-	    (p->host_life == 0 || voter_works(p)) && is_due(p, p->retry_ms)) {
+	if (l->phase == LINK_CLOSED && wants_link(p) && claim_may_connect(p) && voter_works(p) &&
+	    is_due(p, p->retry_ms)) {
 		p->connection++;
 		l->phase = LINK_OPENING;
 		l->login = wanted_login(p);
@@ -363,11 +381,17 @@ void link_run(struct pair *p, struct pair_output *out)
 		(void)add_order(p, QNET_OPEN, out);
 		(void)is_due(p, l->heard_ms + patience_ms(p));
 	}
-	if (l->phase != LINK_UP)
+	/* The server crashes if a connection ends while another one has sent no node list. So the
+	 * lists do not wait for the reply to the login. */
+	if (l->phase != LINK_UP && (l->phase != LINK_LOGIN || !RULE(the_lists_follow_the_login)))
 		return;
-	confirm_nack(p, out);
 	if (!l->nodes_listed)
 		send_nodes(p, out);
+	/* A server that will be refused again must not decide anything because of this node. */
+	if (l->phase == LINK_LOGIN && p->refusal == FAILURE_OLD_SERVER)
+		return;
+	send_options(p, out);
+	confirm_nack(p, out);
 	if (list_is_due(p))
 		send_members(p, out);
 	send_echo(p, out);

@@ -68,7 +68,7 @@ static void take_view(struct pair *p, const struct view *view, struct pair_outpu
 		claim_drop(p);
 	p->view = *view;
 	p->view.incarnation = p->incarnation;
-	p->login_ring = view->ring;
+	p->reported_ring = view->ring;
 	p->polled_ms = p->now_ms;
 	p->peer.absent_ms = p->peer.strange_ms = 0;
 	p->link.ring_acked = false;
@@ -80,9 +80,14 @@ static void take_view(struct pair *p, const struct view *view, struct pair_outpu
 static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output *out)
 {
 	pair_log(out, host_life != 0 ? LOG_COROSYNC_UP : LOG_COROSYNC_GONE, host_life, 0);
-	if (is_together(p) && !beside_stock(p))
+	if (host_life == 0 && is_together(p) && !beside_stock(p) && RULE(a_gone_corosync_knocks)) {
 		p->farewell_ms = p->now_ms + FAREWELL_MS;
-	link_close(p, out);
+		p->reported_ring = (struct ring_id){ .seq = p->view.ring.seq + 1,
+						     .node_id = p->node_id };
+		p->link.ring_acked = false;
+	} else {
+		link_close(p, out);
+	}
 	claim_drop(p);
 	/* The vote ends with its corosync. The next one may count the yes of an earlier daemon. */
 	p->stopped = host_life == 0;

@@ -42,7 +42,8 @@ static void set_client(struct pair *p, enum peer_client client, struct pair_outp
 		return;
 	/* The lease beside a stock client is longer than a qarbd expects. */
 	if (beside_stock(p))
-		link_close(p, out);
+		p->lease.vote_until_ms = min_u64(p->lease.vote_until_ms,
+						 p->now_ms + p->policy.hold_ms);
 	p->peer.client = client;
 	if (client != CLIENT_UNKNOWN)
 		pair_log(out, client == CLIENT_STOCK ? LOG_PEER_STOCK : LOG_PEER_QARBD,
@@ -92,7 +93,10 @@ static bool has_lasted(const struct pair *p, uint64_t *since_ms, bool holds, uin
 static void hear_self(struct pair *p, const struct pair_heard *heard, struct pair_output *out)
 {
 	uint64_t stamp_ms = heard->hello.stamp_ms;
-	bool absent = !heard->peer_listens;
+	/* Only a recent poll shows that this node's ring is still the one that it knows. */
+	bool current = p->now_ms < p->polled_ms + p->policy.timeout_ms ||
+		       !RULE(absence_needs_a_current_ring);
+	bool absent = !heard->peer_listens && current;
 	bool polls = heard->peer_polls || !RULE(a_stock_client_polls);
 
 	if (heard->hello.goodbye)

@@ -55,6 +55,7 @@ void claim_nack(struct pair *p);
 /* The peer had no claim at some time after stamp_ms. */
 void claim_peer_had_none(struct pair *p, uint64_t stamp_ms);
 void claim_echo(struct pair *p, uint64_t sent_ms);
+uint64_t claim_silent_until_ms(const struct pair *p);
 void claim_link_ends(struct pair *p);
 bool claim_may_connect(const struct pair *p);
 

@@ -64,12 +64,21 @@ void stance_run(struct pair *p)
 	}
 }
 
+/* Then a node that has never met its peer can rank itself as a stock client would. */
+static bool only_checks_count(const struct pair *p)
+{
+	return !stance_keeps_active(p) && !p->policy.workload_auto && !p->preferred &&
+	       stance_weight(p) == 0 && p->peer.hello.weight == 0;
+}
+
 enum qnet_heuristics stance_of(const struct pair *p)
 {
 	bool fit = p->fitness.fit || !RULE(an_unfit_node_says_so);
 	bool serves = p->policy.workload && stance_weight(p) != 0;
 
-	if (beside_stock(p))
+	if (p->host_life == 0)
+		return QNET_FAIL;
+	if (beside_stock(p) || only_checks_count(p))
 		return p->fitness.score_max == 0 ? QNET_NO_HEURISTICS : fit ? QNET_PASS : QNET_FAIL;
 	/* After an outage the server does not know which node was active. */
 	if (p->held && (stance_keeps_active(p) || serves) && RULE(a_holder_defends_its_vote))

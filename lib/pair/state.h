@@ -21,7 +21,7 @@ struct pair_peer {
 	uint64_t strange_ms;
 };
 
-/* What holds for the whole of a connection. */
+/* The settings of a connection. */
 struct pair_login {
 	enum qnet_algorithm algorithm;
 	uint32_t heartbeat_ms;
@@ -36,9 +36,10 @@ enum link_phase { LINK_CLOSED = 0, LINK_OPENING, LINK_LOGIN, LINK_UP };
 struct pair_link {
 	enum link_phase phase;
 	struct pair_login login;
-	uint64_t heard_ms; /* the last news, or the start of the attempt */
-	uint64_t echo_ms;  /* when the next echo is due */
-	uint64_t ask_ms;   /* when the list of members is repeated, if it has brought no ACK */
+	uint64_t heard_ms;   /* the last news, or the start of the attempt */
+	uint64_t options_ms; /* when the heartbeat was last set */
+	uint64_t echo_ms;    /* when the next echo is due */
+	uint64_t ask_ms;     /* when the list of members is repeated, if it has brought no ACK */
 
 	struct ring_id listed; /* the ring of the last list */
 	enum qnet_heuristics stance;
@@ -125,7 +126,7 @@ struct pair {
 	struct pair_link link;
 	uint64_t connection;
 	uint64_t retry_ms;
-	struct ring_id login_ring;    /* the last ring, also if corosync has gone */
+	struct ring_id reported_ring; /* to the server: that of the view, or of a farewell */
 	uint64_t farewell_ms;	      /* until then this node knocks without a corosync */
 	bool slow_server;	      /* it has refused the short heartbeat */
 	enum arbiter_failure refusal; /* of the last login */

@@ -114,6 +114,8 @@ size_t qnetwire_encode(const struct qnet_request *request, uint8_t out[QNETWIRE_
 		break;
 	case QNET_SET_OPTION:
 		put_option(&l, OPTION_KEEP_ACTIVE, request->keep_active_partition, 1);
+		if (request->heartbeat_ms != 0)
+			put_option(&l, OPTION_HEARTBEAT, request->heartbeat_ms, 4);
 		break;
 	case QNET_NODE_LIST:
 		put_list(&l, request);

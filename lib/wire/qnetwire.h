@@ -47,6 +47,7 @@ enum qnet_vote { QNET_ACK = 1, QNET_NACK, QNET_ASK_LATER, QNET_WAIT, QNET_NO_CHA
 enum qnet_error {
 	QNET_NO_ERROR = 0,
 	QNET_ERROR_NEEDS_TLS = 3,
+	QNET_ERROR_NO_LOGIN = 11,  /* for each request that follows a refused login */
 	QNET_ERROR_HEARTBEAT = 13, /* outside the limits that the server was started with */
 	QNET_ERROR_OTHER_TIE_BREAKER = 15,
 	QNET_ERROR_OTHER_ALGORITHM = 16,
@@ -67,6 +68,7 @@ struct qnet_request {
 		struct ring_id ring;
 	} init;
 	bool keep_active_partition; /* for QNET_SET_OPTION */
+	uint32_t heartbeat_ms;	    /* the same; 0: it stays as it is */
 	struct {
 		enum qnet_list kind;
 		struct members nodes;

@@ -193,7 +193,8 @@ static void courier_take_replies(struct courier *c)
 	while (c->connection != 0 && (rc = qnetd_receive(&c->qnetd, &reply)) == RC_OK) {
 		c->unanswered_ms = 0;
 		c->diskio->read.end_ms = clock_now_ms();
-		if (reply.type == QNET_INIT_REPLY || reply.type == QNET_SERVER_ERROR)
+		if (reply.type == QNET_INIT_REPLY ||
+		    (reply.type == QNET_SERVER_ERROR && reply.error != QNET_ERROR_NO_LOGIN))
 			courier_note_login(c, &reply);
 		else if (reply.type == QNET_ECHO_REPLY)
 			courier_note_echo(c, reply.number);

@@ -138,6 +138,29 @@ static void a_silent_node_is_dropped_and_loses_its_vote_without_a_nack(void **st
 	close_both();
 }
 
+static void a_connection_can_change_its_heartbeat(void **state)
+{
+	struct qnet_request option = { .type = QNET_SET_OPTION, .heartbeat_ms = 999 };
+	struct qnet_reply reply;
+
+	(void)state;
+	new_cluster();
+	qnetd.init.init.heartbeat_ms = 1000;
+	start_alone(&one, 1, QNET_PASS);
+	client_send(&one, &option);
+	assert_true(client_receive(&one, &reply));
+	assert_int_equal(reply.error, QNET_ERROR_HEARTBEAT);
+	option.heartbeat_ms = 8000;
+	(void)client_ask(&one, option);
+	assert_int_equal(sleep(2), 0);
+	client_echo(&one);
+	option.heartbeat_ms = 1000;
+	(void)client_ask(&one, option);
+	assert_int_equal(sleep(3), 0);
+	assert_int_equal(client_open(&two, 1).error, QNET_NO_ERROR);
+	close_both();
+}
+
 /* ---- decisions ---- */
 
 static void a_vote_names_the_ring_that_the_node_has_reported(void **state)
@@ -342,6 +365,7 @@ int main(void)
 		cmocka_unit_test(the_second_node_needs_the_settings_of_the_first),
 		cmocka_unit_test(the_shortest_heartbeat_is_one_second),
 		cmocka_unit_test(a_silent_node_is_dropped_and_loses_its_vote_without_a_nack),
+		cmocka_unit_test(a_connection_can_change_its_heartbeat),
 		cmocka_unit_test(a_vote_names_the_ring_that_the_node_has_reported),
 		cmocka_unit_test(nothing_is_decided_while_a_node_reports_the_old_ring),
 		cmocka_unit_test(nothing_is_decided_while_a_node_has_sent_no_list),
