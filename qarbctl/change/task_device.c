@@ -5,6 +5,7 @@
 
 #include "model/config_key.h"
 #include "model/timing.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
@@ -196,6 +197,9 @@ static const char *why_no_vote(const struct job *job)
 		return status_reason(s->reason);
 	if (job->flags.initialise && !job->flags.back && s->grants < s->arbiter_count)
 		return "not every arbiter grants it";
+	/* qarbd casts a new vote only after a test of the ring. */
+	if (!limit_ask_quorum().device_votes)
+		return "corosync does not count it";
 	return NULL;
 }
 

@@ -75,6 +75,7 @@ static struct mock {
 	bool silent;			/* qarbd gets no answer from it, and holds the vote */
 	int leaves_after;		/* node2 is in the ring for so many more questions */
 	bool corosync_hangs;		/* from the change with the number fault_at on */
+	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */
@@ -620,6 +621,7 @@ struct quorumstate __wrap_quorumstate_ask(void)
 
 	state.quorate = true;
 	state.device_votes = mock_votes(mock_here) || (n->qdevice && !mock->qnetd_refuses);
+	state.device_votes &= !mock->vote_not_cast;
 	state.two_node = strstr(n->loaded, "two_node") != NULL;
 	state.wait_for_all |= state.two_node;
 	return state;

@@ -477,6 +477,14 @@ static void the_last_line_is_true_if_corosync_hangs(void **state)
 	demand(!said("nothing was changed"));
 }
 
+static void the_votes_stay_taken_until_corosync_counts_the_new_vote(void **state)
+{
+	(void)state;
+	begin_alone();
+	mock->vote_not_cast = true;
+	demand(replace() == COMMAND_FAILED && said("does not count") && votes_are_taken());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -503,6 +511,7 @@ int main(void)
 		cmocka_unit_test(swapped_arbiters_are_an_error_and_a_second_run_is_not),
 		cmocka_unit_test(a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login),
 		cmocka_unit_test(the_last_line_is_true_if_corosync_hangs),
+		cmocka_unit_test(the_votes_stay_taken_until_corosync_counts_the_new_vote),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

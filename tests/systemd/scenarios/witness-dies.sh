@@ -26,7 +26,7 @@ step "they keep it" throughout 5 votes node1
 watch_quorum node{1..3}
 step "the witness loses power" power_off arbiter
 step "it is replaced at once, and the plan says when the vote runs out" \
-	takes_less 60 answers 0 'the vote runs out in' node1 arbiter replace --yes --others-are-off $old $new
+	takes_less 90 answers 0 'the vote runs out in' node1 arbiter replace --yes --others-are-off $old $new
 no_loss node{1..3}
 step "they use the new witness" within 15 each node{1..3} -- uses arbiter2.example.org
 step "a second run has nothing to do" answers 0 'Nothing to do' node1 arbiter replace --yes --others-are-off $old $new
@@ -41,7 +41,7 @@ step "corosync-qnetd runs" on arbiter systemctl start corosync-qnetd
 watch_quorum node{1..4}
 step "the new witness loses power" power_off arbiter2
 step "remove is quick, and names the witness that it could not empty" \
-	takes_less 60 answers 0 "$new/lab could not be emptied" node1 remove --yes
+	takes_less 90 answers 0 "$new/lab could not be emptied" node1 remove --yes
 step "no unit has failed" all not_failed
 step "corosync-qdevice votes" all qnetd_votes
 step "the witness boots" power_on arbiter2
