@@ -133,6 +133,13 @@ class Admin:
     def follow(self, health: Health) -> None:
         self.note(f"health on node{self.desk} says: {health.problem}; do: {health.advice}")
         desk, self.refusal = self.desk, ""
+        stock = [n for n in self.story.nodes if not self.c.has_qarbd(n) and self.c.runs(n, "corosync")]
+
+        def has_changed() -> bool:
+            """A node without qarb may be fenced just after it was found running. The same advice is then new."""
+            fenced = any(not self.c.runs(n, "corosync") for n in stock)
+            return gist(self.ask()) != gist(health) or self.desk != desk or fenced
+
         if self.act(health):
             self.steps.append(health.advice)
         elif self.desk == desk and self.idle == health.advice:
@@ -141,7 +148,7 @@ class Admin:
             self.idle = health.advice
         if self.refusal:
             raise DeadEnd(f"refused: health advises \"{health.advice}\", and the command says: {self.refusal}")
-        if not wait(PATIENCE_SECONDS, lambda: gist(self.ask()) != gist(health) or self.desk != desk, 1):
+        if not wait(PATIENCE_SECONDS, has_changed, 1):
             raise DeadEnd(f"no-effect: \"{health.advice}\" does not cure \"{health.problem}\"")
 
     def act(self, health: Health) -> bool:
@@ -259,12 +266,18 @@ class Admin:
         # A node that is cut off from everything looks dead. Whoever has just started it reads on there, and so does
         # whoever finds it running.
         if not nodes:
-            self.desk = named[0]
-            return False
+            return self.read_on(named[0], health)
         self.world.start(*nodes)
         if not self.changes_within(START_SECONDS, health):
-            self.desk = nodes[0]
+            self.read_on(nodes[0], health)
         return True
+
+    def read_on(self, node: int, health: Health) -> bool:
+        """A node without qarb has no `health`, so only the rest of the advice leads on."""
+        if not self.c.has_qarbd(node):
+            return "network" in health.advice and self.repair(*CUTS)
+        self.desk = node
+        return False
 
     def boot_and_type(self, health: Health) -> bool:
         node = self.named_nodes(health.advice)[0]

@@ -17,6 +17,7 @@ DATA = "/var/lib/postgresql/data"
 WITNESS_STATE = "/var/lib/qarb-witness"
 ROUTER = "10.77.0.250"
 PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
+DROPIN = "corosync-qdevice.service.d/qarbd.conf"
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
 POSTGRES_SETTINGS = """
 listen_addresses = '*'
@@ -185,6 +186,9 @@ def prepare_machines(c: Cluster) -> None:
     links.update({"qarb-witness": c.programs / "witness/qarb-witness", "systemctl": HERE / "systemctl"})
     for name, target in links.items():
         (sbin / name).symlink_to(target)
+    (c.dir / "share/qarb").mkdir(parents=True)
+    dropin = (TOP / "systemd/standin" / DROPIN).read_text()
+    (c.dir / "share/qarb/corosync-qdevice.conf").write_text(dropin.replace("@sbindir@", "/usr/local/sbin"))
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
     if c.story.router:
@@ -226,11 +230,12 @@ def run_setup(c: Cluster) -> str:
 def replace_qdevice(c: Cluster) -> None:
     """qarbd takes the place of corosync-qdevice in a cluster that serves."""
     story = c.story
-    if not story.by_hand:
+    if not story.by_package:
         c.must(story.desk, "qarbctl", "setup", "--yes")
-    for node in filter(c.has_qarbd, story.nodes if story.by_hand else []):
-        c.must(node, "systemctl", "disable", "--now", "corosync-qdevice")
-        c.must(node, "systemctl", "enable", "--now", "qarbd")
+    for node in filter(c.has_qarbd, story.nodes if story.by_package else []):
+        c.must(node, "install", "-D", "-m", "644", "/usr/local/share/qarb/corosync-qdevice.conf",
+               f"/etc/systemd/system/{DROPIN}")
+        c.must(node, "qarbctl", "standin", "update")
     if story.workload:
         c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", "gateway=auto")
 

@@ -62,7 +62,7 @@ WITH_A_NODE_DOWN = ("replace-off", "alone", "alone-undo")
 NEW_WITNESSES = {"replace": 1, "replace-off": 1, "add": 2, "add-remove": 2}
 CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
-RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_hand", "stock", "workload")
+RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload")
 SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
 FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
 
@@ -101,7 +101,7 @@ class Story:
     beyond_repair: bool = False  # what has failed cannot be repaired until the last resort has been tried
     # The rest is for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
     lms: bool = False  # its corosync.conf has this algorithm
-    by_hand: bool = False  # qarbd takes over node by node, without `qarbctl setup`
+    by_package: bool = False  # the package qarb-qdevice lets qarbd take over, not `qarbctl setup`
     stock: int = 0  # the node that keeps corosync-qdevice
     workload: bool = False  # the node that serves is to win a split
 
@@ -202,7 +202,7 @@ class Story:
                     (self.sbd, "The nodes have no fence device, but sbd without a disk"),
                     (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried"),
                     (self.lms, "The algorithm is lms"),
-                    (self.by_hand, "qarbd replaces corosync-qdevice node by node"),
+                    (self.by_package, "The package qarb-qdevice is installed node by node"),
                     (self.stock, f"node{self.stock} keeps corosync-qdevice"),
                     (self.workload, "The administrator has set workload=auto and gateway=auto")]
         lines += [text for present, text in optional if present]
@@ -277,8 +277,8 @@ def choose_qnetd(dice: Dice, story: Story) -> Story:
     """The other profiles need slots, or change the file. `qarbctl set` needs qarbd on both nodes."""
     if (story.count, story.arbiters, story.profile) != (2, ["witness"], "default") or not dice.chance(80):
         return story
-    way = dice.weighted({"setup": 2, "by hand": 1, "mixed": 1})
-    return replace(story, arbiters=["qnetd"], lms=dice.chance(25), by_hand=way != "setup",
+    way = dice.weighted({"setup": 2, "package": 1, "mixed": 1})
+    return replace(story, arbiters=["qnetd"], lms=dice.chance(25), by_package=way != "setup",
                    stock=dice.one(story.nodes) if way == "mixed" else 0, workload=way == "setup" and dice.chance(60))
 
 
@@ -435,7 +435,7 @@ def generate(seed: int) -> Story:
         return replace(story, sbd=True)
     if story.qnetd:
         # `remove` would take back what was set, and the other commands are about slots.
-        again = not story.by_hand and not story.workload and Dice(f"commands {seed}").chance(50)
+        again = not story.by_package and not story.workload and Dice(f"commands {seed}").chance(50)
         return put_first(story, Event("setup-again"), 12) if again else story
     # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
     may_go_alone = not story.setting and not story.standby
