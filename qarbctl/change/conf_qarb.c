@@ -37,6 +37,9 @@ void conf_fit_votes(struct conf *f, enum algorithm algorithm)
 	config_totem(&f->items, &c, &ignored);
 	total = config_total_votes(&c);
 	conf_remove(f, "quorum.expected_votes");
+	/* pcs and crm derive the votes from this key. */
+	if (config_model_is_net(&f->items) && conf_has_slots(f))
+		conf_set(f, DEVICE "net.algorithm", config_key_word(KEY_algorithm, algorithm));
 	if (algorithm == ALGORITHM_FFSPLIT)
 		conf_set(f, DEVICE "votes", "1");
 	else if (total != c.nodes.count)

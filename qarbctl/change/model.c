@@ -40,13 +40,18 @@ static bool model_pcs_knows(const char *host)
 	return hosts != NULL && strstr(hosts, status_text("\"%s\":", host)) != NULL;
 }
 
-/* A corosync-qdevice that got a qnetd's vote under the same name could give quorum to the other
- * side of a split. It ends at once if it does not know the algorithm. */
 static void model_set_net(struct conf *f, const char *host)
 {
+	const char *algorithm = config_find(&f->items, QARB "algorithm");
+	bool halves = algorithm != NULL && strcmp(algorithm, "ffsplit") == 0;
+
 	conf_set(f, DEVICE "model", "net");
 	conf_set(f, DEVICE "net.host", host);
-	conf_set(f, DEVICE "net.algorithm", "qarb");
+	/* pcs and crm derive the votes of the device from this key. */
+	conf_set(f, DEVICE "net.algorithm", halves ? "ffsplit" : "lms");
+	/* A corosync-qdevice that got a qnetd's vote under the same name could give quorum to the
+	 * other side of a split. With this value it ends at once. */
+	conf_set(f, DEVICE "net.tie_breaker", "qarb");
 }
 
 void model_choose(struct conf *f, const struct config_items *old)

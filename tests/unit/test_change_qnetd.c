@@ -213,7 +213,8 @@ static void the_model_suits_the_tool(void **state)
 			demand(loaded("model: qarb") && !loaded("net {"));
 		else
 			demand(loaded("model: net") && loaded(cases[i].host) &&
-			       loaded("algorithm: qarb") && mock_text(1, UNIT_WHOLE) != NULL);
+			       loaded("tie_breaker: qarb") && loaded("\n   algorithm: lms") && mock_text(1, UNIT_WHOLE) != NULL);
+		demand(run(set, "--yes", "algorithm=ffsplit") == 0 && !loaded("lms"));
 		demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE || cases[i].host == NULL);
 		demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, cases[i].file));
 	}

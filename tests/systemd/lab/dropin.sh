@@ -69,12 +69,19 @@ leaves_and_returns() {
 	undisturbed
 }
 
+# With a lock and a socket of its own, as on a node without qarbd. It registers before it reads its keys, and stays registered.
+refuses_file() {
+	on node2 timeout 20 corosync-qdevice -f -S lock_file=/tmp/other.pid,local_socket_file=/tmp/other.sock 2>&1 |
+		grep 'tie_breaker must be'
+}
+
 # move_to_witness: on the third machine.
 move_to_witness() {
 	step "the witness gets its command" add_witness arbiter
 	step "setup moves to the witness" change setup witness:$third
 	step "both nodes use it" within 15 both uses "witness:$third"
 	step "the device keeps its name" both qarbd_votes
+	step "corosync-qdevice refuses this file" refuses_file
 	step "corosync-qnetd stops" on arbiter systemctl disable --now corosync-qnetd
 	steady
 }
