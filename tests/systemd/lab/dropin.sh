@@ -20,11 +20,11 @@ make_pcs_pair() {
 	step "a new record of quorum begins" both forget_quorum
 }
 
-# What must stay byte for byte, and the processes that must not restart.
+# What must stay byte for byte, and the processes that must not restart. pcsd keeps a numbered copy of each file that it gets.
 untouched() {
 	local node
 	for node in node1 node2; do
-		on $node sh -c "find /etc/corosync -type f -exec sha256sum {} + | sort && pidof corosync pacemakerd" || return 1
+		on $node sh -c "find /etc/corosync -type f ! -name 'corosync.conf.[0-9]*' -exec sha256sum {} + | sort && pidof corosync pacemakerd" || return 1
 	done
 	on arbiter sh -c 'find /etc -type f -exec sha256sum {} + | sort && pidof corosync-qnetd'
 }
