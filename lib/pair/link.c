@@ -4,8 +4,7 @@
 #include "pair/rules.h"
 
 enum {
-	HEARTBEAT_MIN_MS = 1000, /* the server's limits, unless it was started with others */
-	HEARTBEAT_MAX_MS = 120000,
+	HEARTBEAT_MAX_MS = 120000, /* the server's limit, unless it was started with another */
 	STOCK_HEARTBEAT_MS = 8000, /* the default of corosync-qdevice */
 	/* TCP repeats a lost SYN ever more slowly, so a holder starts again sooner. */
 	HOLDER_CONNECT_MS = 3000,
@@ -43,12 +42,12 @@ static struct pair_login wanted_login(const struct pair *p)
 {
 	bool lms = beside_stock(p) && p->policy.algorithm == ALGORITHM_LMS &&
 		   RULE(a_stock_client_gets_its_algorithm);
-	uint32_t least_ms = p->peer.client == CLIENT_QARBD && !p->slow_server ? HEARTBEAT_MIN_MS
+	uint32_t least_ms = p->peer.client == CLIENT_QARBD && !p->slow_server ? 0
 									      : STOCK_HEARTBEAT_MS;
 
 	return (struct pair_login){
 		.algorithm = lms ? QNET_LMS : QNET_FFSPLIT,
-		.heartbeat_ms = min_u32(max_u32(p->policy.hold_ms * 2 / 3, least_ms),
+		.heartbeat_ms = min_u32(max_u32(timing_qnetd_heartbeat_ms(&p->policy), least_ms),
 					HEARTBEAT_MAX_MS),
 		.tie_breaker = p->policy.tie_breaker,
 		.tie_node_id = p->policy.tie_node_id,
@@ -230,8 +229,10 @@ static bool ring_is_known(const struct pair *p)
 /* If the voter or corosync hangs, this node's list is out of date, and blocks the peer. */
 static bool voter_works(struct pair *p)
 {
-	return p->publication.answer == ANSWER_SILENT ||
-	       !is_due(p, p->polled_ms + p->policy.timeout_ms + p->policy.poll_ms) ||
+	uint32_t limit_ms = max_u32(p->policy.timeout_ms + p->policy.poll_ms,
+				    QNETD_HEARTBEAT_MIN_MS);
+
+	return p->publication.answer == ANSWER_SILENT || !is_due(p, p->polled_ms + limit_ms) ||
 	       !RULE(a_node_without_polls_leaves);
 }
 

@@ -52,20 +52,10 @@ static void recall(struct pair *p, struct pair_output *out)
 	p->recalled.host_life = 0;
 }
 
-/* Totem numbers its rings in steps of 4. After a larger step there may have been a ring with the
- * peer, in which it found this node without a qarbd. */
-static bool may_have_met(const struct pair *p, const struct view *next)
-{
-	return is_alone(p) && next->ring.seq > p->view.ring.seq + 4 && p->link.acked_ms == 0 &&
-	       RULE(a_missed_ring_ends_a_claim);
-}
-
 static void take_view(struct pair *p, const struct view *view, struct pair_output *out)
 {
 	bool was_together = is_together(p);
 
-	if (may_have_met(p, view))
-		claim_drop(p);
 	p->view = *view;
 	p->view.incarnation = p->incarnation;
 	p->reported_ring = view->ring;
