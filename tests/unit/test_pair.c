@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* lib/pair with what the models of tests/pairsim never do, and its status. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "model/timing.h"
+#include "pair/pair.h"
+#include "wire/ipcwire.h"
+
+static struct pair pair;
+static struct pair_output out;
+static uint64_t now_ms;
+static struct qnet_request last[QNET_VOTE_SEEN + 1]; /* by type */
+static uint32_t sent[QNET_VOTE_SEEN + 1];
+
+static void note_orders(void)
+{
+	for (uint32_t i = 0; i < out.order_count; i++) {
+		if (out.order[i].type == QNET_SEND) {
+			last[out.order[i].request.type] = out.order[i].request;
+			sent[out.order[i].request.type]++;
+		}
+	}
+}
+
+static void tell(struct event e)
+{
+	e.now_ms = now_ms;
+	pair_event(&pair, &e, &out);
+	note_orders();
+}
+
+static void news(enum qnet_news_type type, struct qnet_reply reply)
+{
+	pair_news(&pair, &(struct qnet_news){ type, pair.connection, reply }, now_ms, &out);
+	note_orders();
+}
+
+static void polled(bool turning_on)
+{
+	tell((struct event){ .type = EVENT_POLL_DONE,
+			     .u.poll = { .generation = pair.publication.generation,
+					 .answer = pair.publication.answer,
+					 .ok = true,
+					 .turning_on = turning_on,
+					 .start_ms = now_ms,
+					 .end_ms = now_ms } });
+}
+
+static void enter(uint64_t seq, struct members members)
+{
+	tell((struct event){
+		.type = EVENT_VIEW,
+		.u.view = { .ring = { .seq = seq, .node_id = 1 }, .members = members } });
+}
+
+static void log_in(uint32_t error, bool new_enough)
+{
+	polled(false);
+	assert_int_equal(pair.link.phase, LINK_OPENING);
+	news(QNET_OPENED, (struct qnet_reply){ 0 });
+	news(QNET_RECEIVED, (struct qnet_reply){ .type = QNET_INIT_REPLY,
+						 .error = error,
+						 .knows_keep_active_partition = new_enough });
+}
+
+static void vote(enum qnet_vote what)
+{
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_VOTE, .ring = pair.view.ring, .vote = what });
+}
+
+static void echo(void)
+{
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_ECHO_REPLY, .number = (uint32_t)now_ms });
+}
+
+static void hear_peer(uint32_t weight)
+{
+	struct pair_hello hello = { .node_id = 2,
+				    .incarnation = 22,
+				    .ring = pair.view.ring,
+				    .heard_incarnation = 11,
+				    .heard_stamp_ms = ++now_ms,
+				    .weight = weight,
+				    .fit = true };
+
+	pair_hear(&pair, &(struct pair_heard){ .hello = hello }, now_ms, &out);
+	note_orders();
+}
+
+static void configure(uint32_t sync_timeout_ms)
+{
+	struct policy p = { .qnetd = true,
+			    .arbiter_count = 1,
+			    .workload = true,
+			    .token_ms = 3000,
+			    .consensus_ms = 3600 };
+
+	timing_derive(&p);
+	p.sync_timeout_ms = sync_timeout_ms;
+	tell((struct event){ .type = EVENT_CONFIG, .u.policy = p });
+}
+
+/* Node 1 has just started, in a ring with node 2. The clock is about to pass 32 bits. */
+static int start(void **state)
+{
+	(void)state;
+	now_ms = UINT32_MAX - 1;
+	memset(sent, 0, sizeof(sent));
+	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_memory){ 0 });
+	configure(2250);
+	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 } } });
+	tell((struct event){ .type = EVENT_COROSYNC, .u.host_life = 7 });
+	enter(4, (struct members){ 2, { 1, 2 } });
+	tell((struct event){ .type = EVENT_PUBLICATION });
+	return 0;
+}
+
+static void vote_together(uint32_t peer_weight)
+{
+	log_in(QNET_NO_ERROR, true);
+	vote(QNET_ACK);
+	hear_peer(peer_weight);
+	now_ms++;
+	echo();
+	assert_int_equal(pair.publication.answer, ANSWER_YES);
+}
+
+/* The status as qarbctl gets it. */
+static const struct arb_status *status(void)
+{
+	static struct ipc_response made, got;
+	static uint8_t bytes[1 << 16];
+	size_t size;
+
+	made.type = IPC_STATUS;
+	pair_report(&pair, now_ms, &made.status.arb);
+	size = ipcwire_encode_response(&made, bytes, sizeof(bytes));
+	assert_int_equal(ipcwire_decode_response(bytes, size, &got), RC_OK);
+	return &got.status.arb;
+}
+
+static void an_old_server_is_refused_and_gets_no_second_ring(void **state)
+{
+	(void)state;
+	log_in(QNET_NO_ERROR, false);
+	assert_int_equal(pair.link.phase, LINK_CLOSED);
+	assert_int_equal(status()->disk[0].failure, FAILURE_OLD_SERVER);
+	now_ms += 2000;
+	log_in(QNET_NO_ERROR, false);
+	assert_int_equal(last[QNET_NODE_LIST].list.kind, QNET_FIRST_CONFIG);
+	now_ms += 2000;
+	vote_together(0);
+	assert_int_equal(status()->disk[0].failure, FAILURE_NONE);
+}
+
+static void a_server_with_a_higher_minimum_gets_the_stock_heartbeat(void **state)
+{
+	(void)state;
+	vote_together(0);
+	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 1000);
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_SERVER_ERROR, .error = QNET_ERROR_HEARTBEAT });
+	now_ms += 2000;
+	vote_together(0);
+	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 8000);
+}
+
+static void a_ring_with_a_third_node_gets_no_vote(void **state)
+{
+	(void)state;
+	vote_together(0);
+	enter(8, (struct members){ 2, { 1, 3 } });
+	polled(false);
+	assert_int_equal(pair.publication.answer, ANSWER_NO);
+	assert_int_equal(pair.link.phase, LINK_CLOSED);
+}
+
+static void a_no_proves_nothing_while_a_yes_may_be_queued(void **state)
+{
+	(void)state;
+	vote_together(0);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_NACK);
+	polled(true);
+	assert_int_equal(sent[QNET_VOTE_SEEN], 1);
+	polled(false);
+	assert_int_equal(sent[QNET_VOTE_SEEN], 2);
+}
+
+static void a_shorter_time_is_announced_after_the_next_poll(void **state)
+{
+	(void)state;
+	configure(30000);
+	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 30000);
+	configure(2250);
+	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 30000);
+	now_ms++;
+	polled(false);
+	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 2250);
+}
+
+static void the_status_shows_the_wait(void **state)
+{
+	(void)state;
+	vote_together(0);
+	assert_int_equal(status()->peer_client, CLIENT_QARBD);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_ACK);
+	assert_int_equal(status()->disk[0].waiting, WAIT_HOLDERS);
+	assert_in_range(status()->disk[0].waiting_until_ms - now_ms, 4800, 4900);
+}
+
+/* Its hellos have ended, but it is alive. */
+static void the_winner_of_a_split_is_not_shown_as_gone(void **state)
+{
+	(void)state;
+	vote_together(5);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_NACK);
+	now_ms += 60000;
+	echo();
+	assert_int_equal(status()->reason, REASON_NOT_GRANTED);
+	assert_int_equal(status()->disk[0].decision.step, RANK_WORKLOAD);
+	assert_false(arb_status_gone(status(), 2));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(an_old_server_is_refused_and_gets_no_second_ring, start),
+		cmocka_unit_test_setup(a_server_with_a_higher_minimum_gets_the_stock_heartbeat,
+				       start),
+		cmocka_unit_test_setup(a_ring_with_a_third_node_gets_no_vote, start),
+		cmocka_unit_test_setup(a_no_proves_nothing_while_a_yes_may_be_queued, start),
+		cmocka_unit_test_setup(a_shorter_time_is_announced_after_the_next_poll, start),
+		cmocka_unit_test_setup(the_status_shows_the_wait, start),
+		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
