@@ -19,12 +19,12 @@ lint-changed:
 # clang-tidy also reports clang's warnings. The core and the decoders also go through gcc's analyzer.
 C_SOURCES := $(sort $(foreach l,$(LIBRARIES),$(SOURCES.$l) $(wildcard $(DIR.$l:%=%/main.c))) \
 	$(wildcard doc/schema/*.c tests/*/*.c tests/*/*/*.c))
-lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/% tests/hooks/%,$<),-mutants),$<) -Werror
+lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/% tests/pairsim/% tests/hooks/%,$<),-mutants),$<) -Werror
 lint-tidied: $(C_SOURCES:%=$(BUILD)/tidy/%.ok)
 $(BUILD)/tidy/tests/unit/%: PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(PKGS.fence-bridge)
 $(BUILD)/tidy/%.ok: % .clang-tidy tests/.clang-tidy | $(BUILD)/include/qarb-commit.h
 	$(call show,TIDY) $(CC) $(lint-flags) -MM -MP -MF $(@:.ok=.d) -MT $@ $<
-	@$(if $(filter lib/core/% lib/wire/%,$<),$(CC) $(lint-flags) -fanalyzer -S -o /dev/null $<)
+	@$(if $(filter lib/core/% lib/pair/% lib/wire/%,$<),$(CC) $(lint-flags) -fanalyzer -S -o /dev/null $<)
 	@clang-tidy --quiet $< -- $(filter-out -f%,$(lint-flags)) >$(tmp) 2>&1 || { cat $(tmp); false; } $(finish)
 
 # Compile Pacemaker's parts against the headers of other versions of Pacemaker.

@@ -41,6 +41,8 @@ $(BUILD)/%/obj/witness/write_check.o $(BUILD)/%/obj/witness/rest.o: PKGS.witness
 SIM_SOURCES := $(wildcard tests/sim/*/*.c) witness/write_check.c witness/rest.c
 SIM := $(BUILD)/$(FLAVOR)-mutants/sim
 $(foreach v,$(FLAVORS) $(SIM_VARIANTS),$(call link,$v,sim,$(SIM_SOURCES),$(PURE)))
+PAIRSIM := $(BUILD)/$(FLAVOR)-mutants/pairsim
+$(foreach v,$(FLAVORS),$(call link,$v,pairsim,$(wildcard tests/pairsim/*.c) tests/sim/world/random.c,$(PURE)))
 
 # Fuzzers. FUZZ_EXTRA.NAME lists the sources that a fuzzer needs from outside lib/.
 FUZZERS := $(basename $(notdir $(wildcard tests/fuzz/fuzz_*.c)))
@@ -63,7 +65,7 @@ $(BUILD)/release/cts/%.so: tests/cts/lab/%.c
 QUICK_TESTS := $(PURE_TESTS:%=$(BUILD)/$(FLAVOR)-mutants/unit/%)
 quick-build: $(QUICK_TESTS) $(SIM)
 unit-build: witness schemas $(call unit-tests,asan)
-sim-build: $(SIM)
+sim-build: $(SIM) $(PAIRSIM)
 sim-long-build: $(BUILD)/fast/sim $(BUILD)/fast8/sim
 fuzz-build: $(FUZZERS:%=$(BUILD)/fuzz/%)
 demo-build: $(BUILT_AGENTS) $(addprefix $(BUILD)/release/,$(PROGRAMS) $(LAB_PROGRAMS:%=cts/%))
@@ -98,11 +100,11 @@ quick-sim: $(SIM)
 
 check: host-free
 	$(call cluster-deps,pacemaker headers witness check outcomes)
-	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-unit/check-sim \
+	@$(run-check) check-build $(if $(PACEMAKER_HEADERS),check-headers) check-pairsim,check-unit/check-sim \
 		check-crm,check-vqsim,check-deps,check-qarb-cts,check-judges,check-admin/check-fuzz check-cts-short check-outcomes-short
 check-long: host-free deps
 	@LONG=1 $(run-check) check-build lint $(if $(PACEMAKER_HEADERS),check-headers) test $(addprefix check-,deps unit \
-		crm qarb-cts judges admin templates two-faults outcomes model sim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
+		crm qarb-cts judges admin templates two-faults outcomes model sim pairsim sim-long sim-witness vqsim msan fuzz distros container firewalld systemd machines cts-lab \
 		cts-short cts cts cts pairs)
 
 # For package builds: needs no root, installs nothing, and uses no network except loopback.
@@ -113,6 +115,8 @@ check-unit: unit-build
 	@UNIT_JOBS=$${UNIT_JOBS:-$$((3 * $(JOBS)))} tests/run-unit $(call unit-tests,asan)
 check-sim: $(SIM)
 	@tests/sim/check $(long) --jobs $(JOBS) $<
+check-pairsim: $(PAIRSIM)
+	@$< --rules --runs $(if $(LONG),50000,1000)
 check-sim-long: sim-long-build
 	@tests/sim/long $(BUILD)/fast/sim $(BUILD)/fast8/sim
 check-sim-witness: sim-long-build
@@ -199,5 +203,5 @@ bench-sim: $(BUILD)/fast/sim
 
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
-	unit sim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
+	unit sim pairsim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
 	qarb-cts cts-lab two-faults outcomes outcomes-short judges admin)

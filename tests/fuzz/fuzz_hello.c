@@ -15,10 +15,11 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-enum { AT_MAGIC = 0, AT_VERSION = 4, AT_NODE = 12, HELLO_SIZE_MAX = 4096 };
+enum { AT_MAGIC = 0, AT_VERSION = 4, AT_PAIR_NODE = 4, AT_NODE = 12, HELLO_SIZE_MAX = 4096 };
 
 static cpg_deliver_fn_t deliver;
 static struct hello_record taken;
+static struct pair_hello pair_taken;
 static bool was_taken;
 static uint8_t sent[HELLO_SIZE_MAX];
 static size_t sent_size;
@@ -88,6 +89,13 @@ static void take(const struct hello_record *r, void *user)
 	was_taken = true;
 }
 
+static void take_pair(const struct pair_heard *heard, void *user)
+{
+	(void)user;
+	pair_taken = heard->hello;
+	was_taken = true;
+}
+
 /* returns: whether a message of this sender was taken. */
 static bool delivered(uint8_t *message, size_t size, uint32_t sender)
 {
@@ -98,12 +106,22 @@ static bool delivered(uint8_t *message, size_t size, uint32_t sender)
 
 static void check(uint8_t *message, size_t size)
 {
-	uint32_t sender = size < AT_NODE + 4 ? 0 : bytes_load_u32(message + AT_NODE);
+	bool of_pair = size >= 4 && memcmp(message, "QARP", 4) == 0;
+	uint32_t sender = size < AT_NODE + 4
+				  ? 0
+				  : bytes_load_u32(message + (of_pair ? AT_PAIR_NODE : AT_NODE));
 
 	if (delivered(message, size, sender + 1))
 		abort();
 	if (!delivered(message, size, sender))
 		return;
+	/* A later release may append fields to the hello of a pair. */
+	if (of_pair) {
+		if (pair_taken.node_id != sender || hellocpg_send_pair(&pair_taken) != RC_OK ||
+		    sent_size > size || memcmp(sent, message, sent_size) != 0)
+			abort();
+		return;
+	}
 	if (taken.hello.node_id != sender || taken.arbiter_index >= ARBITERS_MAX ||
 	    hellocpg_send(&taken) != RC_OK || sent_size != size || memcmp(sent, message, size) != 0)
 		abort();
@@ -115,6 +133,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	if (deliver == NULL && hellocpg_connect(take, NULL) != RC_OK)
 		abort();
+	hellocpg_take_pair(take_pair);
 	if (size > HELLO_SIZE_MAX)
 		size = HELLO_SIZE_MAX;
 	/* Allocate the exact size, so that a read past the end is detected. */
@@ -124,6 +143,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(message, data, size);
 	check(message, size);
 	if (size >= AT_NODE) {
+		memcpy(message + AT_MAGIC, "QARP", 4);
+		check(message, size);
 		memcpy(message + AT_MAGIC, "QARH", 4);
 		bytes_store_u32(message + AT_VERSION, 1);
 		check(message, size);

@@ -1,0 +1,361 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pairsim: the processes of qarbd, around the real lib/pair, feed and rules of the voter. */
+#include <string.h>
+
+#include "model/timing.h"
+#include "tests/pairsim/world.h"
+
+enum { BOOTED_MS = 100000 };
+
+static const struct nodelist nodes = { 2, { 1, 2 }, { 1, 1 } };
+
+static uint64_t clock_ms(const struct world *w, uint32_t i)
+{
+	return BOOTED_MS + w->now_ms * (uint64_t)(1000 + w->node[i].drift) / 1000;
+}
+
+/* returns: the time of the world at which the node's clock has reached at_ms. */
+static uint64_t world_ms(const struct world *w, uint32_t i, uint64_t at_ms)
+{
+	uint64_t rate = (uint64_t)(1000 + w->node[i].drift);
+
+	return at_ms == NEVER ? NEVER
+			      : ((max_u64(at_ms, BOOTED_MS) - BOOTED_MS) * 1000 + rate - 1) / rate;
+}
+
+static struct policy policy_of(const struct plan *plan, bool beside_stock)
+{
+	struct policy p = {
+		.qnetd = true,
+		.arbiter_count = 1,
+		.algorithm = plan->lms ? ALGORITHM_LMS : ALGORITHM_FFSPLIT,
+		.tie_breaker = plan->tie_breaker,
+		.tie_node_id = 2,
+		.keep_active = !plan->forgets_active,
+		.workload = true,
+		.outage_ms = OUTAGE_MS_DEFAULT,
+		.token_ms = plan->token_ms != 0 ? plan->token_ms : 3000,
+	};
+
+	p.consensus_ms = p.token_ms * 6 / 5;
+	timing_derive(&p);
+	if (beside_stock)
+		p.sync_timeout_ms = STOCK_SYNC_MS;
+	return p;
+}
+
+/* ---- the decider and the worker ---- */
+
+static void send_order(struct world *w, uint32_t i, const struct qnet_order *o)
+{
+	struct node *n = &w->node[i];
+	const struct qnet_request *r = &o->request;
+
+	if (o->type == QNET_OPEN) {
+		n->daemon.number = o->connection;
+		net_open(w, i);
+	} else if (o->connection == n->daemon.number && o->type == QNET_CLOSE) {
+		world_say(w, i, "closes its connection");
+		net_close(w, i);
+	} else if (o->connection == n->daemon.number && n->connection != NULL) {
+		net_send(w, n->connection, &n->connection->up,
+			 (struct packet){
+				 .type = r->type,
+				 .number = r->number,
+				 .login = { .algorithm = r->init.algorithm,
+					    .heartbeat_ms = r->type == QNET_INIT
+								    ? r->init.heartbeat_ms
+								    : r->heartbeat_ms,
+					    .tie_breaker = r->init.tie_breaker,
+					    .keep_active = r->keep_active_partition },
+				 .list = r->list.kind,
+				 .ring = r->type == QNET_INIT ? r->init.ring : r->list.ring,
+				 .together = r->list.nodes.count == 2,
+				 .heuristics = r->list.heuristics,
+			 });
+	}
+}
+
+static void apply(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+
+	if (d->out.publishes) {
+		if (d->publication.generation != d->pair.publication.generation)
+			d->voter_ms = min_u64(d->voter_ms, w->now_ms + rng_below(&w->rng, 12));
+		d->publication = d->pair.publication;
+	}
+	for (uint32_t k = 0; k < d->out.order_count; k++)
+		send_order(w, i, &d->out.order[k]);
+	if (d->out.greets) {
+		d->hello = d->out.hello;
+		d->has_hello = true;
+	}
+	for (uint32_t k = 0; k < d->out.log_count; k++) {
+		const struct log_event *e = &d->out.log[k];
+
+		world_say(w, i, "logs %s %u %u", log_event_types[e->id].word, (unsigned)e->a,
+			  (unsigned)e->b);
+		if (e->id == LOG_PEER_STOCK && !w->plan->stock[0] && !w->plan->stock[1] &&
+		    !w->node[1 - i].is_stock)
+			world_blame(w, "a qarbd was taken for a stock client");
+	}
+	d->decider_ms = world_ms(w, i, pair_deadline_ms(&d->pair));
+}
+
+void daemon_tell(struct world *w, uint32_t i, struct event *e)
+{
+	struct daemon *d = &w->node[i].daemon;
+
+	e->now_ms = clock_ms(w, i);
+	pair_event(&d->pair, e, &d->out);
+	apply(w, i);
+}
+
+void daemon_tell_fenced(struct world *w, uint32_t i)
+{
+	daemon_tell(w, i,
+		    &(struct event){ .type = EVENT_FENCED,
+				     .u.fencing = { .node_id = 2 - i,
+						    .result = FENCING_DONE,
+						    .at_ms = clock_ms(w, i) } });
+}
+
+struct emitter {
+	struct world *w;
+	uint32_t i;
+};
+
+static void emit(void *user, struct event *e)
+{
+	const struct emitter *to = user;
+
+	daemon_tell(to->w, to->i, e);
+}
+
+static void tell_news(struct world *w, uint32_t i, enum qnet_news_type type,
+		      struct qnet_reply reply)
+{
+	struct daemon *d = &w->node[i].daemon;
+	struct qnet_news news = { .type = type, .connection = d->number, .reply = reply };
+
+	if (type == QNET_CLOSED)
+		net_close(w, i);
+	pair_news(&d->pair, &news, clock_ms(w, i), &d->out);
+	apply(w, i);
+}
+
+static void feed_node(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+	enum peer_client client = d->pair.peer.client;
+
+	if (client != CLIENT_UNKNOWN &&
+	    (client == CLIENT_STOCK) != (d->policy.sync_timeout_ms == STOCK_SYNC_MS)) {
+		d->policy = policy_of(w->plan, client == CLIENT_STOCK);
+		n->corosync.sync_timeout_ms = d->policy.sync_timeout_ms;
+		feed_config(&d->feed, &d->policy, &nodes, false, 0);
+	}
+	if (w->plan->checks && (d->pair.fitness.score_max == 0 || d->pair.fitness.fit != n->fit))
+		feed_fitness(&d->feed, &(struct fitness){ .known = true,
+							  .fit = n->fit,
+							  .score = n->fit,
+							  .score_max = 1 });
+	feed_weight(&d->feed, n->weight);
+	if (d->leaves)
+		feed_leave(&d->feed);
+}
+
+static void run_decider(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+	struct emitter to = { w, i };
+	struct packet p;
+
+	d->feed.user = &to;
+	if (d->reported)
+		feed_corosync(&d->feed, &d->report);
+	d->reported = false;
+	for (uint32_t k = 0; k < d->poll_count; k++)
+		daemon_tell(w, i, &(struct event){ .type = EVENT_POLL_DONE, .u.poll = d->poll[k] });
+	d->poll_count = 0;
+	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++) {
+		d->heard[k].peer_polls = d->report.peer_polls;
+		pair_hear(&d->pair, &d->heard[k], clock_ms(w, i), &d->out);
+		apply(w, i);
+	}
+	if (w->now_ms >= d->service_stall_ms)
+		d->heard_count = 0;
+	if (net_opened(w, i))
+		tell_news(w, i, n->connection != NULL ? QNET_OPENED : QNET_CLOSED,
+			  (struct qnet_reply){ 0 });
+	while (n->connection != NULL && net_receive(w, n->connection, &n->connection->down, &p))
+		tell_news(w, i, p.closes ? QNET_CLOSED : QNET_RECEIVED, p.reply);
+	feed_node(w, i);
+	if (world_due(w, d->decider_ms))
+		daemon_tell(w, i, &(struct event){ .type = EVENT_TICK });
+	if (world_due(w, d->decider_ms))
+		world_blame(w, "a tick has left something due");
+	d->feed.user = NULL;
+}
+
+void daemon_start_decider(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+	struct identity me = { i + 1, rng_next(&w->rng) | 1, clock_ms(w, i) };
+	struct publication left = d->publication;
+	struct emitter to = { w, i };
+
+	pair_init(&d->pair, &me, &n->memory);
+	d->feed = (struct feed){ .emit = emit, .user = &to, .node_id = i + 1 };
+	d->decider_stall_ms = 0;
+	feed_config(&d->feed, &d->policy, &nodes, false, 0);
+	feed_start(&d->feed, NULL, &d->report, &left);
+	d->feed.user = NULL;
+}
+
+/* ---- the voter ---- */
+
+static void follow_corosync(struct world *w, uint32_t i)
+{
+	struct corosync *c = &w->node[i].corosync;
+	struct daemon *d = &w->node[i].daemon;
+	struct voter_state *s = &d->voter;
+	uint64_t now_ms = clock_ms(w, i);
+
+	if (s->host_life != c->life) {
+		*s = (struct voter_state){ .host_life = c->life,
+					   .unguided_ms = now_ms + d->policy.hold_ms };
+		c->timeout_ms = d->policy.timeout_ms;
+		c->sync_timeout_ms = d->policy.sync_timeout_ms;
+		d->reported = true;
+	}
+	if (c->life != 0 && corosync_test(w, i) == RING_TEST_PASSED)
+		c->registered = true;
+	if (!ring_same(&s->ring, &c->ring) || s->registered != c->registered) {
+		s->ring = c->ring;
+		s->members = c->together ? (struct members){ 2, { 1, 2 } }
+					 : (struct members){ 1, { i + 1 } };
+		s->registered = c->registered;
+		s->polled = false;
+		d->reported = true;
+	}
+	if (d->reported)
+		d->report = (struct voter_report){ .host_life = c->life,
+						   .registered = c->registered,
+						   .ring = c->ring,
+						   .members = s->members };
+	if (c->together && w->broken_ms == 0)
+		d->report.peer_polls = w->node[1 - i].corosync.alive;
+}
+
+static void run_voter(struct world *w, uint32_t i)
+{
+	struct daemon *d = &w->node[i].daemon;
+	const struct publication *p = &d->publication;
+	struct voter_state *s = &d->voter;
+	uint64_t now_ms = clock_ms(w, i);
+	struct voter_order o;
+
+	follow_corosync(w, i);
+	if (vote_awaits_test(s) && corosync_test(w, i) == RING_TEST_PASSED)
+		vote_confirmed(s);
+	o = vote_next_poll(p, s, now_ms);
+	if (o.answer == ANSWER_YES && !w->node[i].corosync.cast)
+		o = vote_turn_on(p, s, corosync_test(w, i), now_ms);
+	else
+		s->asks_cover = false;
+	/* The report of a yes needs room in the queue. */
+	if (o.answer == ANSWER_YES && d->poll_count + 4 > POLLS)
+		o.answer = ANSWER_NO;
+	if (o.answer != ANSWER_SILENT) {
+		s->polled = corosync_poll(w, i, o.answer == ANSWER_YES, &s->ring);
+		s->polled_generation = p->generation;
+		s->polled_answer = o.answer;
+		s->polled_ms = now_ms;
+		s->forced_no = o.forced_no;
+		if (d->poll_count < POLLS)
+			d->poll[d->poll_count++] = (struct event_poll){
+				.generation = p->generation,
+				.ring = s->ring,
+				.answer = o.answer,
+				.ok = s->polled,
+				.turning_on = vote_turning_on(s),
+				.start_ms = now_ms,
+				.end_ms = now_ms,
+			};
+	}
+	if (vote_awaits_test(s) || (s->host_life != 0 && !s->registered) ||
+	    (p->answer == ANSWER_YES && !w->node[i].corosync.cast))
+		o.again_ms = min_u64(o.again_ms, now_ms + 20);
+	d->voter_ms = max_u64(world_ms(w, i, o.again_ms), w->now_ms + 1);
+}
+
+/* ---- the service ---- */
+
+static bool is_in_group(const struct world *w, uint32_t i)
+{
+	const struct node *n = &w->node[i];
+
+	return n->runs && !n->is_stock && w->now_ms >= n->daemon.joins_ms;
+}
+
+void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello)
+{
+	struct daemon *d = &w->node[i].daemon;
+
+	if (!is_in_group(w, i) || d->heard_count == HELLOS)
+		return;
+	d->heard[d->heard_count++] = (struct pair_heard){
+		.hello = *hello,
+		.peer_listens = w->node[i].corosync.together && is_in_group(w, 1 - i),
+	};
+}
+
+static void run_service(struct world *w, uint32_t i)
+{
+	struct corosync *c = &w->node[i].corosync;
+	struct daemon *d = &w->node[i].daemon;
+
+	if (!d->has_hello || !world_due(w, max_u64(d->joins_ms, d->service_stall_ms)))
+		return;
+	d->has_hello = false;
+	if (c->life != 0 && !c->syncing && c->unsent_count < HELLOS)
+		c->unsent[c->unsent_count++] = d->hello;
+	w->next_ms = min_u64(w->next_ms, w->now_ms + 1);
+}
+
+void daemon_start(struct world *w, uint32_t i)
+{
+	struct daemon *d = &w->node[i].daemon;
+
+	memset(d, 0, offsetof(struct daemon, poll));
+	d->policy = policy_of(w->plan, false);
+	d->joins_ms = w->now_ms + rng_below(&w->rng, 500);
+	daemon_start_decider(w, i);
+}
+
+void daemon_run(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+
+	if (world_due(w, max_u64(d->voter_ms, d->voter_stall_ms)))
+		run_voter(w, i);
+	if (world_due(w, d->decider_stall_ms))
+		run_decider(w, i);
+	run_service(w, i);
+	if (world_due(w, max_u64(d->voter_ms, d->voter_stall_ms)))
+		world_stir(w);
+	if (!d->pair.left || w->now_ms < d->voter_stall_ms)
+		return;
+	n->memory = pair_remember(&d->pair);
+	n->runs = false;
+	net_close(w, i);
+	if (corosync_poll(w, i, false, &d->voter.ring))
+		n->corosync.registered = n->corosync.alive = false;
+}

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pairsim: the command line (README.md). */
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mutant.h"
+#include "base/number.h"
+#include "tests/pairsim/world.h"
+
+enum { STORY_SEEDS = 10, FINDING_SIZE = 160 };
+
+static struct world world;
+
+struct tally {
+	uint32_t passed, failed;
+};
+
+/* out: finding. returns: whether a story fails. */
+static bool find_in_stories(char *finding)
+{
+	const char *name, *violation;
+
+	for (uint64_t seed = 1; seed <= STORY_SEEDS; seed++) {
+		for (uint32_t i = 0; story_run(&world, i, seed, false, &name, &violation); i++) {
+			if (violation == NULL)
+				continue;
+			(void)snprintf(finding, FINDING_SIZE,
+				       "%s (--story %u --seed %" PRIu64 ": %s)", violation, i, seed,
+				       name);
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool find_in_schedules(uint64_t count, char *finding)
+{
+	for (uint64_t seed = 1; seed <= count; seed++) {
+		const char *violation = schedule_run(&world, seed, false);
+
+		if (violation != NULL) {
+			(void)snprintf(finding, FINDING_SIZE, "%s (--seed %" PRIu64 ")", violation,
+				       seed);
+			return true;
+		}
+	}
+	return false;
+}
+
+static void count(struct tally *t, bool passed, const char *what, const char *finding)
+{
+	printf("%s  %s%s%s\n", passed ? "ok" : "FAILED", what, finding[0] != 0 ? ": " : "",
+	       finding);
+	(void)fflush(stdout);
+	*(passed ? &t->passed : &t->failed) += 1;
+}
+
+#ifdef MUTANT_ENABLE
+/* The core's simulator answers for the rules of lib/model/vote.c. */
+static bool is_voters_rule(const char *name)
+{
+	static const char *const names[] = { "a_missed_no_is_polled", "an_unguided_voter_says_no",
+					     "a_yes_waits_for_the_ring", "one_node_polls_ahead" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		if (strcmp(name, names[i]) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* The same stories and schedules have passed with all rules. */
+static void check_rules(struct tally *t, uint64_t runs)
+{
+	for (const char *name = mutant_next(NULL); name != NULL; name = mutant_next(name)) {
+		char finding[FINDING_SIZE] = "nothing fails without this rule";
+
+		if (!is_voters_rule(name) && mutant_select(name))
+			count(t, find_in_stories(finding) || find_in_schedules(runs, finding), name,
+			      finding);
+	}
+}
+#else
+#define mutant_select(name) false
+#define check_rules(t, runs) ((void)0)
+#endif
+
+static int check_all(uint64_t runs, bool rules)
+{
+	struct tally t = { 0 };
+	char finding[FINDING_SIZE] = "";
+	char what[40];
+
+	count(&t, !find_in_stories(finding), "stories", finding);
+	finding[0] = 0;
+	(void)snprintf(what, sizeof(what), "%" PRIu64 " schedules", runs);
+	count(&t, !find_in_schedules(runs, finding), what, finding);
+	if (rules && t.failed == 0)
+		check_rules(&t, runs);
+	printf("%u passed, %u failed, 0 skipped\n", t.passed, t.failed);
+	return t.failed != 0;
+}
+
+static int show_one(uint64_t story, uint64_t seed)
+{
+	const char *name, *violation = "there is no such story";
+
+	if (story == NEVER)
+		violation = schedule_run(&world, seed, true);
+	else
+		(void)story_run(&world, (uint32_t)story, seed, true, &name, &violation);
+	printf("%s\n", violation != NULL ? violation : "ok");
+	return violation != NULL;
+}
+
+int main(int argc, char **argv)
+{
+	static const struct option options[] = {
+		{ "runs", required_argument, NULL, 'r' },
+		{ "seed", required_argument, NULL, 's' },
+		{ "story", required_argument, NULL, 't' },
+		{ "without", required_argument, NULL, 'w' },
+		{ "rules", no_argument, NULL, 'm' },
+		{ 0 },
+	};
+	uint64_t runs = 1000, seed = 0, story = NEVER;
+	bool rules = false, valid = true;
+
+	for (int c; valid && (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {
+		if (c == 'm')
+			rules = true;
+		else if (c == 'w')
+			valid = mutant_select(optarg);
+		else
+			valid = c != '?' && number_read(optarg, UINT32_MAX,
+							c == 'r'   ? &runs
+							: c == 's' ? &seed
+								   : &story);
+	}
+	if (!valid || optind != argc) {
+		(void)fprintf(stderr, "usage: pairsim [--without RULE] [--runs N] [--rules]\n"
+				      "       pairsim [--without RULE] [--story N] --seed N\n");
+		return 2;
+	}
+	return seed != 0 ? show_one(story, seed) : check_all(runs, rules);
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pairsim: fixed faults with the outcome that they must have. */
+#include <stdio.h>
+
+#include "tests/pairsim/world.h"
+
+enum { NOBODY = 0, ONE = 1, TWO = 2, BOTH = 3, ANY };
+
+struct story {
+	const char *name;
+	uint32_t voters; /* in the end */
+	struct plan plan;
+};
+
+/* clang-format off */
+#define AT(ms, ...) { .at_ms = (ms), .fault = __VA_ARGS__ }
+#define ON(ms, fault_, id) AT(ms, fault_, .node_id = (id))
+#define WITH(ms, fault_, id, value_) AT(ms, fault_, .node_id = (id), .value = (value_))
+/* Node 1 dies and is fenced, and node 2 must keep quorum from then on. */
+#define LAST_NODE ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1)
+
+static const struct story stories[] = {
+	{ "start", BOTH, { .step = { AT(3000, END) } } },
+	{ "death", TWO, { .step = { LAST_NODE, AT(17500, END) } } },
+	{ "death-lms", TWO, { .lms = true, .step = { LAST_NODE, AT(17500, END) } } },
+	{ "death-long-token", TWO, { .token_ms = 10000, .step = {
+		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(32500, END) } } },
+	{ "death-short-token", TWO, { .token_ms = 1200, .step = {
+		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(13200, END) } } },
+	{ "split", ONE, { .step = { ON(9000, STEADY, 1), AT(10000, SPLIT), AT(17500, END) } } },
+	{ "split-serving", TWO, { .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2), AT(10000, SPLIT), AT(17500, END) } } },
+	{ "split-serving-unfit", ONE, { .checks = true, .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 1), AT(10000, SPLIT),
+		WITH(13000, FIT, 2, 0), AT(17500, END) } } },
+	{ "split-both-unfit", TWO, { .checks = true, .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2), AT(10000, SPLIT),
+		WITH(13000, FIT, 1, 0), WITH(13000, FIT, 2, 0), AT(17500, END) } } },
+	{ "split-during-outage", TWO, { .step = {
+		WITH(5000, WEIGHT, 2, 1), AT(9000, SERVER_OFF), AT(10000, SPLIT),
+		WITH(18000, WEIGHT, 2, 0), AT(22000, SERVER_ON), AT(29000, END) } } },
+	{ "outage-while-peer-boots", TWO, { .step = {
+		LAST_NODE, AT(20000, SPLIT), ON(20000, CUT, 2), ON(21000, POWER_ON, 1),
+		ON(45000, MEND, 2), AT(90000, END) } } },
+	{ "outage-lasts", ONE, { .step = {
+		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(20000, SPLIT), ON(20000, CUT, 2),
+		ON(21000, POWER_ON, 1), AT(60000, END) } } },
+	{ "outage-without-fencing", TWO, { .step = {
+		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(33000, SERVER_OFF),
+		AT(58000, SERVER_ON), AT(90000, END) } } },
+	{ "returns-and-dies", TWO, { .step = {
+		LAST_NODE, ON(30000, POWER_ON, 1), ON(34000, POWER_OFF, 1), AT(50000, END) } } },
+	{ "restarts-alone", TWO, { .step = {
+		LAST_NODE, ON(22000, KILL_DECIDER, 2), ON(25000, STOP, 2), ON(25300, START, 2),
+		AT(70000, END) } } },
+	{ "shutdown", TWO, { .step = {
+		ON(9000, STEADY, 2), ON(10000, STOP, 1), ON(10500, COROSYNC_STOP, 1), AT(12000, END) } } },
+	{ "corosync-stops-first", TWO, { .step = {
+		ON(9000, STEADY, 2), ON(10000, COROSYNC_STOP, 1), AT(12000, END) } } },
+	{ "voter-hangs-then-split", TWO, { .step = {
+		ON(9000, STEADY, 2), WITH(10000, STALL_VOTER, 1, 99000), AT(10000, SPLIT),
+		AT(20000, END) } } },
+	{ "peer-has-no-daemon", TWO, { .step = {
+		ON(5000, KILL, 1), ON(6000, RESET, 2), ON(9000, STEADY, 2), ON(30000, POWER_OFF, 1),
+		AT(40000, END) } } },
+	{ "storage-is-fenced", TWO, { .step = {
+		AT(10000, SPLIT), ON(17500, FENCE_STORAGE, 2), ON(21000, CUT, 1), AT(35000, END) } } },
+	{ "lone-boot", TWO, { .step = {
+		ON(1, POWER_OFF, 1), ON(37000, STEADY, 2), ON(40000, CUT, 2), ON(45000, MEND, 2),
+		AT(60000, END) } } },
+	{ "lone-boot-server-restarts", TWO, { .step = {
+		ON(1, POWER_OFF, 1), AT(40000, SERVER_OFF), AT(41000, SERVER_ON), AT(43000, END) } } },
+	{ "killed-in-the-split", TWO, { .checks = true, .step = {
+		ON(10000, KILL, 1), AT(10000, SHATTER), WITH(10500, FIT, 2, 0), AT(16000, END) } } },
+	{ "loser-cannot-stop", ONE, { .step = {
+		WITH(9000, SLOW, 2, 100), AT(10000, SHATTER), WITH(10005, STALL_VOTER, 2, 9000),
+		AT(20000, END) } } },
+	{ "connects-before-it-stops", TWO, { .step = {
+		WITH(9990, STALL_VOTER, 1, 9000), AT(10000, SHATTER), ON(10050, KILL_DECIDER, 1),
+		ON(10500, KILL, 1), AT(17000, END) } } },
+	{ "leaves-before-it-stops", TWO, { .step = {
+		WITH(10000, STALL_VOTER, 1, 9000), ON(10010, STOP, 1), ON(10100, KILL, 1),
+		AT(10200, SHATTER), AT(17000, END) } } },
+	{ "back-after-goodbye", TWO, { .step = {
+		ON(8000, STOP, 1), WITH(8500, STALL_SERVICE, 2, 9000), ON(9000, START, 1),
+		ON(10000, KILL, 1), AT(10000, SHATTER), AT(17000, END) } } },
+	{ "holder-stalls", TWO, { .step = {
+		AT(10000, SPLIT), WITH(18000, SLOW, 1, 400), WITH(20000, STALL_DECIDER, 1, 9000),
+		ON(29001, CUT, 1), AT(35000, END) } } },
+	{ "memory-of-an-old-ring", ONE, { .step = {
+		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), ON(21000, CUT, 2), ON(21000, KILL, 2),
+		ON(21000, POWER_ON, 1), AT(30000, SPLIT), ON(39000, START, 2), AT(43000, END) } } },
+	{ "late-hello", TWO, { .step = {
+		WITH(9000, LATE_RING, 1, 20000), WITH(9400, STALL_SERVICE, 1, 20000),
+		ON(9900, CUT, 1), AT(10000, SPLIT), ON(33000, CUT, 2), ON(37000, MEND, 1),
+		AT(50000, END) } } },
+	{ "late-hello-after-ack", TWO, { .step = {
+		WITH(9000, LATE_RING, 1, 24000), WITH(9400, STALL_SERVICE, 1, 28000),
+		ON(9900, CUT, 1), AT(10000, SPLIT), ON(33000, CUT, 2), ON(35000, MEND, 1),
+		AT(50000, END) } } },
+	{ "late-echo", ANY, { .step = {
+		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(18000, SPLIT), ON(18000, POWER_ON, 1), ON(35000, CUT, 2),
+		ON(35000, RESET, 2), WITH(55000, SLOW, 1, 600), ON(63000, CUT, 1),
+		ON(63000, RESET, 1), ON(63000, MEND, 2), ON(69800, MEND, 1), AT(80000, END) } } },
+	{ "holder-misses-its-nack", ONE, { .checks = true, .step = {
+		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(18000, SPLIT), ON(18000, POWER_ON, 1), ON(25000, CUT, 2),
+		WITH(25000, FIT, 2, 0), WITH(25000, SLOW, 2, 900), ON(31000, MEND, 2),
+		ON(32700, CUT, 2), ON(32700, RESET, 2), AT(65000, END) } } },
+	{ "loser-is-late-and-killed", ONE, { .step = {
+		WITH(9000, LATE_RING, 2, 3000), AT(10000, SPLIT), ON(17000, KILL, 2), AT(23000, END) } } },
+	{ "late-ack-of-the-common-ring", ONE, { .step = {
+		WITH(9000, SLOW, 1, 400), AT(10000, SPLIT), ON(15500, KILL, 2), AT(15550, SHATTER),
+		AT(23000, END) } } },
+	{ "leaves-during-a-login", TWO, { .step = {
+		ON(9000, KILL, 2), WITH(9000, SLOW, 2, 400), ON(10000, START, 2), ON(10900, KILL, 1),
+		AT(20000, END) } } },
+	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
+		ON(10000, CUT, 1), AT(10000, SPLIT), AT(25000, END) } } },
+	{ "stock-dies", TWO, { .stock[0] = true, .step = {
+		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(22500, END) } } },
+	{ "stock-survives", ONE, { .stock[0] = true, .step = {
+		ON(9000, STEADY, 1), ON(10000, POWER_OFF, 2), AT(22500, END) } } },
+	{ "beside-stock-short-outage", TWO, { .stock[0] = true, .step = {
+		LAST_NODE, ON(30000, CUT, 2), ON(37000, MEND, 2), AT(50000, END) } } },
+	{ "beside-stock-long-outage", TWO, { .stock[1] = true, .step = {
+		AT(10000, SPLIT), ON(50000, CUT, 1), AT(63000, END) } } },
+	{ "unknown-stock-takes-over", TWO, { .stock[1] = true, .step = {
+		ON(1, POWER_OFF, 2), AT(1, SPLIT), ON(40000, POWER_ON, 2), ON(50000, CUT, 1),
+		AT(63000, END) } } },
+	{ "lms-stock-comes-second", BOTH, { .stock[1] = true, .lms = true, .step = {
+		ON(1, POWER_OFF, 2), ON(40000, STEADY, 1), ON(40000, POWER_ON, 2), AT(52000, END) } } },
+	{ "lms-in", TWO, { .stock = { true, true }, .lms = true, .step = {
+		ON(5000, STEADY, 2), ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(5500, START, 1),
+		ON(15000, SWAP, 2), ON(15000, STOP, 2), ON(15500, START, 2), ON(19000, POWER_OFF, 1),
+		AT(26500, END) } } },
+	{ "lms-out", BOTH, { .lms = true, .step = {
+		ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(6500, START, 1), AT(16000, END) } } },
+};
+
+/* The splits in which any pair of clients must choose as two stock clients do. */
+static const struct plan contests[] = {
+	{ .step = { AT(10000, SPLIT), AT(30000, END) } },
+	{ .checks = true, .step = { AT(10000, SPLIT), AT(30000, END) } },
+	{ .checks = true, .step = { AT(10000, SPLIT), WITH(12000, FIT, 1, 0), AT(30000, END) } },
+	{ .checks = true, .step = { AT(10000, SPLIT), WITH(12000, FIT, 2, 0), AT(30000, END) } },
+	{ .checks = true, .step = {
+		AT(10000, SPLIT), WITH(12000, FIT, 1, 0), WITH(12000, FIT, 2, 0), AT(30000, END) } },
+	{ .step = {
+		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), ON(30000, POWER_ON, 1), AT(80000, END) } },
+	{ .step = {
+		ON(10000, POWER_OFF, 2), AT(10000, SPLIT), ON(30000, POWER_ON, 2), AT(80000, END) } },
+	{ .checks = true, .step = {
+		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), WITH(25000, FIT, 2, 0),
+		ON(30000, POWER_ON, 1), AT(80000, END) } },
+	{ .checks = true, .step = {
+		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), ON(30000, POWER_ON, 1), AT(80000, END) } },
+	{ .checks = true, .step = {
+		ON(10000, POWER_OFF, 2), AT(10000, SPLIT), ON(30000, POWER_ON, 2), AT(80000, END) } },
+};
+/* clang-format on */
+
+enum { SETTINGS = 2 * 3 * 2 };
+
+static const char *run_contest(struct world *w, uint32_t number, uint64_t seed, bool verbose)
+{
+	static struct plan plan;
+	uint32_t voters = NOBODY;
+
+	plan = contests[number / SETTINGS];
+	plan.lms = number % 2 != 0;
+	plan.forgets_active = number / 2 % 2 != 0;
+	plan.tie_breaker = (enum tie_breaker)(number / 4 % 3);
+	for (uint32_t qarbds = NOBODY; qarbds <= BOTH; qarbds++) {
+		const char *violation;
+
+		plan.stock[0] = (qarbds & ONE) == 0;
+		plan.stock[1] = (qarbds & TWO) == 0;
+		if (verbose)
+			printf("qarbd runs on the nodes of the mask %u\n", qarbds);
+		violation = world_run(w, &plan, seed, verbose);
+		if (violation != NULL)
+			return violation;
+		if (qarbds == NOBODY)
+			voters = world_voters(w);
+		if (world_voters(w) != voters || voters == NOBODY || voters == BOTH)
+			return "another node wins than with two stock clients";
+	}
+	return NULL;
+}
+
+bool story_run(struct world *w, uint32_t number, uint64_t seed, bool verbose, const char **name,
+	       const char **violation)
+{
+	if (number < ARRAY_SIZE(stories)) {
+		*name = stories[number].name;
+		*violation = world_run(w, &stories[number].plan, seed, verbose);
+		if (*violation == NULL && stories[number].voters != ANY &&
+		    world_voters(w) != stories[number].voters)
+			*violation = "other nodes have the vote in the end";
+		return true;
+	}
+	number -= (uint32_t)ARRAY_SIZE(stories);
+	if (number >= ARRAY_SIZE(contests) * SETTINGS)
+		return false;
+	*name = "contest";
+	/* Chance has little part in these, and they are many. */
+	*violation = seed % 10 == 0 || verbose ? run_contest(w, number, seed, verbose) : NULL;
+	return true;
+}

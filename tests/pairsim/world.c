@@ -1,0 +1,272 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pairsim: the course of a run, its faults, and the judge of safety. */
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "tests/pairsim/world.h"
+
+void world_say(const struct world *w, uint32_t i, const char *format, ...)
+{
+	va_list ap;
+
+	if (!w->verbose)
+		return;
+	printf("%7u  node %u ", (unsigned)w->now_ms, i + 1);
+	va_start(ap, format);
+	(void)vprintf(format, ap);
+	va_end(ap);
+	printf("\n");
+}
+
+void world_blame(struct world *w, const char *violation)
+{
+	if (w->violation == NULL)
+		w->violation = violation;
+}
+
+uint32_t world_voters(const struct world *w)
+{
+	return (w->node[0].corosync.cast_here ? 1U : 0) | (w->node[1].corosync.cast_here ? 2U : 0);
+}
+
+static bool runs_qarbd(const struct node *n)
+{
+	return n->runs && !n->is_stock;
+}
+
+/* A stock client neither waits nor stops in time. But a qarbd whose only trouble is the network
+ * must have stopped when the server gives a stock client the vote. lms tells no holder to stop. */
+static bool is_excused(const struct world *w, uint32_t gainer)
+{
+	const struct node *holder = &w->node[1 - gainer];
+
+	if (holder->is_stock)
+		return true;
+	return (w->plan->stock[0] || w->plan->stock[1] || w->node[gainer].is_stock) &&
+	       (w->disturbed || w->plan->lms || !w->node[gainer].is_stock);
+}
+
+void world_judge_yes(struct world *w, uint32_t i)
+{
+	const struct corosync *own = &w->node[i].corosync, *other = &w->node[1 - i].corosync;
+	bool alone = !own->together;
+	bool other_alone = !other->together && other->cast_here;
+
+	if (!other->cast || (!alone && !other_alone))
+		return;
+	if (!is_excused(w, alone && (!other_alone || w->node[i].voted_ms >= w->node[1 - i].voted_ms)
+				   ? i
+				   : 1 - i))
+		world_blame(w, "two nodes have the vote in different rings");
+}
+
+static void kill_client(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+
+	if (runs_qarbd(n))
+		n->memory = pair_remember(&n->daemon.pair);
+	n->runs = false;
+	net_close(w, i);
+}
+
+static void start_client(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+
+	if (!n->on || n->runs || (n->next_is_stock && n->corosync.life == 0))
+		return;
+	n->runs = true;
+	n->is_stock = n->next_is_stock;
+	if (n->is_stock)
+		stock_start(w, i);
+	else
+		daemon_start(w, i);
+}
+
+/* A qarbd that holds the vote alone exits without a "no", as its supervisor does. */
+static void stop_client(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+
+	if (n->runs && n->is_stock) {
+		kill_client(w, i);
+		n->corosync.registered = n->corosync.alive = n->corosync.cast = false;
+		n->corosync.awaits_poll = false;
+	} else if (n->runs && !n->corosync.together && n->corosync.cast &&
+		   n->daemon.pair.peer.client == CLIENT_QARBD) {
+		kill_client(w, i);
+	} else {
+		n->daemon.leaves = true;
+	}
+}
+
+static void power(struct world *w, uint32_t i, bool on)
+{
+	struct node *n = &w->node[i];
+
+	if (n->on == on)
+		return;
+	n->on = on;
+	if (on) {
+		corosync_start(w, i);
+		start_client(w, i);
+		return;
+	}
+	kill_client(w, i);
+	corosync_end(w, i, false);
+	n->memory = (struct pair_memory){ 0 };
+}
+
+static void fence(struct world *w, uint32_t i, bool by_power)
+{
+	const struct node *by = &w->node[1 - i];
+
+	if (by->corosync.together || !by->corosync.cast_here)
+		return;
+	if (by_power)
+		power(w, i, false);
+	if (runs_qarbd(by) && w->now_ms >= by->daemon.decider_stall_ms)
+		daemon_tell_fenced(w, 1 - i);
+}
+
+static void apply_fault(struct world *w, const struct fault_step *s)
+{
+	static const char *const words[] = { FAULTS(ROW_WORD) };
+	uint32_t i = s->node_id == 2;
+	struct node *n = &w->node[i];
+
+	world_say(w, i, "FAULT %s %u", words[s->fault], s->value);
+	w->disturbed |= s->fault == RESET || s->fault == SERVER_OFF || s->fault == SLOW ||
+			(s->fault >= KILL && s->fault <= STALL_SERVICE && s->fault != START &&
+			 s->fault != STOP);
+	switch (s->fault) {
+	case SPLIT:
+	case JOIN:
+		w->split = s->fault == SPLIT;
+		break;
+	case SHATTER:
+		w->split = true;
+		w->node[0].corosync.alone_ms = w->node[1].corosync.alone_ms = w->now_ms;
+		break;
+	case CUT:
+	case MEND:
+		n->cut = s->fault == CUT;
+		break;
+	case SLOW:
+		n->latency_ms = s->value;
+		break;
+	case RESET:
+		if (w->server.session[i].connection != NULL)
+			qnetd_drop(w, w->server.session[i].connection, false);
+		break;
+	case SERVER_OFF:
+		qnetd_stop(w);
+		break;
+	case SERVER_ON:
+		w->server.on = true;
+		break;
+	case POWER_OFF:
+	case POWER_ON:
+		power(w, i, s->fault == POWER_ON);
+		break;
+	case FENCE:
+	case FENCE_STORAGE:
+		fence(w, i, s->fault == FENCE);
+		break;
+	case KILL:
+		kill_client(w, i);
+		break;
+	case STOP:
+		stop_client(w, i);
+		break;
+	case START:
+		start_client(w, i);
+		break;
+	case KILL_DECIDER:
+		if (!runs_qarbd(n))
+			break;
+		n->memory = pair_remember(&n->daemon.pair);
+		daemon_start_decider(w, i);
+		break;
+	case STALL_DECIDER:
+		n->daemon.decider_stall_ms = w->now_ms + s->value;
+		break;
+	case STALL_VOTER:
+		n->daemon.voter_stall_ms = w->now_ms + s->value;
+		break;
+	case STALL_SERVICE:
+		n->daemon.service_stall_ms = w->now_ms + s->value;
+		break;
+	case COROSYNC_STOP:
+		if (n->is_stock)
+			kill_client(w, i);
+		corosync_end(w, i, true);
+		break;
+	case COROSYNC_START:
+		if (n->on && n->corosync.life == 0)
+			corosync_start(w, i);
+		break;
+	case LATE_RING:
+		n->corosync.late_ms = s->value;
+		break;
+	case NEW_RING:
+		corosync_new_ring(w, i);
+		break;
+	case SWAP:
+		n->next_is_stock = !n->next_is_stock;
+		break;
+	case WEIGHT:
+		n->weight = s->value;
+		break;
+	case FIT:
+		n->fit = s->value != 0;
+		break;
+	case STEADY:
+		n->steady = true;
+		if (!n->corosync.quorate)
+			world_blame(w, "a node has no quorum to keep");
+		break;
+	case END:
+	case FAULT_COUNT:
+		break;
+	}
+}
+
+const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose)
+{
+	const struct fault_step *step = plan->step;
+
+	memset(w, 0, sizeof(*w));
+	w->plan = plan;
+	w->rng.state = seed;
+	w->verbose = verbose;
+	w->now_ms = 1;
+	w->server.on = true;
+	for (uint32_t i = 0; i < 2; i++) {
+		struct node *n = &w->node[i];
+
+		n->fit = true;
+		n->next_is_stock = plan->stock[i];
+		n->latency_ms = (uint32_t)rng_range(&w->rng, 1, 20);
+		n->drift = 10 * ((int32_t)rng_below(&w->rng, 3) - 1);
+		power(w, i, true);
+	}
+	while (w->violation == NULL) {
+		w->next_ms = NEVER;
+		for (; world_due(w, step->at_ms); step++) {
+			if (step->fault == END)
+				return w->violation;
+			apply_fault(w, step);
+		}
+		corosync_run(w);
+		qnetd_run(w);
+		for (uint32_t i = 0; i < 2; i++) {
+			if (w->node[i].runs)
+				(w->node[i].is_stock ? stock_run : daemon_run)(w, i);
+		}
+		w->now_ms = max_u64(w->now_ms, w->next_ms);
+	}
+	return w->violation;
+}

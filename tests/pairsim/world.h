@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * pairsim: two nodes and a corosync-qnetd in simulated time (README.md). Nodes have the indices 0
+ * and 1, and the ids 1 and 2. Times are milliseconds of the world, unless they come from lib/pair.
+ */
+#ifndef QARB_PAIRSIM_WORLD_H
+#define QARB_PAIRSIM_WORLD_H
+
+#include "base/check.h"
+#include "base/util.h"
+#include "model/feed.h"
+#include "pair/pair.h"
+#include "tests/sim/world/random.h"
+
+#define NEVER UINT64_MAX
+
+enum {
+	PIPE_SIZE = 64,
+	CONNECTIONS = 12,
+	HELLOS = 128,
+	POLLS = 256,
+	STEPS_MAX = 32,
+	STOCK_TIMEOUT_MS = 10000,
+	STOCK_SYNC_MS = 30000,
+};
+
+/* ---- what a schedule or a story says ---- */
+
+/* clang-format off */
+#define FAULTS(X) \
+	X(END, "end") \
+	X(SPLIT, "split") X(JOIN, "join") /* the network between the nodes */ \
+	X(SHATTER, "shatter") /* a split that totem notices at once */ \
+	X(CUT, "cut") X(MEND, "mend") /* between a node and the server */ \
+	X(SLOW, "slow") /* that path takes `value` each way */ \
+	X(RESET, "reset") /* the server loses a node's connection, and the node is not told */ \
+	X(SERVER_OFF, "server-off") X(SERVER_ON, "server-on") \
+	X(POWER_OFF, "power-off") X(POWER_ON, "power-on") \
+	X(FENCE, "fence") /* by the other node, if that has the vote alone */ \
+	X(FENCE_STORAGE, "fence-storage") /* the same, but the node goes on running */ \
+	X(KILL, "kill") X(STOP, "stop") X(START, "start") /* the client */ \
+	X(KILL_DECIDER, "kill-decider") \
+	X(STALL_DECIDER, "stall-decider") X(STALL_VOTER, "stall-voter") /* for `value` */ \
+	X(STALL_SERVICE, "stall-service") \
+	X(COROSYNC_STOP, "corosync-stop") X(COROSYNC_START, "corosync-start") \
+	X(LATE_RING, "late-ring") /* totem needs `value` more to notice the next split */ \
+	X(NEW_RING, "new-ring") /* with the same members */ \
+	X(SWAP, "swap") /* the next START runs the other kind of client */ \
+	X(WEIGHT, "weight") X(FIT, "fit") /* becomes `value` */ \
+	X(STEADY, "steady") /* no fault: from now on the node must not lose quorum */
+/* clang-format on */
+enum fault { FAULTS(ROW_ID) FAULT_COUNT };
+
+struct fault_step {
+	uint32_t at_ms;
+	enum fault fault;
+	uint32_t node_id;
+	uint32_t value;
+};
+
+struct plan {
+	bool stock[2];
+	bool lms;
+	enum tie_breaker tie_breaker; /* TIE_NODE names node 2 */
+	bool forgets_active;	      /* keep_active_partition_tie_breaker is off */
+	bool checks;
+	uint32_t token_ms; /* 0: 3000 */
+	/* The last one is END, and its time ends the run. */
+	struct fault_step step[STEPS_MAX];
+};
+
+/* ---- the network ---- */
+
+struct packet {
+	uint64_t at_ms;
+	bool closes;
+	/* Of a request, only what the server looks at. */
+	enum qnet_request_type type;
+	uint32_t number;
+	struct pair_login login;
+	enum qnet_list list;
+	struct ring_id ring;
+	bool together;
+	enum qnet_heuristics heuristics;
+	struct qnet_reply reply;
+};
+
+struct pipe {
+	uint32_t first, count;
+	uint64_t sent_ms, arrives_ms; /* of the last packet */
+	struct packet packet[PIPE_SIZE];
+};
+
+struct connection {
+	uint32_t node;
+	bool at_client, at_server; /* that end is open */
+	struct pipe up, down;
+};
+
+/* ---- the server ---- */
+
+struct session {
+	struct connection *connection; /* NULL: the node is not logged in */
+	struct pair_login login;
+	uint64_t heard_ms;
+	bool has_nodes, has_members, together;
+	struct ring_id ring;
+	enum qnet_heuristics heuristics;
+	enum qnet_vote due; /* ffsplit: the vote that is not confirmed yet. lms: the last result */
+	uint32_t number;
+	uint64_t again_ms; /* lms: when it tries again to decide; 0: never */
+};
+
+struct server {
+	bool on;
+	enum qnet_vote sending; /* ffsplit */
+	bool active[2];
+	struct session session[2];
+};
+
+/* ---- a node ---- */
+
+struct corosync {
+	uint64_t life; /* 0: not running */
+	struct ring_id ring;
+	bool together;
+	uint64_t alone_ms; /* when it will notice that its ring is broken */
+	uint32_t late_ms;
+	bool syncing, awaits_poll, quorate;
+	bool registered, alive, cast;
+	bool cast_here; /* the yes was polled in the present ring */
+	bool prolonged; /* a new ring has restarted the timer since the last poll */
+	uint64_t timer_ms;
+	uint32_t timeout_ms, sync_timeout_ms;
+	uint32_t unsent_count;
+	struct pair_hello unsent[HELLOS];
+};
+
+struct daemon {
+	struct pair pair;
+	struct pair_output out;
+	struct feed feed;
+	struct policy policy;
+	struct publication publication;
+	struct voter_state voter;
+	struct voter_report report;
+	bool reported;
+	bool leaves;
+	uint64_t decider_ms, voter_ms; /* when each has to run next */
+	uint64_t decider_stall_ms, voter_stall_ms, service_stall_ms;
+	uint64_t joins_ms; /* when the service joins the CPG group */
+	uint64_t number;   /* of the connection */
+	bool has_hello;
+	struct pair_hello hello;
+	uint32_t poll_count, heard_count;
+	struct event_poll poll[POLLS];
+	struct pair_heard heard[HELLOS];
+};
+
+struct stock {
+	bool logged_in, awaits_echo, syncing;
+	enum answer answer;
+	struct ring_id ring;
+	bool fit;
+	uint64_t poll_ms, echo_ms, connect_ms;
+};
+
+struct node {
+	bool on, runs, is_stock, next_is_stock;
+	bool cut;
+	uint32_t latency_ms;
+	int32_t drift; /* in thousandths */
+	bool fit;
+	uint32_t weight;
+	struct connection *connection;
+	uint64_t opens_ms, gives_up_ms; /* of an attempt to connect; 0: there is none */
+	struct pair_memory memory;
+	struct corosync corosync;
+	struct stock stock;
+	struct daemon daemon;
+	bool steady;
+	uint64_t voted_ms; /* when it last began to vote alone */
+};
+
+struct world {
+	const struct plan *plan;
+	struct rng rng;
+	bool verbose;
+	uint64_t now_ms;
+	uint64_t next_ms; /* the earliest time at which anything is due */
+	uint64_t lives;
+	bool split;
+	uint64_t broken_ms; /* since when the common ring does not work; 0: it does */
+	uint64_t merge_ms;
+	bool disturbed; /* a fault has happened that only two qarbds are safe against */
+	const char *violation;
+	struct server server;
+	struct node node[2];
+	struct connection connection[CONNECTIONS];
+};
+
+/* Has this time come? If not, the world stops there. */
+static inline bool world_due(struct world *w, uint64_t at_ms)
+{
+	if (w->now_ms < at_ms)
+		w->next_ms = min_u64(w->next_ms, at_ms);
+	return w->now_ms >= at_ms;
+}
+
+/* Something has changed that others must see. */
+static inline void world_stir(struct world *w)
+{
+	w->next_ms = w->now_ms;
+}
+
+/* world.c. returns: the first violation, or NULL. */
+const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, bool verbose);
+void world_say(const struct world *w, uint32_t i, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+void world_blame(struct world *w, const char *violation);
+/* Node i has just polled yes. */
+void world_judge_yes(struct world *w, uint32_t i);
+/* returns: one bit for each node whose yes for its present ring is counted. */
+uint32_t world_voters(const struct world *w);
+
+/* network.c */
+void net_open(struct world *w, uint32_t i);
+/* returns: whether the attempt has ended. Then node.connection shows the result. */
+bool net_opened(struct world *w, uint32_t i);
+void net_close(struct world *w, uint32_t i);
+void net_send(struct world *w, struct connection *c, struct pipe *pipe, struct packet packet);
+bool net_receive(struct world *w, struct connection *c, struct pipe *pipe, struct packet *packet);
+
+/* qnetd.c */
+void qnetd_run(struct world *w);
+void qnetd_drop(struct world *w, struct connection *c, bool tell);
+void qnetd_stop(struct world *w);
+
+/* corosync.c */
+void corosync_start(struct world *w, uint32_t i);
+void corosync_end(struct world *w, uint32_t i, bool cleanly);
+void corosync_new_ring(struct world *w, uint32_t i);
+void corosync_run(struct world *w);
+bool corosync_poll(struct world *w, uint32_t i, bool yes, const struct ring_id *ring);
+enum ring_test corosync_test(const struct world *w, uint32_t i);
+
+/* daemon.c: qarbd */
+void daemon_start(struct world *w, uint32_t i);
+void daemon_start_decider(struct world *w, uint32_t i);
+void daemon_tell(struct world *w, uint32_t i, struct event *e);
+void daemon_tell_fenced(struct world *w, uint32_t i);
+void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello);
+void daemon_run(struct world *w, uint32_t i);
+
+/* stock.c: corosync-qdevice */
+void stock_start(struct world *w, uint32_t i);
+void stock_run(struct world *w, uint32_t i);
+
+/* schedule.c and stories.c. Each returns the first violation, or NULL. */
+const char *schedule_run(struct world *w, uint64_t seed, bool verbose);
+/* out: name, of the story. returns: false if there is none with this number. */
+bool story_run(struct world *w, uint32_t number, uint64_t seed, bool verbose, const char **name,
+	       const char **violation);
+
+#endif
