@@ -29,6 +29,9 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 		return PROBLEM_SPLIT;
 	if (p->state == SLOT_LEAVING)
 		return PROBLEM_NODE_LEFT;
+	/* A qnetd shows the other node only by giving it the vote. */
+	if (h->s->arb.policy.qnetd)
+		return h->s->arb.reason == REASON_NOT_GRANTED ? PROBLEM_SPLIT : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
 	return PROBLEM_NODE_DOWN;

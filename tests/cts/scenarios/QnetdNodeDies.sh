@@ -12,5 +12,5 @@ scenario()
 	sleep 1
 	lab_demand 5 reported "qarbd has set its times again" lab_counted_times_are node2 2250
 	scene_serving_node_dies
-	scene_health 'UNPROTECTED.* problem: node1 ' node2
+	scene_health 'UNPROTECTED.* problem: node1 is not a member, but may be running.* otherwise repair the cluster network' node2
 }
