@@ -253,8 +253,8 @@ static bool warn_of_late_qnetd(const struct policy *y, struct config_problems *w
 		w,
 		"totem.token = %u: corosync waits for the vote until %llu ms after a node "
 		"dies, but with a qnetd it takes %llu ms, so the survivor loses quorum for a "
-		"while; raise the token, or remove dead_ms and totem.consensus",
-		y->token_ms, kept, takeover);
+		"while; raise the token, or allow the qnetd a heartbeat_interval_min of %d",
+		y->token_ms, kept, takeover, QNETD_HEARTBEAT_TUNED_MS);
 	return true;
 }
 

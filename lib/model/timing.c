@@ -80,35 +80,41 @@ static uint32_t timing_dead_default(const struct policy *p)
 	return dead_ms;
 }
 
-static void timing_derive_for_qnetd(struct policy *p, uint32_t dead_ms)
+/* returns: whether the survivor of a death keeps its quorum with these times. */
+static bool timing_try_qnetd(struct policy *p, uint32_t dead_ms, uint32_t least_heartbeat_ms)
 {
 	p->dead_ms = dead_ms;
 	p->timeout_ms = dead_ms / 2;
 	p->sync_timeout_ms = dead_ms;
 	timing_derive_others(p);
+	p->qnetd_heartbeat_ms = max_u32(p->hold_ms * 2 / 3, least_heartbeat_ms);
+	return timing_qnetd_takeover_ms(p) <= timing_quorum_kept_ms(p);
 }
 
-/* A qnetd takes its time to drop a dead node, whatever the token is. So with a short token, less is
- * left for the rest of the takeover time. */
-static uint32_t timing_qnetd_dead_default(const struct policy *p)
+/* A qnetd takes its time to drop a dead node, whatever the token is. So with a short token, first
+ * lower dead_ms. If that is not enough, ask for a heartbeat that only a tuned server allows. */
+static void timing_derive_qnetd(struct policy *p)
 {
-	uint32_t dead_ms = timing_dead_ms(p->token_ms);
+	static const uint32_t heartbeats_ms[] = { QNETD_HEARTBEAT_MIN_MS,
+						  QNETD_HEARTBEAT_TUNED_MS };
+	const struct policy given = *p;
+	uint32_t most_ms = given.dead_ms != 0 ? given.dead_ms : timing_dead_ms(p->token_ms);
+	uint32_t least_ms = given.dead_ms != 0 ? given.dead_ms : DEAD_MS_LEAST;
 
-	for (; dead_ms > DEAD_MS_LEAST; dead_ms -= 10) {
-		struct policy tried = *p;
-
-		timing_derive_for_qnetd(&tried, dead_ms);
-		if (timing_qnetd_takeover_ms(&tried) <= timing_quorum_kept_ms(&tried))
-			break;
+	for (size_t i = 0; i < ARRAY_SIZE(heartbeats_ms); i++) {
+		for (uint32_t dead_ms = most_ms; dead_ms >= least_ms; dead_ms -= 10) {
+			if (timing_try_qnetd(p, dead_ms, heartbeats_ms[i]))
+				return;
+			*p = given;
+		}
 	}
-	return dead_ms;
+	(void)timing_try_qnetd(p, most_ms, QNETD_HEARTBEAT_MIN_MS);
 }
 
 void timing_derive(struct policy *p)
 {
 	if (p->qnetd)
-		timing_derive_for_qnetd(p, p->dead_ms != 0 ? p->dead_ms
-							   : timing_qnetd_dead_default(p));
+		timing_derive_qnetd(p);
 	if (p->dead_ms == 0)
 		p->dead_ms = timing_dead_default(p);
 	timing_derive_others(p);
@@ -150,16 +156,11 @@ uint64_t timing_own_takeover_ms(const struct policy *p)
 	return timing_takeover_ms(&t);
 }
 
-uint32_t timing_qnetd_heartbeat_ms(const struct policy *p)
-{
-	return max_u32(p->hold_ms * 2 / 3, QNETD_HEARTBEAT_MIN_MS);
-}
-
 uint64_t timing_qnetd_takeover_ms(const struct policy *p)
 {
 	struct timings t = timing_of(p);
 
-	return timing_qnetd_heartbeat_ms(p) * 3 / 2 + timing_takeover_ms(&t) - t.interval_ms;
+	return (uint64_t)p->qnetd_heartbeat_ms * 3 / 2 + timing_takeover_ms(&t) - t.interval_ms;
 }
 
 uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms)

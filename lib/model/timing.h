@@ -17,6 +17,7 @@ enum {
 	OUTAGE_MS_DEFAULT = 30000,
 	OUTAGE_MS_MAX = 600000,
 	QNETD_HEARTBEAT_MIN_MS = 1000, /* unless the server was started with another limit */
+	QNETD_HEARTBEAT_TUNED_MS = 400,
 };
 
 /* The recommended dead_ms, which is three quarters of the token. With timeout = dead_ms / 2 and
@@ -50,8 +51,6 @@ uint64_t timing_normal_takeover_ms(const struct timings *t);
 /* The takeover time of a node that runs with this policy. */
 uint64_t timing_own_takeover_ms(const struct policy *p);
 
-/* The heartbeat with which qarbd logs in to a qnetd, if its peer runs qarbd too. */
-uint32_t timing_qnetd_heartbeat_ms(const struct policy *p);
 /* From the death of a node until the other one may take the vote from a qnetd. The server drops the
  * node after one and a half heartbeats, and only then does the wait for its vote begin. */
 uint64_t timing_qnetd_takeover_ms(const struct policy *p);

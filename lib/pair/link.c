@@ -36,19 +36,30 @@ static struct qnet_request *add_request(const struct pair *p, enum qnet_request_
 	return r;
 }
 
+uint32_t link_heartbeat_ms(const struct pair *p)
+{
+	uint32_t wanted_ms = p->policy.qnetd_heartbeat_ms;
+
+	if (wanted_ms > p->refused_heartbeat_ms)
+		return wanted_ms;
+	if (QNETD_HEARTBEAT_MIN_MS > p->refused_heartbeat_ms)
+		return QNETD_HEARTBEAT_MIN_MS;
+	return max_u32(wanted_ms, STOCK_HEARTBEAT_MS);
+}
+
 /* The rules need ffsplit. Only a stock client gets the algorithm of the file, because the server
  * refuses a second one. The server drops a node after one and a half heartbeats. */
 static struct pair_login wanted_login(const struct pair *p)
 {
 	bool lms = beside_stock(p) && p->policy.algorithm == ALGORITHM_LMS &&
 		   RULE(a_stock_client_gets_its_algorithm);
-	uint32_t least_ms = p->peer.client == CLIENT_QARBD && !p->slow_server ? 0
-									      : STOCK_HEARTBEAT_MS;
+	uint32_t heartbeat_ms = link_heartbeat_ms(p);
 
+	if (p->peer.client != CLIENT_QARBD)
+		heartbeat_ms = max_u32(heartbeat_ms, STOCK_HEARTBEAT_MS);
 	return (struct pair_login){
 		.algorithm = lms ? QNET_LMS : QNET_FFSPLIT,
-		.heartbeat_ms = min_u32(max_u32(timing_qnetd_heartbeat_ms(&p->policy), least_ms),
-					HEARTBEAT_MAX_MS),
+		.heartbeat_ms = min_u32(heartbeat_ms, HEARTBEAT_MAX_MS),
 		.tie_breaker = p->policy.tie_breaker,
 		.tie_node_id = p->policy.tie_node_id,
 		.keep_active = stance_keeps_active(p),
@@ -168,7 +179,8 @@ static void take_echo(struct pair *p, uint32_t number)
 
 static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	p->slow_server = p->slow_server || r->error == QNET_ERROR_HEARTBEAT;
+	if (r->error == QNET_ERROR_HEARTBEAT)
+		p->refused_heartbeat_ms = p->link.login.heartbeat_ms;
 	if (r->type == QNET_SERVER_ERROR)
 		take_refusal(p, refusal_of(r->error), out);
 	else if (r->type == QNET_INIT_REPLY && p->link.phase == LINK_LOGIN)

@@ -223,6 +223,7 @@ void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s)
 	s->publication = p->publication;
 	s->reason = p->reason;
 	s->policy = p->policy;
+	s->policy.qnetd_heartbeat_ms = link_heartbeat_ms(p);
 	s->peer_client = p->peer.client;
 	s->evict.bridge = p->bridge.connected;
 	s->evict.fencer = p->bridge.fencer;

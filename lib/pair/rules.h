@@ -60,6 +60,8 @@ void claim_link_ends(struct pair *p);
 bool claim_may_connect(const struct pair *p);
 
 /* --- link.c: the conversation with the server */
+/* The shortest heartbeat that is wanted, and that the server has not refused. */
+uint32_t link_heartbeat_ms(const struct pair *p);
 void link_close(struct pair *p, struct pair_output *out);
 void link_news(struct pair *p, const struct qnet_news *news, struct pair_output *out);
 /* End a connection that must not go on. in: tick, whether all waiting inputs have been taken. */

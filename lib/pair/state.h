@@ -126,10 +126,10 @@ struct pair {
 	struct pair_link link;
 	uint64_t connection;
 	uint64_t retry_ms;
-	struct ring_id reported_ring; /* to the server: that of the view, or of a farewell */
-	uint64_t farewell_ms;	      /* until then this node knocks without a corosync */
-	bool slow_server;	      /* it has refused the short heartbeat */
-	enum arbiter_failure refusal; /* of the last login */
+	struct ring_id reported_ring;  /* to the server: that of the view, or of a farewell */
+	uint64_t farewell_ms;	       /* until then this node knocks without a corosync */
+	uint32_t refused_heartbeat_ms; /* the last one that the server did not allow */
+	enum arbiter_failure refusal;  /* of the last login */
 	bool lost_logged;
 	uint64_t beats;
 	uint64_t beat_ms; /* when the last answered echo was sent */

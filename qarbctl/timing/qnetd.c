@@ -27,6 +27,7 @@ void timing_qnetd_complete(struct timing_view *v)
 	*s = (struct policy){ .qnetd = true,
 			      .token_ms = s->token_ms,
 			      .consensus_ms = s->consensus_ms,
+			      .heartbeat_ms = s->heartbeat_ms,
 			      .outage_ms = s->outage_ms,
 			      .dead_ms = line_ms };
 	timing_derive(s);
@@ -49,6 +50,9 @@ void timing_qnetd_print(const struct timing_view *v)
 		   "dead_ms / 2: how long a node keeps the vote after its last echo");
 	print_time("outage_ms", lone.hold_ms,
 		   "the same for the last node, once the other is fenced or has left");
+	print_time("qnetd drops", (uint64_t)p->qnetd_heartbeat_ms * 3 / 2,
+		   "1.5 times the heartbeat that qarbd has asked for: a node that is silent for "
+		   "this long");
 	print_time("takeover (X)", v->advance.takeover_ms,
 		   "the qnetd has dropped a silent node, and that node's vote has ended");
 	(void)printf("results\n");

@@ -90,7 +90,12 @@ static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **state)
 	assert_int_equal(warning_count(), 0);
 	assert_true(timing_qnetd_takeover_ms(&config.policy) <=
 		    timing_quorum_kept_ms(&config.policy));
-	set(QARB "dead_ms", "750");
+	assert_int_equal(config.policy.qnetd_heartbeat_ms, QNETD_HEARTBEAT_MIN_MS);
+	set("totem.heartbeat_failures_allowed", "3");
+	assert_int_equal(warning_count(), 0);
+	assert_int_equal(config.policy.qnetd_heartbeat_ms, QNETD_HEARTBEAT_TUNED_MS);
+	assert_int_equal(config.policy.dead_ms, 750);
+	set(QARB "dead_ms", "2000");
 	assert_int_equal(warning_count(), 1);
 	assert_non_null(strstr(problems.line[0], "the survivor loses quorum"));
 }
