@@ -66,7 +66,9 @@ static void survey_node(struct health_node *n, uint32_t i)
 	} else if (!arbiters_are_majority(all & ~n->elsewhere, a->arbiter_count)) {
 		n->vote = ANSWER_SILENT;
 	} else if (!arbiters_are_majority(all & ~n->lost, a->arbiter_count)) {
-		n->vote = ANSWER_NO;
+		/* The lease that carries this node through an outage may carry that one, too. */
+		n->vote = status_has_vote(h->s) && !status_current(h->s) ? ANSWER_SILENT
+									 : ANSWER_NO;
 	} else if (status_current(h->s)) {
 		n->vote = n->peer->available && n->peer->cast == CAST_GRANT ? ANSWER_YES
 									    : ANSWER_NO;

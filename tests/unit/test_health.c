@@ -346,6 +346,22 @@ static void a_cold_start_waits(void **state)
 }
 
 /* It knows less, and must not claim more than it knows. */
+static void a_shared_lease_is_not_shown_as_a_lost_vote(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 2);
+	lab_run(l, 8000);
+	cluster_cut(0, 0, NULL);
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 5000);
+	health_of(l, 0, IPCWIRE_VERSION);
+	assert_printed("node1  yes     yes ");
+	assert_printed("node2  yes     ?   ");
+	free(l);
+}
+
 static void a_daemon_of_release_0_2_0(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
@@ -437,6 +453,7 @@ int main(void)
 		cmocka_unit_test(the_loser_of_a_split),
 		cmocka_unit_test(a_member_has_no_qarbd),
 		cmocka_unit_test(a_cold_start_waits),
+		cmocka_unit_test(a_shared_lease_is_not_shown_as_a_lost_vote),
 		cmocka_unit_test(a_daemon_of_release_0_2_0),
 		cmocka_unit_test(the_largest_cluster_fits),
 		cmocka_unit_test(programs_get_the_same_verdict),
