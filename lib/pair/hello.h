@@ -37,6 +37,7 @@ struct pair_heard {
 	struct pair_hello hello;
 	bool peer_listens; /* a qarbd of another node is in the CPG group */
 	bool peer_polls;   /* votequorum shows the quorum device of another node as alive */
+	bool peer_votes;   /* and as voting; only for the status */
 };
 
 #endif

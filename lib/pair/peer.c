@@ -108,6 +108,7 @@ static void hear_self(struct pair *p, const struct pair_heard *heard, struct pai
 		peer_forget(p);
 		set_client(p, CLIENT_STOCK, out);
 	}
+	p->peer.votes = heard->peer_votes;
 }
 
 void peer_hear(struct pair *p, const struct pair_heard *heard, struct pair_output *out)

@@ -39,7 +39,8 @@ static void report_peer(const struct pair *p, uint64_t now_ms, struct peer_statu
 		s->live = s->available = beside_stock(p) && s->registered;
 		s->state = beside_stock(p) ? SLOT_RUNNING : s->state;
 		s->ring = is_together(p) ? p->view.ring : s->ring;
-		s->cast = CAST_UNKNOWN;
+		s->cast = s->live && p->peer.votes ? CAST_GRANT : CAST_UNKNOWN;
+		s->reach = s->cast == CAST_GRANT ? REACH_OK : REACH_UNKNOWN;
 		return;
 	}
 	s->silent_ms = now_ms - p->peer.heard_ms;

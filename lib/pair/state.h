@@ -15,6 +15,7 @@ struct pair_peer {
 	uint64_t old_from_ms;	 /* from then on the peer waits for a long lease */
 	bool left;		 /* its last hello was a goodbye */
 	bool fenced;		 /* since its last hello */
+	bool votes;		 /* as votequorum shows it */
 	/* Since when this node's own hellos have shown that the peer has no qarbd, and that
 	 * something polls there nevertheless. */
 	uint64_t absent_ms;

@@ -340,6 +340,9 @@ void explain_run(const struct explain_split *s, struct explain_result *r)
 void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
 		   struct explain_split *s)
 {
+	/* Beside corosync-qdevice, only the heuristics count. */
+	bool stock = h->s->arb.peer_client == CLIENT_STOCK;
+
 	FOR_EACH_SLOT (k, h->members) {
 		const struct health_node *n = &h->node[k];
 		bool recorded = arbiters_are_majority(n->reached & ~h->without_storage,
@@ -347,12 +350,12 @@ void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t
 
 		for (uint32_t i = 0; i < list->count; i++)
 			if (list->node_id[i] == n->node_id)
-				weight[i] = n->peer->weight;
+				weight[i] = stock ? 0 : n->peer->weight;
 		if ((h->voters & slot_bit(k)) == 0 || !recorded)
 			(void)members_add(&s->cut_off, n->node_id);
 		if (n->peer->live && !n->peer->fit)
 			(void)members_add(&s->unfit, n->node_id);
-		if (n->peer->unable != UNABLE_NO)
+		if (n->peer->unable != UNABLE_NO && !stock)
 			(void)members_add(&s->unable, n->node_id);
 	}
 }

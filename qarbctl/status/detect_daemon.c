@@ -5,6 +5,7 @@
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
+#include "qarbctl/change/unit.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
@@ -20,12 +21,22 @@ static bool corosync_runs(void)
 	return disk_ring_ask(0, &ring) == RC_OK || ring.runs || ring.silent;
 }
 
+/* With a qnetd, the file is the same for both programs. */
+static bool belongs_to_qdevice(const struct health_file *file)
+{
+	if (file->items == NULL || !config_uses_qnetd(file->items))
+		return false;
+	return config_find(file->items, "nodelist.node.2.nodeid") != NULL || !unit_is_standin();
+}
+
 /* returns: whether a problem was raised. A file that may not be read gives none. */
 static bool check_file(struct health *h)
 {
 	const struct health_file *file = health_file();
 
-	if (file->error != NULL)
+	if (belongs_to_qdevice(file))
+		PROBLEM_RAISE(h, NOT_SET_UP, 0);
+	else if (file->error != NULL)
 		PROBLEM_RAISE(h, CONFIG_INVALID, .detail = file->error);
 	else if (file->items != NULL && !file->has_qarb)
 		PROBLEM_RAISE(h, NO_ARBITER, 0);

@@ -13,6 +13,7 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 	[PROBLEM_NODE_LEFT] = "was shut down",
 	[PROBLEM_NODE_DOWN] = "is down",
 	[PROBLEM_NODE_ABSENT] = "is not a member, but may be running",
+	[PROBLEM_QDEVICE_WITHOUT_VOTE] = "has no vote",
 	[PROBLEM_NO_VOTE] = "has no vote",
 	[PROBLEM_PACEMAKER_STOPPED] = "cannot run resources",
 	[PROBLEM_NODE_STANDBY] = "cannot run resources",
@@ -62,6 +63,8 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 {
 	const struct peer_status *p = n->peer;
 
+	if (h->s->arb.peer_client == CLIENT_STOCK && n != h->this_node)
+		return n->vote == ANSWER_NO ? PROBLEM_QDEVICE_WITHOUT_VOTE : PROBLEM_NONE;
 	if (health_writes_nowhere(h, n))
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
 	if (n->vote == ANSWER_NO && p->fit && n->lost == 0)

@@ -33,7 +33,12 @@ static void check_votes_of_pair(struct health *h)
 
 void detect_settings(struct health *h)
 {
-	check_votes_of_pair(h);
+	uint64_t others = h->members & ~h->self;
+
+	if (h->s->arb.peer_client == CLIENT_STOCK && others != 0)
+		PROBLEM_RAISE(h, MIXED_PAIR, .node = &h->node[slot_first(others)]);
+	if (!h->s->arb.policy.qnetd)
+		check_votes_of_pair(h);
 	if (h->s->arb.policy.end_consensus && h->s->node_count > 2)
 		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
 	if (weighs_without_heuristics(h))

@@ -22,7 +22,8 @@ static struct health_file read_file(void)
 	if (rc != RC_OK)
 		return (struct health_file){ .error = rc == RC_SYNTAX ? error : NULL };
 	model = config_find(&items, "quorum.device.model");
-	file.has_qarb = model != NULL && strcmp(model, "qarb") == 0;
+	file.has_qarb = model != NULL &&
+			(strcmp(model, "qarb") == 0 || config_model_is_net(&items));
 	problems.count = problems.votes = 0;
 	if (config_parse(&items, &config, &problems) == RC_OK)
 		file.config = &config;

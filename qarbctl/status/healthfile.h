@@ -9,7 +9,7 @@
 struct health_file {
 	const struct config_items *items; /* NULL if it cannot be read, or has a syntax error */
 	const struct config *config;	  /* NULL unless qarbd finds no fault in it */
-	bool has_qarb;			  /* qarb is its quorum device */
+	bool has_qarb;			  /* its quorum device has a model that qarbd accepts */
 	const char *error;		  /* why qarbd would refuse it, or NULL */
 };
 

@@ -127,7 +127,9 @@ static void check_settings(const struct scope *w)
 					   : "one of the nodes that last had the vote is up",
 		    list_missing(w->s));
 	warnings.count = 0;
-	if (config_warn_failover(&w->s->arb.policy, &warnings))
+	/* Beside corosync-qdevice, the times are those of that program. */
+	if (w->s->arb.peer_client != CLIENT_STOCK &&
+	    config_warn_failover(&w->s->arb.policy, &warnings))
 		ADD(w, BAD_TIMES, 0, warnings.line[0]);
 }
 

@@ -304,6 +304,12 @@ void timing_print(const struct timing_view *v)
 		return;
 	}
 	print_corosync(&v->policy);
+	if (v->live != NULL && v->live->arb.peer_client == CLIENT_STOCK) {
+		(void)printf(
+			"the other node runs corosync-qdevice, so the pair has the times of that "
+			"program\n");
+		return;
+	}
 	if (v->policy.qnetd) {
 		timing_qnetd_print(v);
 	} else {

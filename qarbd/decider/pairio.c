@@ -141,6 +141,7 @@ void pairio_feed(struct pairio *io, const struct voter_report *voter)
 
 	while (queue_take(&io->m->pair_hellos.queue, &heard, sizeof(heard)) == sizeof(heard)) {
 		heard.peer_polls = voter->peer_polls;
+		heard.peer_votes = voter->peer_votes;
 		pair_hear(&io->pair, &heard, clock_now_ms(), &io->out);
 		pairio_apply(io);
 	}

@@ -319,7 +319,7 @@ bool session_refresh(struct voter *v)
 
 	v->info_ms = clock_now_ms() + SESSION_INFO_MS;
 	ringtest_open();
-	v->report.peer_polls = false;
+	v->report.peer_polls = v->report.peer_votes = false;
 	for (uint32_t i = 0; i < v->report.members.count; i++) {
 		uint32_t id = v->report.members.node_id[i];
 
@@ -331,6 +331,7 @@ bool session_refresh(struct voter *v)
 		v->report.peer_registered[i] = info.registered;
 		if (id != v->node_id) {
 			v->report.peer_polls |= info.registered && info.alive;
+			v->report.peer_votes |= info.registered && info.alive && info.cast_vote;
 			continue;
 		}
 		v->report.cast_vote = info.cast_vote;

@@ -10,6 +10,7 @@ scenario()
 	lab_qnetd_restart TERM 1
 	sleep 2
 	scene_both_vote
+	scene_health ': HEALTHY.*node1 wins.* node1 runs corosync-qdevice' node2
 	lab_expect service
 	scene_qnetd_split node1 node2
 }

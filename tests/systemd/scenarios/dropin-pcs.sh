@@ -15,6 +15,7 @@ in_and_out() {
 	"$@"
 	step "remove goes back" change remove
 	step "corosync-qdevice votes on both nodes" both stock_votes
+	step "health names it" eval "on node1 qarbctl health | grep 'quorum device is corosync-qdevice'"
 	step "both nodes are as they were before the setup" within 15 as_before_setup
 	step "no file has changed, and nothing was restarted" is_untouched
 	steady
