@@ -40,13 +40,23 @@ static bool mark_listed_nodes(struct health *h)
 	return any;
 }
 
+/* Has no other member written to an arbiter since this node's qarbd has started? */
+static bool is_the_only_writer(const struct health *h)
+{
+	FOR_EACH_SLOT (i, h->members & ~h->self)
+		if (h->node[i].lost == 0 || h->node[i].peer->changed_ms != 0)
+			return false;
+	return h->members != h->self && status_current(h->s);
+}
+
 /* Only a retired arbiter proves that this node has missed a change. But an arbiter that has not
  * worked since qarbd started looks just like one that was replaced because it was dead. And if it
- * is not shared, and no other node is known to be outdated, then this one may be. */
+ * is not shared or not used by the others, and no other node is known to be outdated, then this one
+ * may be. */
 void health_mark_outdated(struct health *h)
 {
 	bool others = mark_listed_nodes(h);
-	bool suspect = false, retired = false;
+	bool suspect = !others && is_the_only_writer(h), retired = false;
 
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++) {
 		const struct disk_status *d = &h->s->arb.disk[k];
@@ -56,7 +66,7 @@ void health_mark_outdated(struct health *h)
 		suspect |= !d->shared && !others;
 		retired |= failure == FAILURE_RETIRED;
 	}
-	h->maybe_outdated = suspect && !retired && h->s->node_count > 1;
+	h->maybe_outdated = suspect && !retired && h->s->node_count > 1 && !h->s->arb.policy.qnetd;
 }
 
 static enum problem_id problem_of_outdated(const struct health_node *n, bool member)

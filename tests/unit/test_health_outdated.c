@@ -106,6 +106,22 @@ static void it_does_so_after_it_has_reached_the_old_witness(void **state)
 	free(l);
 }
 
+static void it_does_so_until_the_old_witness_proves_to_be_unshared(void **state)
+{
+	struct lab *l = replace_without_node3();
+
+	(void)state;
+	boot_node3(l, 7);
+	paths[NODE3][0].cut = false;
+	lab_run(l, 8000);
+	for (uint32_t t = 0; t < 22; t++) {
+		lab_run(l, 1000);
+		look(l, NODE3);
+		assert_printed(SYNC_FIRST);
+	}
+	free(l);
+}
+
 static void assert_only_node3_is_outdated(struct lab *l, const char *member)
 {
 	look(l, 0);
@@ -182,6 +198,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_node_that_returns_names_the_sync_before_the_old_witness),
 		cmocka_unit_test(it_does_so_after_it_has_reached_the_old_witness),
+		cmocka_unit_test(it_does_so_until_the_old_witness_proves_to_be_unshared),
 		cmocka_unit_test(the_old_witness_is_to_stay_off_until_the_sync),
 		cmocka_unit_test(the_sync_gives_all_nodes_the_vote),
 		cmocka_unit_test(only_a_restart_forgets_a_node_that_has_left),
