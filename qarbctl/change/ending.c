@@ -20,9 +20,13 @@ static const char *ending_lost_nodes(const struct change *change)
 /* A node can drop out although it is up.  returns: the condition for going on. */
 static const char *ending_when_back(const struct change *change)
 {
-	for (uint32_t n = 0; n < change->node_count; n++)
-		if (change->node[n].lost && !transport_is_member(&change->node[n]))
-			return "When all nodes are members";
+	for (uint32_t n = 0; n < change->node_count; n++) {
+		if (!change->node[n].lost || transport_is_member(&change->node[n]))
+			continue;
+		return change->options->others_are_off
+			       ? "When each node is a member or certainly powered off"
+			       : "When all nodes are members";
+	}
 	return change->transport->when_reached;
 }
 

@@ -189,6 +189,21 @@ static void try_each_change(enum mock_fault fault, bool go_back)
 	}
 }
 
+static void a_second_dead_node_need_not_be_waited_for(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->lost = false;
+	mock->node[1].qarbd = true;
+	mock->fault = FAULT_NODE_LOST;
+	mock->fault_at = 8;
+	demand(replace() == COMMAND_FAILED &&
+	       said("a member or certainly powered off, run the same"));
+	mock->fault_at = 0;
+	mock->node[1].qarbd = false;
+	demand(replace() == COMMAND_DONE);
+}
+
 static void a_failure_or_a_signal_brings_the_old_arbiter_back(void **state)
 {
 	(void)state;
@@ -489,6 +504,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_refuses_unless_the_node_is_declared_off_and_silent),
+		cmocka_unit_test(a_second_dead_node_need_not_be_waited_for),
 		cmocka_unit_test(a_failure_or_a_signal_brings_the_old_arbiter_back),
 		cmocka_unit_test(a_killed_change_keeps_quorum_and_can_be_finished_or_undone),
 		cmocka_unit_test(alone_implies_the_option_and_ends_with_the_change),
