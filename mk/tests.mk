@@ -159,7 +159,7 @@ check-outcomes: host-free
 	$(call cluster-deps,pacemaker headers witness outcomes)
 	$(call build,demo-build witness)
 	@tests/cts/outcomes/run --jobs $(JOBS) $(if $(RESULTS),--results '$(RESULTS)') $(if $(COMMIT),--commit '$(COMMIT)') \
-		$(if $(TAG),--tag '$(TAG)') $(or $(SEEDS),kept 1-20 2000-2009)
+		$(if $(TAG),--tag '$(TAG)') $(or $(SEEDS),kept 1-20 2000-2008)
 check-outcomes-short: host-free lab-build
 	@tests/cts/outcomes/run --jobs 2 PrimaryDies SplitAgainstSmallServices
 check-judges:

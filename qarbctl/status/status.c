@@ -48,7 +48,9 @@ static void print_grant(const struct ipc_status *s, const struct disk_status *d,
 		(void)printf("; may still have an old vote: %s",
 			     status_nodes(v->map.node_id, v->pending));
 	(void)printf("\n%sleader: ", indent);
-	if (d->leading)
+	if (s->arb.policy.qnetd)
+		(void)printf("the qnetd decides\n");
+	else if (d->leading)
 		(void)printf("this node\n");
 	else if (d->leader_node_id != 0)
 		(void)printf("node %u (%s)\n", d->leader_node_id,
@@ -100,7 +102,7 @@ static void print_peer(const struct ipc_status *s, const struct disk_status *d, 
 	const char *state = slot_state_words[p->state], *cast = cast_kind_words[p->cast];
 
 	/* Do not show the last block of a slot as the present state of its node. */
-	if (!status_current(s)) {
+	if (!status_current(s) || (s->arb.policy.qnetd && !p->live && p->state != SLOT_LEAVING)) {
 		life = state = cast = "?";
 	} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
 		state = "silent";
@@ -128,6 +130,9 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 		     d->decision.ring.seq, status_nodes(d->accepted.map.node_id, d->decision.set));
 	if (d->decision.kind == DECISION_GROWTH)
 		(void)printf("; node %u added a member to the grant\n", d->decision.by_node_id);
+	else if (s->arb.policy.qnetd)
+		(void)printf("; decided by the qnetd, probably by: %s (see 'qarbctl why')\n",
+			     status_rank(d->decision.step));
 	else
 		(void)printf("; decided by node %u: %s (see 'qarbctl why')\n",
 			     d->decision.by_node_id, status_rank(d->decision.step));
@@ -242,7 +247,7 @@ void status_print(const struct health *h)
 		     "sync_timeout %u, takeover %" PRIu64 ", detection of a dead node %" PRIu64
 		     "\n",
 		     p->dead_ms, p->interval_ms, p->hold_ms, p->poll_ms, p->settle_ms,
-		     p->timeout_ms, p->sync_timeout_ms, timing_own_takeover_ms(p),
+		     p->timeout_ms, p->sync_timeout_ms, status_takeover_ms(p),
 		     timing_detection_ms(p));
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
 		(void)printf("latencies on %s:\n", s->disk[i].name);

@@ -188,7 +188,7 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	FIELD(e, "sync_timeout_ms", p->sync_timeout_ms, "quorum.device.sync_timeout");
 	FIELD(e, "token_ms", p->token_ms, "Totem's token timeout.");
 	FIELD(e, "consensus_ms", p->consensus_ms, "Totem's consensus timeout.");
-	FIELD(e, "x_ms", timing_own_takeover_ms(p), "Takeover time of this node.");
+	FIELD(e, "x_ms", status_takeover_ms(p), "Takeover time of this node.");
 	FIELD(e, "detection_ms", timing_detection_ms(p), "Corosync's time to detect a dead node.");
 	field_close(e);
 }

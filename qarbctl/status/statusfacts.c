@@ -244,7 +244,8 @@ static void check_wait(const struct scope *w)
 
 	switch (d->waiting) {
 	case WAIT_NONE:
-		if (d->phase == DISK_BEATING && !d->leading && d->leader_node_id == 0)
+		if (d->phase == DISK_BEATING && !d->leading && d->leader_node_id == 0 &&
+		    !w->s->arb.policy.qnetd)
 			ADD(w, ELECTING, 0);
 		break;
 	case WAIT_CLASSIFY:

@@ -128,6 +128,11 @@ enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index)
 	return d->phase == DISK_BEATING && d->beats != 0 ? FAILURE_NO_ANSWER : FAILURE_NONE;
 }
 
+uint64_t status_takeover_ms(const struct policy *p)
+{
+	return p->qnetd ? timing_qnetd_takeover_ms(p) : timing_own_takeover_ms(p);
+}
+
 uint64_t status_evict_after_ms(const struct ipc_response *r)
 {
 	const struct policy *p = &r->status.arb.policy;

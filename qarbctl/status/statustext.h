@@ -30,6 +30,7 @@ uint32_t status_answer_limit_ms(const struct ipc_status *s);
 /* Why this node cannot use an arbiter. FAILURE_NONE if it can, or if it is still opening it. */
 enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index);
 uint64_t status_evict_after_ms(const struct ipc_response *r);
+uint64_t status_takeover_ms(const struct policy *p);
 const char *status_phase(const struct ipc_status *s, uint32_t index);
 const char *status_rank(enum rank_step step);
 /* returns: how much time was left before until_ms when the status was taken, or 0. */

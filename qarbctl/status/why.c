@@ -133,11 +133,27 @@ static void print_policy(const struct decision_status *n)
 		     n->workload_auto ? "auto" : workload,
 		     n->tie_breaker == TIE_NODE ? status_text("node %u", n->tie_node_id)
 						: config_key_word(KEY_tie_breaker, n->tie_breaker));
-	(void)printf("; %" PRIu64 " votes in total; had the vote before: %s\n", n->votes_all,
-		     status_nodes(n->node_id, n->before));
+	(void)printf("; %" PRIu64 " votes in total", n->votes_all);
+}
+
+static void print_history(const struct decision_status *n)
+{
+	(void)printf("; had the vote before: %s\n", status_nodes(n->node_id, n->before));
 	if (n->workload_auto)
 		(void)printf("  weights: the services that Pacemaker runs on each node, plus the "
 			     "weights that agents have set\n");
+}
+
+/* A qnetd gives no reasons, and does not tell the other node's ring. */
+static void print_qnetd_decision(const struct ipc_status *s, const struct decision_status *n)
+{
+	(void)printf("  granted: nodes %s; %" PRIu64 " ms ago, by the qnetd\n",
+		     status_nodes(n->node_id, n->set), s->arb.now_ms - n->at_ms);
+	(void)printf("  because, as far as this node can tell: %s\n", status_rank(n->step));
+	print_policy(n);
+	(void)printf("\n  nodes, as they were in their last common ring:\n");
+	for (uint32_t i = 0; i < n->count; i++)
+		print_member(s, n, slot_first(n->view[i].set), true);
 }
 
 static void print_decision(const struct ipc_status *s, const struct disk_status *d)
@@ -165,6 +181,7 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 			     "decision used\n",
 			     n->by_node_id);
 	print_policy(n);
+	print_history(n);
 	(void)printf("  partitions: %u\n", n->count);
 	for (uint32_t i = 0; i < n->count; i++)
 		print_view(s, n, i);
@@ -198,6 +215,8 @@ void why_print(const struct ipc_response *r)
 		(void)printf("%s:\n", s->disk[i].name);
 		if (s->arb.disk[i].decision.at_ms == 0)
 			(void)printf("  nothing was decided since this daemon started\n");
+		else if (s->arb.policy.qnetd)
+			print_qnetd_decision(s, &s->arb.disk[i].decision);
 		else
 			print_decision(s, &s->arb.disk[i]);
 	}

@@ -48,6 +48,18 @@ static void log_learn_left(struct timeline_entry *e)
 	e->fact = FACT_LEFT;
 }
 
+/* Parse a line such as "vote-yes ... (ring 2.d)". With a qnetd, no trace has the polls. */
+static void log_learn_vote(struct timeline_entry *e)
+{
+	const char *ring = strstr(e->text, "(ring ");
+
+	if (strstr(e->text, "this node has the vote") == NULL || ring == NULL ||
+	    sscanf(ring, "(ring %" SCNx32 ".%" SCNx64 ")", &e->ring.node_id, &e->ring.seq) != 2)
+		return;
+	e->fact = FACT_POLL;
+	e->yes = true;
+}
+
 /* returns: the node id of the host; 0 if it is unknown. */
 static uint32_t log_node(const struct timeline *t, const char *host)
 {
@@ -93,6 +105,7 @@ static void log_add_entry(struct timeline *t, uint64_t at_ms, const char *host, 
 	sentence_add(e->text, "%s: %.*s", program,
 		     (int)strcspn(text, sentence != NULL ? "\"\n" : "\n"), text);
 	log_learn_left(e);
+	log_learn_vote(e);
 }
 
 /* returns: whether the line has the format of journalctl. */

@@ -246,9 +246,9 @@ void timing_write(struct conf *f, struct timing_view *v)
 		conf_set_number(f, QARB "dead_ms", p->dead_ms);
 	else
 		conf_remove(f, QARB "dead_ms");
-	config_problem(&f->notes,
-		       "token %u ms: dead_ms: %u (now %u), timeout: %u, sync_timeout: %u",
-		       p->token_ms, p->dead_ms, v->policy.dead_ms, p->timeout_ms,
+	config_problem(&f->notes, "token %u ms: dead_ms: %u%s, timeout: %u, sync_timeout: %u",
+		       p->token_ms, p->dead_ms,
+		       p->qnetd ? "" : status_text(" (now %u)", v->policy.dead_ms), p->timeout_ms,
 		       p->sync_timeout_ms);
 	timing_print_outlook(v);
 }

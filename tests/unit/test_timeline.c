@@ -215,6 +215,14 @@ static void where_no_trace_is_left_a_log_does(void **state)
 	expect("lost: two\n0 ms: 2025-12-17 19:33:40.750\nnew ring: 449 ms\nvote: none recorded\n");
 	expect("      453  one           grant    qarbd: granted arbiter=san ballot=1");
 	expect("      454  one           arbiter  qarbd: san is lost\n");
+	put("other",
+	    "1766000021.199 one corosync[7]:   [TOTEM ] A new membership (1.d) was formed. "
+	    "Members left: 2\n"
+	    "1766000021.250 one qarbd[9]: vote-yes ring=13 msg=\"this node has the vote (ring "
+	    "1.d)\"\n",
+	    other);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	expect("new ring: 0 ms\nvote: 51 ms\n");
 }
 
 /* corosync prints the ring's representative in hexadecimal too. */

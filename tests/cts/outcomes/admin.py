@@ -305,9 +305,11 @@ class Admin:
         return bool(nodes)
 
     def check_node(self, health: Health) -> bool:
-        if all(map(self.c.pid, self.named_nodes(health.advice))) and self.repair(*CUTS):
+        nodes = self.named_nodes(health.advice)
+        repaired = all(map(self.c.pid, nodes)) and self.repair(*CUTS)
+        if repaired and all(self.c.runs(node, "corosync") for node in nodes):
             return True
-        return self.start(health)
+        return self.start(health) or repaired
 
     def remove_property(self, health: Health) -> bool:
         if not self.story.setting or self.story.setting not in health.advice:

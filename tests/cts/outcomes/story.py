@@ -162,8 +162,9 @@ class Story:
         first, last = self.faults()
         primary, pair = [self.primary], self.count == 2
         first_lasts = not first.seconds or first.seconds > last.after
-        loses_arbiter = first.kind == "arbiter-off" or (first.kind == "arbiter-path" and first.nodes == primary)
-        loses_peer = last.kind == "stop-all" or (last.kind in ("power", "stop") and last.nodes != primary)
+        loses_arbiter = (first.kind in ("arbiter-off", "server-killed", "server-hangs")
+                         or (first.kind == "arbiter-path" and first.nodes == primary))
+        loses_peer = last.kind == "stop-all" or (last.kind in ("power", "stop", "pause") and last.nodes != primary)
         found = {
             "primary-is-split-off-first": (first.kind == last.kind == "split" and first.nodes == primary != last.nodes
                                            and not first.seconds and last.after < 10 and not pair),
