@@ -24,6 +24,12 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 
 static enum problem_id problem_of_missing(const struct health *h, const struct peer_status *p)
 {
+	const struct policy *policy = &h->s->arb.policy;
+
+	/* A qarbd that has not met its peer logs in with ffsplit, but corosync-qdevice with lms. */
+	if (policy->qnetd && policy->algorithm == ALGORITHM_LMS &&
+	    status_failure(h->s, 0) == FAILURE_SETTINGS_DIFFER)
+		return PROBLEM_SPLIT;
 	if (!status_current(h->s) || !p->classified)
 		return PROBLEM_NODE_ABSENT;
 	if (p->live)
@@ -31,7 +37,7 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 	if (p->state == SLOT_LEAVING)
 		return PROBLEM_NODE_LEFT;
 	/* A qnetd shows the other node only by giving it the vote. */
-	if (h->s->arb.policy.qnetd)
+	if (policy->qnetd)
 		return h->s->arb.reason == REASON_NOT_GRANTED ? PROBLEM_SPLIT : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
