@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2153
 #
 # The cluster software in the nodes: unmodified corosync and pacemaker, and the quorum device.
 

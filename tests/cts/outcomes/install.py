@@ -237,7 +237,7 @@ def replace_qdevice(c: Cluster) -> None:
                f"/etc/systemd/system/{DROPIN}")
         c.must(node, "qarbctl", "standin", "update")
     if story.workload:
-        c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", "gateway=auto")
+        c.must(story.desk, "qarbctl", "set", "--yes", "workload=auto", *["gateway=auto"] * story.router)
 
 
 def is_ready(c: Cluster, users: Users) -> bool:

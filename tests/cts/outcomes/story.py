@@ -162,7 +162,7 @@ class Story:
         first, last = self.faults()
         primary, pair = [self.primary], self.count == 2
         first_lasts = not first.seconds or first.seconds > last.after
-        loses_arbiter = (first.kind in ("arbiter-off", "server-killed", "server-hangs")
+        loses_arbiter = (first.kind in ("arbiter-off", *SERVER_FAULTS)
                          or (first.kind == "arbiter-path" and first.nodes == primary))
         loses_peer = last.kind == "stop-all" or (last.kind in ("power", "stop", "pause") and last.nodes != primary)
         found = {
@@ -186,7 +186,9 @@ class Story:
         tags |= self.sequence_tags()
         for event in (e for e in self.events if e.kind.endswith("-all") and len(e.nodes) < self.count):
             last = int(event.what[-1]) if event.kind == "stop-all" else self.primary
-            tags.add(f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one")
+            tags |= {"one-node-starts", f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one"}
+        for event in (e for e in self.events if e.kind in ("arbiter-off", "arbiter-path", *SERVER_FAULTS)):
+            tags |= {"arbiter-is-away", *(["arbiter-is-away-for-long"] if event.seconds > 30 else [])}
         features = ("broken", "standby", "heavy", "router", "autostart", *RARE_FIELDS)
         return tags | {name for name in features if getattr(self, name)}
 
@@ -205,7 +207,7 @@ class Story:
                     (self.lms, "The algorithm is lms"),
                     (self.by_package, "The package qarb-qdevice is installed node by node"),
                     (self.stock, f"node{self.stock} keeps corosync-qdevice"),
-                    (self.workload, "The administrator has set workload=auto and gateway=auto")]
+                    (self.workload, "The administrator has set workload=auto" + " and gateway=auto" * self.router)]
         lines += [text for present, text in optional if present]
         if self.setting:
             lines.append(PROPERTIES[self.setting][1])
