@@ -15,7 +15,7 @@
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 
 enum {
 	CLUSTER_RETRY_MS = 500,

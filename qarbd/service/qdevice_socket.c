@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "qarbd/shared/log.h"
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 #include "sys/clock.h"
 
 enum {

@@ -12,7 +12,7 @@
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/qdevice_socket.h"
 #include "qarbd/service/throttle.h"
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 #include "wire/logline.h"
 
 struct service {

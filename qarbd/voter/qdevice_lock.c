@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 
 static int qdevice_lock_fd = -1;
 

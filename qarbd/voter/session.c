@@ -8,7 +8,7 @@
 #include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 #include "sys/clock.h"
 
 enum {

@@ -16,7 +16,7 @@
 #include <cmocka.h>
 
 #include "qarbd/service/qdevice_socket.h"
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 #include "qarbd/voter/voter.h"
 #include "sys/clock.h"
 

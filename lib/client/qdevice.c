@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/shared/qdevice.h"
+#include "client/qdevice.h"
 
 #include <fcntl.h>
 #include <stdio.h>

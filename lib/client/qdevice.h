@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The names of corosync-qdevice that qarbd uses in its place. */
-#ifndef QARBD_SHARED_QDEVICE_H
-#define QARBD_SHARED_QDEVICE_H
+#ifndef QARB_CLIENT_QDEVICE_H
+#define QARB_CLIENT_QDEVICE_H
 
 #include <stdbool.h>
 
