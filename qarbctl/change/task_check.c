@@ -171,7 +171,8 @@ static void refuse_nowayout(const char *watchdog)
 static void refuse_unfit_daemon(const struct job *job)
 {
 	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
-		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: start it first");
+		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: %s",
+			     job->before.qnetd ? "run 'qarbctl setup' first" : "start it first");
 	if (job->flags.pause && job->before.qnetd && quorumstate_ask().needs_device)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum while the device is "
 					     "stopped: first add the second node");

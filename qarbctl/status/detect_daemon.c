@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "client/qdevice.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/unit.h"
@@ -26,7 +27,8 @@ static bool belongs_to_qdevice(const struct health_file *file)
 {
 	if (file->items == NULL || !config_uses_qnetd(file->items))
 		return false;
-	return config_find(file->items, "nodelist.node.2.nodeid") != NULL || !unit_is_standin();
+	return config_find(file->items, "nodelist.node.2.nodeid") != NULL ||
+	       qdevice_is_locked(QDEVICE_DIR) || !unit_is_standin();
 }
 
 /* returns: whether a problem was raised. A file that may not be read gives none. */

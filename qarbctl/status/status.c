@@ -78,7 +78,8 @@ static void print_arbiters(const struct ipc_status *s)
 		if (d->casting && d->hold_until_ms > a->now_ms)
 			(void)printf(", grants this node, %" PRIu64 " ms left%s",
 				     status_left(s, d->hold_until_ms),
-				     d->hold_ms > a->policy.hold_ms
+				     d->hold_ms > a->policy.hold_ms &&
+						     a->peer_client != CLIENT_STOCK
 					     ? " even if the arbiter fails, because no other "
 					       "partition can vote"
 					     : "");
