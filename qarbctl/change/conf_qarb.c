@@ -20,11 +20,8 @@ static bool conf_has(const struct conf *f, const char *key, const char *value)
 
 void conf_set_times(struct conf *f, const struct policy *p)
 {
-	/* With a qnetd, qarbd derives these two, and the file's values are for corosync-qdevice. */
-	if (!config_uses_qnetd(&f->items)) {
-		conf_set_number(f, DEVICE "timeout", p->timeout_ms);
-		conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
-	}
+	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
+	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
 	conf_set_number(f, QARB "dead_ms", p->dead_ms);
 }
 

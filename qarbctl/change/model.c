@@ -40,11 +40,28 @@ static bool model_pcs_knows(const char *host)
 	return hosts != NULL && strstr(hosts, status_text("\"%s\":", host)) != NULL;
 }
 
-static void model_set_net(struct conf *f, const char *host)
+/* Both algorithms do the same for a pair. But with lms the device loses its vote when the tool
+ * removes a node, and the other node loses quorum for a moment in that reload. */
+static void model_prefer_ffsplit(struct conf *f, const struct config_items *old)
 {
-	const char *algorithm = config_find(&f->items, QARB "algorithm");
-	bool halves = algorithm != NULL && strcmp(algorithm, "ffsplit") == 0;
+	static struct config_problems ignored;
+	static struct config c;
+	const char *algorithm = config_find(old, DEVICE "net.algorithm");
 
+	config_totem(&f->items, &c, &ignored);
+	if (c.nodes.count == 2 && config_total_votes(&c) == 2 &&
+	    (algorithm == NULL || strcmp(algorithm, "ffsplit") == 0))
+		conf_set_algorithm(f, ALGORITHM_FFSPLIT);
+}
+
+static void model_set_net(struct conf *f, const struct config_items *old, const char *host)
+{
+	const char *algorithm;
+	bool halves;
+
+	model_prefer_ffsplit(f, old);
+	algorithm = config_find(&f->items, QARB "algorithm");
+	halves = algorithm != NULL && strcmp(algorithm, "ffsplit") == 0;
 	conf_set(f, DEVICE "model", "net");
 	conf_set(f, DEVICE "net.host", host);
 	/* pcs and crm derive the votes of the device from this key. */
@@ -59,16 +76,16 @@ void model_choose(struct conf *f, const struct config_items *old)
 	const char *host = config_model_is_net(old) ? config_find(old, DEVICE "net.host") : NULL;
 
 	if (!model_has_pcs() && model_has_program("crm")) {
-		model_set_net(f, MODEL_NO_HOST);
+		model_set_net(f, old, MODEL_NO_HOST);
 		conf_set(f, DEVICE "net.tls", "off");
 		config_problem(&f->notes,
 			       "model: net is chosen: crm knows no other. The section net "
 			       "is only for crm, and needs no qnetd.");
 	} else if (host != NULL && !model_has_pcs()) {
-		model_set_net(f, host);
+		model_set_net(f, old, host);
 		config_problem(&f->notes, "model: net stays, but the qnetd is no longer used.");
 	} else if (host != NULL && model_pcs_knows(host)) {
-		model_set_net(f, host);
+		model_set_net(f, old, host);
 		config_problem(&f->notes,
 			       "model: net stays. The qnetd no longer votes, but 'pcs cluster node "
 			       "add' needs pcsd and the certificates on %s.",

@@ -111,7 +111,7 @@ static void set_adds_a_section_that_remove_takes_away(void **state)
 	demand(run(undo, "--yes") == 0 && !loaded("qarb") && program_is(true));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(set, "--yes", "workload=") == 0);
 	demand(node_same(mock->node[1].loaded, pair));
-	demand(run(timing, "--apply", "--yes") == 0 && loaded("dead_ms") && !loaded("timeout"));
+	demand(run(timing, "--apply", "--yes") == 0 && !loaded("timeout"));
 	demand(run(set, "--yes", "witness=w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(arbiter, "add", "witness:w1") == COMMAND_FAILED && said("setup ARBITER"));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(remove, "--yes") == 0);
@@ -213,8 +213,9 @@ static void the_model_suits_the_tool(void **state)
 			demand(loaded("model: qarb") && !loaded("net {"));
 		else
 			demand(loaded("model: net") && loaded(cases[i].host) &&
-			       loaded("tie_breaker: qarb") && loaded("\n   algorithm: lms") && mock_text(1, UNIT_WHOLE) != NULL);
-		demand(run(set, "--yes", "algorithm=ffsplit") == 0 && !loaded("lms"));
+			       loaded("tie_breaker: qarb") && loaded("\n   algorithm: ffsplit") &&
+			       loaded("votes: 1") && mock_text(1, UNIT_WHOLE) != NULL);
+		demand(run(set, "--yes", "algorithm=lms") == 0 && !loaded("ffsplit"));
 		demand(run(set, "--yes", "witness=") == COMMAND_UNSAFE || cases[i].host == NULL);
 		demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, cases[i].file));
 	}

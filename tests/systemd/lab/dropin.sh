@@ -6,6 +6,8 @@
 . "${here:?}/lab/change.sh"
 : "${lab:?}" "${conf:?}"
 
+# shellcheck disable=SC2034 # for install_qarb
+from_source=yes
 third=arbiter.example.org
 
 # make_pcs_pair: as the manual of pcs says, with TLS. Debian's package has made certificates, which pcs must make itself.

@@ -5,7 +5,6 @@
 
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
-from_source=yes
 
 [ -f "${CRMSH_DEB:-}" ] || skip "CRMSH_DEB must be the absolute path of the package crmsh of Debian 13"
 

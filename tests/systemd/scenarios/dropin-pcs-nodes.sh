@@ -5,7 +5,6 @@
 
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
-from_source=yes
 
 remove_node2() { pcs cluster node remove node2; }
 add_node2() {

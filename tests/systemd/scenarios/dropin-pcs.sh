@@ -5,7 +5,6 @@
 
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
-from_source=yes
 
 in_and_out() {
 	step "setup names the keys that let the serving node win" eval "change setup | grep 'qarbctl set workload=auto gateway=auto'"

@@ -22,7 +22,7 @@ step "the cluster has corosync-qdevice" add_qdevice
 step "corosync.conf is a link, and has another group" both make_link
 step "a new record of quorum begins" both forget_quorum
 remember_before_setup
-step "the plan shows the diff" plan_has '^-  *algorithm: ffsplit' setup witness:arbiter.example.org
+step "the plan shows the diff" plan_has '^-  *tie_breaker: lowest' setup witness:arbiter.example.org
 step "Pacemaker ignores quorum" on node1 crm_attribute --name no-quorum-policy --update ignore
 step "the plan warns of that" plan_has '^warning: Pacemaker (no-quorum-ignore)' setup witness:arbiter.example.org
 step "Pacemaker heeds quorum again" on node1 crm_attribute --name no-quorum-policy --delete
