@@ -6,10 +6,15 @@
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
 
-[ -f "${CRMSH_DEB:-}" ] || skip "CRMSH_DEB must be the absolute path of the package crmsh of Debian 13"
+[ -d "${CRMSH_DEBS:-}" ] || skip "CRMSH_DEBS must be a directory with crmsh of Debian 13 and python3-packaging"
 
 crm() { told on node1 crm "$@"; }
-install_crmsh() { put "$1" /root "$CRMSH_DEB" && on "$1" sh -c 'dpkg --remove pcs && dpkg --install ~/crmsh_*.deb'; }
+# crm makes keys for hacluster, which cannot write to its home directory on Debian 12.
+install_crmsh() {
+	put "$1" /root "$CRMSH_DEBS"/*.deb && on "$1" sh -e -c 'dpkg --remove pcs && dpkg --install ~/*.deb
+		usermod --password "*" hacluster
+		install -d -m 700 -o hacluster -g haclient /var/lib/pacemaker/.ssh'
+}
 remove_node2() { crm cluster remove -y node2; }
 add_node2() { told on node2 crm cluster join -y -c node1 -i eth0; }
 reports() {
