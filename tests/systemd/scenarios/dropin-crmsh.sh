@@ -33,7 +33,7 @@ step "the nodes boot" both boot
 step "the third machine boots" boot arbiter
 step "the nodes sample their quorum" both start_sampler
 step "they have crmsh 5, and no pcs" both install_crmsh
-step "crm makes a cluster" crm cluster init -y -n lab -i eth0
+step "crm makes a cluster" crm cluster init -y -n lab -i eth0 --skip-csync2-sync
 step "node2 joins" add_node2
 step "both nodes are online" within 120 nodes_are_online
 step "it has fencing and a service" within 120 add_resources
