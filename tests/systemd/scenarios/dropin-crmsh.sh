@@ -6,7 +6,7 @@
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
 
-[ -d "${CRMSH_DEBS:-}" ] || skip "CRMSH_DEBS must be a directory with crmsh of Debian 13 and python3-packaging"
+[ -d "${CRMSH_DEBS:-}" ] || skip "CRMSH_DEBS must be a directory with crmsh of Debian 13, python3-packaging and cpio"
 
 crm() { told on node1 crm "$@"; }
 # crm makes keys for hacluster, which cannot write to its home directory on Debian 12.
