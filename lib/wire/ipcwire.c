@@ -303,6 +303,8 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 	}
 	if (l->version >= IPCWIRE_0_4)
 		walk_evict(l, &s->arb.evict);
+	if (l->version >= IPCWIRE_0_4)
+		codec_bool(l, &s->arb.policy.qnetd);
 }
 
 static void walk_check(struct codec *l, struct ipc_check *c)
