@@ -154,6 +154,7 @@ static void warn_of_arbiter(const struct config_items *items, const struct arbit
 static void warn_of_arbiters(const struct config_items *items, const struct config *c,
 			     struct config_problems *w)
 {
+	const char *tie = config_find(items, DEVICE "net.tie_breaker");
 	uint32_t count = c->policy.arbiter_count;
 
 	if (count == 0)
@@ -166,6 +167,13 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			       count, count - 1);
 	for (uint32_t i = 0; i < count; i++)
 		warn_of_arbiter(items, &c->arbiter[i], w);
+	if (c->model_net && !c->policy.qnetd && (tie == NULL || strcmp(tie, "qarb") != 0))
+		config_problem(
+			w,
+			DEVICE
+			"net.tie_breaker = %s: a node that runs corosync-qdevice could get a "
+			"second quorum from the qnetd; set it to qarb, which that program refuses",
+			tie != NULL ? tie : "(not given)");
 	if (c->policy.qnetd && warn_is_node(items, c->net.host))
 		config_problem(w,
 			       DEVICE

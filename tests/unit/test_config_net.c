@@ -109,6 +109,8 @@ static void test_a_named_arbiter_replaces_the_qnetd(void **state)
 	set(QARB "algorithm", "ffsplit");
 	set(DEVICE "timeout", "1125");
 	set(DEVICE "sync_timeout", "2250");
+	assert_int_equal(warning_count(), 1);
+	set(NET "tie_breaker", "qarb");
 	assert_int_equal(warning_count(), 0);
 	assert_true(config.model_net && config.policy.evict);
 	assert_false(config.policy.qnetd);
