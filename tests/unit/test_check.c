@@ -18,7 +18,7 @@ static const struct planted {
 	{ QUORUM, "provider: none", 1, "quorum.provider = none: ", "corosync_votequorum" },
 	{ DEVICE, "master_wins: 1", 1,
 	  "quorum.device.master_wins = 1: ", "alone gives a node quorum" },
-	{ DEVICE, "model: net", 1, "quorum.device.model = net: ", "another device" },
+	{ DEVICE, "model: disk", 1, "quorum.device.model = disk: ", "another device" },
 	/* Votes and algorithms. */
 	{ DEVICE, "votes: 2", 1, "quorum.device.votes = 2: ", "must be 1, or left out" },
 	{ DEVICE, "votes: many", 1, "quorum.device.votes = many: ", "whole number" },

@@ -274,6 +274,8 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	assert_problem(COMMAND_NOT_RUNNING, "no-corosync");
 	corosync_runs = true;
 	corosync_conf = "quorum {\n device {\n  model: net\n }\n}\n";
+	assert_problem(COMMAND_NOT_RUNNING, "not-set-up");
+	corosync_conf = "quorum {\n}\n";
 	assert_problem(COMMAND_NOT_RUNNING, "no-arbiter");
 	pid = mock_server_start(serve_refusal);
 	assert_problem(COMMAND_FAILED, "no-arbiter");

@@ -132,7 +132,7 @@ static void each_paragraph_has_a_key(void **state)
 	uint32_t count = 0;
 
 	(void)state;
-	for (const char *at = strstr(page, "\n.Sh KEYS OF QARB"); at != NULL;
+	for (const char *at = strstr(page, "\n.Sh KEYS OF QARB"); at != strstr(page, "\n.Sh QNETD");
 	     at = strchr(at + 1, '\n')) {
 		char name[CONFIG_KEY_SIZE];
 		bool found = at[1] == '.';
