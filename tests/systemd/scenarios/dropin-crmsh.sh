@@ -9,13 +9,18 @@
 [ -d "${CRMSH_DEBS:-}" ] || skip "CRMSH_DEBS must be a directory with crmsh of Debian 13, python3-packaging and cpio"
 
 crm() { told on node1 crm "$@"; }
-# crm makes keys for hacluster, which cannot write to its home directory on Debian 12.
+# crm makes keys for hacluster, which cannot write to its home directory on Debian 12. It also gives sh a script for
+# bash, and expects a directory and a file of SUSE.
 install_crmsh() {
 	put "$1" /root "$CRMSH_DEBS"/*.deb && on "$1" sh -e -c 'dpkg --remove pcs && dpkg --install ~/*.deb
+		ln -sf bash /usr/bin/sh
+		install -D /etc/default/sbd /usr/share/fillup-templates/sysconfig.sbd
+		mkdir -p /etc/corosync/qdevice/net
 		usermod --password "*" hacluster
 		install -d -m 700 -o hacluster -g haclient /var/lib/pacemaker/.ssh'
 }
-remove_node2() { crm cluster remove -y node2; }
+# crm edits the file of csync2 even where that is not used.
+remove_node2() { on node1 touch /etc/csync2.cfg && crm cluster remove -y node2 && on node1 rm /etc/csync2.cfg; }
 add_node2() { told on node2 crm cluster join -y -c node1 -i eth0; }
 reports() {
 	on node1 rm -rf /tmp/report && crm report -d -f "$(date -d '-1 minute' '+%F %T')" /tmp/report >"${lab:?}/said" &&
