@@ -4,8 +4,10 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "config/confile.h"
+#include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 
 /* Where a key is or goes, and how the lines there look. */
@@ -144,4 +146,18 @@ void conf_add_node(struct conf *f, uint32_t node_id)
 		  status_text("%snode {%s%snodeid: %u%s%s}%s", outer, eol, inner, node_id, eol,
 			      outer, eol),
 		  at);
+}
+
+bool conf_has(const struct conf *f, const char *key, const char *value)
+{
+	const char *text = config_find(&f->items, key);
+
+	return text != NULL && strcasecmp(text, value) == 0;
+}
+
+bool conf_has_slots(const struct conf *f)
+{
+	if (config_model_is_net(&f->items))
+		return !config_uses_qnetd(&f->items);
+	return conf_has(f, DEVICE "model", "qarb");
 }

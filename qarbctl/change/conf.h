@@ -35,6 +35,8 @@ void conf_remove(struct conf *f, const char *path);
 /* The same, and remove each section within the section qarb that is empty then. */
 void conf_unset(struct conf *f, const char *path);
 
+/* Whether the key has this value, in any case. */
+bool conf_has(const struct conf *f, const char *key, const char *value);
 bool conf_has_key_in(const struct conf *f, const char *section);
 
 /* Whether qarb is the quorum device. */

@@ -2,7 +2,6 @@
 /* Writes the device, its times and its arbiters into corosync.conf. */
 #include <ctype.h>
 #include <string.h>
-#include <strings.h>
 #include <unistd.h>
 
 #include "config/config_parser.h"
@@ -11,63 +10,11 @@
 #include "qarbctl/convert/convert.h"
 #include "wire/witnessaddr.h"
 
-static bool conf_has(const struct conf *f, const char *key, const char *value)
-{
-	const char *text = config_find(&f->items, key);
-
-	return text != NULL && strcasecmp(text, value) == 0;
-}
-
 void conf_set_times(struct conf *f, const struct policy *p)
 {
 	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
 	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
 	conf_set_number(f, QARB "dead_ms", p->dead_ms);
-}
-
-void conf_fit_votes(struct conf *f, enum algorithm algorithm)
-{
-	static struct config_problems ignored;
-	static struct config c;
-	uint32_t total;
-
-	config_totem(&f->items, &c, &ignored);
-	total = config_total_votes(&c);
-	conf_remove(f, "quorum.expected_votes");
-	/* pcs and crm derive the votes from this key. */
-	if (config_model_is_net(&f->items) && conf_has_slots(f))
-		conf_set(f, DEVICE "net.algorithm", config_key_word(KEY_algorithm, algorithm));
-	if (algorithm == ALGORITHM_FFSPLIT)
-		conf_set(f, DEVICE "votes", "1");
-	else if (total != c.nodes.count)
-		conf_set_number(f, DEVICE "votes", total - 1);
-	else
-		conf_remove(f, DEVICE "votes"); /* corosync derives them */
-}
-
-bool conf_read_algorithm(const char *word, enum algorithm *algorithm)
-{
-	uint32_t value = config_find_word(KEY_algorithm, word, strlen(word));
-
-	if (value > config_keys[KEY_algorithm].max)
-		return false;
-	*algorithm = (enum algorithm)value;
-	return true;
-}
-
-void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
-{
-	static const char converted[] = "algorithm: ";
-	struct config_problems *notes = &f->notes;
-	uint32_t kept = 0;
-
-	conf_set(f, QARB "algorithm", config_key_word(KEY_algorithm, algorithm));
-	conf_fit_votes(f, algorithm);
-	/* What the conversion has noted of its own choice is no longer true. */
-	for (uint32_t i = 0; i < min_u32(notes->count, CONFIG_PROBLEMS_MAX); i++)
-		if (strncmp(notes->line[i], converted, strlen(converted)) != 0)
-			memmove(notes->line[kept++], notes->line[i], sizeof(notes->line[i]));
-	notes->count = kept;
 }
 
 bool conf_has_key_in(const struct conf *f, const char *section)
@@ -141,13 +88,6 @@ static void conf_convert(struct conf *f, bool pacemaker)
 		conf_choose(f, QARB "cold_start", "last",
 			    "after the whole cluster was down, a node starts alone only if it had "
 			    "the vote last");
-}
-
-bool conf_has_slots(const struct conf *f)
-{
-	if (config_model_is_net(&f->items))
-		return !config_uses_qnetd(&f->items);
-	return conf_has(f, DEVICE "model", "qarb");
 }
 
 bool conf_has_qarb(const struct conf *f)
