@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include "fixture_change.h"
+#include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 
 #define NODES                                                                                      \
@@ -16,13 +17,6 @@
 		  "  qarb {\n" arbiters "  }\n }\n")
 
 #define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
-#define demand(condition)                                                                          \
-	do {                                                                                       \
-		if (!(condition))                                                                  \
-			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
-				 mock_output);                                                     \
-	} while (0)
 
 static const char two_node[] = FILE_WITH(" two_node: 1\n");
 static const char qdevice[] = FILE_WITH(

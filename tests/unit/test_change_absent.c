@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl arbiter` on a mock cluster whose node2 is off, with a fault before each change. */
 #include "fixture_change.h"
+#include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/outdated.h"
@@ -18,13 +19,6 @@
 	mock_run(arbiter_main, (const char *const[]){ "arbiter", "--yes", __VA_ARGS__, NULL })
 #define replace() arbiter("replace", "--others-are-off", "witness:w1", "witness:w3")
 #define undo() mock_run(setup_main, (const char *const[]){ "setup", "--yes", "--undo", NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
-#define demand(condition)                                                                          \
-	do {                                                                                       \
-		if (!(condition))                                                                  \
-			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
-				 mock_output);                                                     \
-	} while (0)
 
 static const char one_witness[] = FILE_WITH("   witness: w1\n");
 static const char three_witnesses[] = FILE_WITH(

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "fixture_change.h"
+#include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/revert.h"
 #include "sys/smallfile.h"
@@ -23,13 +24,6 @@
 
 #define run(command, ...)                                                                          \
 	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
-#define demand(condition)                                                                          \
-	do {                                                                                       \
-		if (!(condition))                                                                  \
-			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
-				 mock_output);                                                     \
-	} while (0)
 
 static const char two_node[] = FILE_OF(PAIR, TWO_NODE);
 static const char qdevice[] = FILE_OF(PAIR, MODEL_NET);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl node` on a mock cluster whose members are node1 and node2. */
 #include "fixture_change.h"
+#include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 
 #define NODE(id, more) "\tnode {\n\t\tnodeid: " #id "\n\t\tname: node" #id "\n" more "\t}\n"
@@ -17,13 +18,6 @@
 
 #define node(...) mock_run(node_main, (const char *const[]){ "node", "--yes", __VA_ARGS__, NULL })
 #define undo() mock_run(undo_main, (const char *const[]){ "undo", "--yes", NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
-#define demand(condition)                                                                          \
-	do {                                                                                       \
-		if (!(condition))                                                                  \
-			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
-				 mock_output);                                                     \
-	} while (0)
 
 static const char pair[] = LMS(PAIR, "");
 static const char three[] = LMS(PAIR PLAIN(3), "");

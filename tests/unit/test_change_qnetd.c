@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbd takes over from corosync-qdevice and gives back, and the model that `setup` chooses. */
 #include "fixture_change.h"
+#include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/model.h"
 
@@ -14,14 +15,7 @@
 
 #define run(command, ...)                                                                          \
 	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
-#define said(text) (strstr(mock_output, text) != NULL)
 #define loaded(text) (strstr(mock->node[1].loaded, text) != NULL)
-#define demand(condition)                                                                          \
-	do {                                                                                       \
-		if (!(condition))                                                                  \
-			fail_msg("%s, fault at %d:\n%s%s", #condition, mock->fault_at, mock->log,  \
-				 mock_output);                                                     \
-	} while (0)
 
 static const char pair[] = FILE_OF(NODE(1) NODE(2), NET);
 static const char two_node[] = FILE_OF(NODE(1) NODE(2), " two_node: 1\n");
