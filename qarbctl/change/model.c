@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- *   the tool   with the model qarb                     with the model net
- *   pcs        works                                   fetches a new node's certificate from
- * net.host crm        writes two_node and delays of fencing   logs in to net.host when a node joins
+ * pcs works with the model qarb. With the model net, it fetches a new node's certificate from
+ * net.host. crm writes two_node and delays of fencing with the model qarb. With the model net, it
+ * logs in to net.host when a node joins.
  *
  * Everything else, such as monitoring, knows only the model net. So that model stays where it can.
  */
