@@ -86,7 +86,7 @@ void config_take_net(struct config_parser *p)
 			config_complain(p, doubles[i],
 					"must be left out: with a qnetd, this key belongs in the "
 					"section net");
-	if (p->c->nodes.count > 2)
+	if (p->c->nodes.count > QNETD_NODES_MAX)
 		config_problem(p->problems,
 			       "nodelist.node = (%u nodes): must be at most two: " NEEDS_WITNESS
 			       ", or keep corosync-qdevice",

@@ -66,6 +66,8 @@ struct arbiter_config {
 #define NEEDS_WITNESS "that needs a witness, not a qnetd: see 'qarbctl setup witness:HOST'"
 
 enum { QNETD_PORT_DEFAULT = 5403, NET_HOST_SIZE = 128 };
+/* A qnetd has no slots, so only the rules of lib/pair can decide with it. */
+enum { QNETD_NODES_MAX = 2 };
 /* With NET_TLS_ON, TLS is used if the server offers it. */
 enum net_tls { NET_TLS_OFF = 0, NET_TLS_ON, NET_TLS_REQUIRED };
 

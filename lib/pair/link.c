@@ -235,7 +235,7 @@ static bool ring_is_known(const struct pair *p)
 		if (nodelist_find(&p->nodes, p->view.members.node_id[i]) == p->nodes.count)
 			return false;
 	}
-	return p->view.members.count != 0 && p->nodes.count <= 2;
+	return p->view.members.count != 0 && p->nodes.count <= QNETD_NODES_MAX;
 }
 
 /* If the voter or corosync hangs, this node's list is out of date, and blocks the peer. */
