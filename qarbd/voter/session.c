@@ -114,6 +114,7 @@ bool session_dispatch(struct voter *v)
 		v->state.members = changes.members;
 		v->state.polled = false;
 		v->report.ring = changes.ring;
+		v->must_release_token = changes.members.count == 1;
 		ringtest_new_ring();
 	}
 	if (changes.ring_changed)

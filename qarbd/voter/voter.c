@@ -201,6 +201,16 @@ static bool voter_poll_all(struct voter *v, uint64_t *again_ms)
 	return connected;
 }
 
+/* A synchronisation notices the poll only with the next token, and a lone node holds that for a
+ * fifth of the token timeout.  returns: false if the connection is lost. */
+static bool voter_release_token(struct voter *v)
+{
+	if (!v->must_release_token || !v->state.polled)
+		return true;
+	v->must_release_token = false;
+	return vq_release_token(session_device(v)) != RC_GONE;
+}
+
 static void voter_wait(struct voter *v, uint64_t until_ms)
 {
 	struct pollfd p[4] = {
@@ -264,7 +274,7 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t now;
 
-	if (!session_dispatch(v) || !voter_poll_all(v, again_ms))
+	if (!session_dispatch(v) || !voter_poll_all(v, again_ms) || !voter_release_token(v))
 		return false;
 	now = clock_now_ms();
 	/* Registering blocks until a message has gone round the ring, so always poll first. */

@@ -18,6 +18,7 @@ struct voter {
 	struct voter_state state;
 	struct voter_report report;
 	bool connected;
+	bool must_release_token; /* after the next poll */
 	uint32_t logged_refusal; /* the cause that was logged last; 0: none */
 	bool logged_busy;
 	bool logged_impostor;
@@ -138,6 +139,10 @@ RC_MUST_CHECK enum rc vq_getinfo(uint32_t node_id, struct vq_info *info);
 /* returns: RC_OK: accepted | RC_AGAIN: not the current ring, or corosync is busy | RC_NOTFOUND: not
  * registered | RC_REFUSED: as for vq_register() | RC_GONE. */
 RC_MUST_CHECK enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring);
+/* Make totem pass on the token that it holds in an idle ring. Nothing else changes
+ * (doc/corosync.md#a-synchronisation-outlasts-its-poll).  returns: RC_OK | RC_GONE | others, which
+ * only cost time. */
+RC_MUST_CHECK enum rc vq_release_token(const char *name);
 
 /* Get the random number that identifies this run of corosync. The first daemon that connects stores
  * it in cmap. It survives a restart of the daemon, and disappears with that corosync process.

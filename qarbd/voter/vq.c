@@ -152,6 +152,13 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 	return e == CS_ERR_MESSAGE_ERROR ? RC_AGAIN : corocall_result("votequorum_qdevice_poll", e);
 }
 
+/* Any message releases the token. A new name that equals the old one is the only message without an
+ * effect that corosync accepts during a synchronisation. */
+enum rc vq_release_token(const char *name)
+{
+	return COROCALL(votequorum_qdevice_update, vq_handle, name, name);
+}
+
 /* The key is not under `quorum.`, because a reload of corosync.conf deletes unknown keys there. */
 static const char corosync_instance_key[] = "qarb.host_life";
 

@@ -57,6 +57,7 @@ struct mock {
 	_Atomic bool cast;
 	_Atomic bool breaks; /* the ring does, with the next yes */
 	_Atomic enum ring_test ring_test;
+	_Atomic uint32_t releases; /* of the token */
 	_Atomic uint32_t count;
 	struct {
 		bool yes;
@@ -202,6 +203,13 @@ enum rc vq_poll(const char *name, bool yes, const struct ring_id *ring)
 		mock->poll[n].at_ms = clock_now_ms();
 		atomic_store(&mock->count, n + 1);
 	}
+	return RC_OK;
+}
+
+enum rc vq_release_token(const char *name)
+{
+	(void)name;
+	atomic_fetch_add(&mock->releases, 1);
 	return RC_OK;
 }
 
