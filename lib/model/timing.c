@@ -80,35 +80,58 @@ static uint32_t timing_dead_default(const struct policy *p)
 	return dead_ms;
 }
 
-/* returns: whether the survivor of a death keeps its quorum with these times. */
-static bool timing_try_qnetd(struct policy *p, uint32_t dead_ms, uint32_t least_heartbeat_ms)
+static void timing_set_qnetd(struct policy *p, uint32_t dead_ms, uint32_t least_heartbeat_ms)
 {
 	p->dead_ms = dead_ms;
 	p->timeout_ms = dead_ms / 2;
 	p->sync_timeout_ms = dead_ms;
 	timing_derive_others(p);
 	p->qnetd_heartbeat_ms = max_u32(p->hold_ms * 2 / 3, least_heartbeat_ms);
-	return timing_qnetd_takeover_ms(p) <= timing_quorum_kept_ms(p);
 }
 
-/* A qnetd takes its time to drop a dead node, whatever the token is. So with a short token, first
- * lower dead_ms. If that is not enough, ask for a heartbeat that only a tuned server allows. */
-static void timing_derive_qnetd(struct policy *p)
-{
-	static const uint32_t heartbeats_ms[] = { QNETD_HEARTBEAT_MIN_MS,
-						  QNETD_HEARTBEAT_TUNED_MS };
-	const struct policy given = *p;
-	uint32_t most_ms = given.dead_ms != 0 ? given.dead_ms : timing_dead_ms(p->token_ms);
-	uint32_t least_ms = given.dead_ms != 0 ? given.dead_ms : DEAD_MS_LEAST;
+/* A qnetd takes its time to drop a dead node, whatever the token is. So the default of dead_ms is
+ * lowered until the takeover ends in time. The first goal that can be met applies. */
+static const struct qnetd_goal {
+	uint64_t (*limit_ms)(const struct policy *p); /* for the takeover */
+	uint32_t least_percent;			      /* of the usual dead_ms */
+	uint32_t least_heartbeat_ms;
+} qnetd_goals[] = {
+	/* Corosync need not wait for the vote. That is not worth a much shorter lease. */
+	{ timing_ring_ms, 90, QNETD_HEARTBEAT_MIN_MS },
+	/* The survivor keeps its quorum. */
+	{ timing_quorum_kept_ms, 0, QNETD_HEARTBEAT_MIN_MS },
+	/* The same, with a heartbeat that only a tuned server allows. */
+	{ timing_quorum_kept_ms, 0, QNETD_HEARTBEAT_TUNED_MS },
+};
 
-	for (size_t i = 0; i < ARRAY_SIZE(heartbeats_ms); i++) {
-		for (uint32_t dead_ms = most_ms; dead_ms >= least_ms; dead_ms -= 10) {
-			if (timing_try_qnetd(p, dead_ms, heartbeats_ms[i]))
-				return;
-			*p = given;
+/* returns: false, with p unchanged, if no allowed dead_ms meets the goal. */
+static bool timing_meet_goal(struct policy *p, uint32_t usual_ms, const struct qnetd_goal *goal)
+{
+	uint32_t least_ms = max_u32(usual_ms * goal->least_percent / 100, DEAD_MS_LEAST);
+
+	if (p->dead_ms != 0)
+		least_ms = p->dead_ms;
+	for (uint32_t dead_ms = usual_ms; dead_ms >= least_ms; dead_ms -= 10) {
+		struct policy tried = *p;
+
+		timing_set_qnetd(&tried, dead_ms, goal->least_heartbeat_ms);
+		if (timing_qnetd_takeover_ms(&tried) <= goal->limit_ms(&tried)) {
+			*p = tried;
+			return true;
 		}
 	}
-	(void)timing_try_qnetd(p, most_ms, QNETD_HEARTBEAT_MIN_MS);
+	return false;
+}
+
+static void timing_derive_qnetd(struct policy *p)
+{
+	uint32_t usual_ms = p->dead_ms != 0 ? p->dead_ms : timing_dead_ms(p->token_ms);
+
+	for (size_t i = 0; i < ARRAY_SIZE(qnetd_goals); i++) {
+		if (timing_meet_goal(p, usual_ms, &qnetd_goals[i]))
+			return;
+	}
+	timing_set_qnetd(p, usual_ms, QNETD_HEARTBEAT_MIN_MS);
 }
 
 void timing_derive(struct policy *p)

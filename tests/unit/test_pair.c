@@ -98,6 +98,7 @@ static void hear_peer(uint32_t weight)
 static void configure(uint32_t sync_timeout_ms)
 {
 	struct policy p = { .qnetd = true,
+			    .dead_ms = 2250,
 			    .arbiter_count = 1,
 			    .workload = true,
 			    .token_ms = 3000,
