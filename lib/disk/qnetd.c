@@ -215,6 +215,15 @@ enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request)
 	return sent == (ssize_t)size ? RC_OK : qnetd_lost(q);
 }
 
+/* The server uses Nagle's algorithm, so its next message waits until TCP has acknowledged the last
+ * one. The kernel would delay that by 40 ms, and forgets this option again. */
+static void qnetd_acknowledge(const struct qnetd *q)
+{
+	int on = 1;
+
+	(void)setsockopt(q->fd, IPPROTO_TCP, TCP_QUICKACK, &on, sizeof(on));
+}
+
 /* returns: RC_OK | RC_AGAIN | RC_IO. */
 static enum rc qnetd_read(struct qnetd *q)
 {
@@ -227,6 +236,7 @@ static enum rc qnetd_read(struct qnetd *q)
 		return RC_AGAIN;
 	if (got <= 0)
 		return qnetd_lost(q);
+	qnetd_acknowledge(q);
 	q->input_size += (size_t)got;
 	q->certificate_untried = false;
 	return RC_OK;
