@@ -59,7 +59,7 @@ static void config_take_quorum(struct config_parser *p)
 		config_complain(
 			p, KEY_provider,
 			"must be corosync_votequorum: only votequorum counts a quorum device");
-	if (model != NULL && strcmp(model, "qarb") != 0 && !p->c->model_net)
+	if (model != NULL && !config_model_is_supported(p->items))
 		config_complain(
 			p, KEY_model,
 			"must be qarb or net: another device is configured for this cluster");

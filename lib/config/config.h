@@ -48,7 +48,9 @@ const char *config_find(const struct config_items *items, const char *key);
 bool config_has_device(const struct config_items *items);
 /* returns: whether the device has the model of corosync-qdevice. */
 bool config_model_is_net(const struct config_items *items);
-/* returns: whether it has, and the section qarb names no arbiter. Then the arbiter is the
+/* returns: whether qarbd can run the device: its model is qarb or net. */
+bool config_model_is_supported(const struct config_items *items);
+/* returns: whether the model is net, and the section qarb names no arbiter. Then the arbiter is the
  * corosync-qnetd of the section net. */
 bool config_uses_qnetd(const struct config_items *items);
 /* returns: whether the device has no votes, which is how `qarbctl alone` leaves it. */

@@ -15,11 +15,21 @@ enum net_switch { NET_OFF = 0, NET_ON, NET_THIRD };
 
 _Static_assert((int)NET_THIRD == (int)NET_TLS_REQUIRED, "tls is read as a switch");
 
-bool config_model_is_net(const struct config_items *items)
+static bool model_is(const struct config_items *items, const char *name)
 {
 	const char *model = config_find(items, DEVICE "model");
 
-	return model != NULL && strcmp(model, "net") == 0;
+	return model != NULL && strcmp(model, name) == 0;
+}
+
+bool config_model_is_net(const struct config_items *items)
+{
+	return model_is(items, "net");
+}
+
+bool config_model_is_supported(const struct config_items *items)
+{
+	return model_is(items, "qarb") || config_model_is_net(items);
 }
 
 bool config_uses_qnetd(const struct config_items *items)
