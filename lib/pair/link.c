@@ -102,13 +102,6 @@ static void log_lost(struct pair *p, struct pair_output *out)
 
 /* ---- what the server sends ---- */
 
-static enum arbiter_failure refusal_of(uint32_t error)
-{
-	if (error == QNET_ERROR_OTHER_TIE_BREAKER || error == QNET_ERROR_OTHER_ALGORITHM)
-		return FAILURE_SETTINGS_DIFFER;
-	return error == QNET_ERROR_SAME_NODE_ID ? FAILURE_SAME_NODE : FAILURE_REFUSED;
-}
-
 static void take_refusal(struct pair *p, enum arbiter_failure refusal, struct pair_output *out)
 {
 	p->refusal = refusal;
@@ -122,10 +115,10 @@ static void take_refusal(struct pair *p, enum arbiter_failure refusal, struct pa
 
 static void take_login(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	if (r->error != QNET_NO_ERROR) {
-		take_refusal(p, refusal_of(r->error), out);
-	} else if (!r->knows_keep_active_partition) {
-		take_refusal(p, FAILURE_OLD_SERVER, out);
+	enum arbiter_failure refusal = qnetlink_refusal(r);
+
+	if (refusal != FAILURE_NONE) {
+		take_refusal(p, refusal, out);
 	} else {
 		p->link.phase = LINK_UP;
 		p->refusal = FAILURE_NONE;
@@ -182,7 +175,7 @@ static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_o
 	if (r->error == QNET_ERROR_HEARTBEAT)
 		p->refused_heartbeat_ms = p->link.login.heartbeat_ms;
 	if (r->type == QNET_SERVER_ERROR)
-		take_refusal(p, refusal_of(r->error), out);
+		take_refusal(p, qnetlink_refusal(r), out);
 	else if (r->type == QNET_INIT_REPLY && p->link.phase == LINK_LOGIN)
 		take_login(p, r, out);
 	if (p->link.phase != LINK_UP)

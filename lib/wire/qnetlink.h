@@ -15,6 +15,7 @@
 
 #include <string.h>
 
+#include "model/failure.h"
 #include "wire/qnetwire.h"
 
 /* A qnetd is an arbiter whose device is qnetd://HOST:PORT. */
@@ -23,6 +24,20 @@
 static inline bool qnetlink_is_device(const char *device)
 {
 	return strncmp(device, QNETLINK_SCHEME, strlen(QNETLINK_SCHEME)) == 0;
+}
+
+/* in: reply, a QNET_INIT_REPLY or a QNET_SERVER_ERROR.
+ * returns: why this node cannot use the server, or FAILURE_NONE if it is logged in. */
+static inline enum arbiter_failure qnetlink_refusal(const struct qnet_reply *reply)
+{
+	if (reply->error == QNET_ERROR_OTHER_TIE_BREAKER ||
+	    reply->error == QNET_ERROR_OTHER_ALGORITHM)
+		return FAILURE_SETTINGS_DIFFER;
+	if (reply->error == QNET_ERROR_SAME_NODE_ID)
+		return FAILURE_SAME_NODE;
+	if (reply->error != QNET_NO_ERROR || reply->type == QNET_SERVER_ERROR)
+		return FAILURE_REFUSED;
+	return reply->knows_keep_active_partition ? FAILURE_NONE : FAILURE_OLD_SERVER;
 }
 
 enum qnet_order_type {

@@ -136,42 +136,42 @@ static void courier_take_orders(struct courier *c)
 	}
 }
 
+/* returns: NULL if the error has no text of its own. */
+static const char *courier_error_text(uint32_t error)
+{
+	static const char *const texts[] = {
+		[QNET_ERROR_HEARTBEAT] = "its heartbeat_interval_min or heartbeat_interval_max "
+					 "rules out this cluster's times",
+		[QNET_ERROR_OTHER_TIE_BREAKER] = "another node with this cluster's name has logged "
+						 "in with another tie_breaker",
+		[QNET_ERROR_OTHER_ALGORITHM] = "another node with this cluster's name has logged "
+					       "in with another algorithm",
+		[QNET_ERROR_SAME_NODE_ID] =
+			"a node with this id and this cluster's name is logged in already",
+	};
+
+	return error < ARRAY_SIZE(texts) ? texts[error] : NULL;
+}
+
 static void courier_note_login(struct courier *c, const struct qnet_reply *reply)
 {
-	static const struct {
-		enum qnet_error error;
-		enum arbiter_failure failure;
-		const char *why;
-	} refusals[] = {
-		{ QNET_ERROR_OTHER_ALGORITHM, FAILURE_SETTINGS_DIFFER,
-		  "another node with this cluster's name has logged in with another algorithm" },
-		{ QNET_ERROR_OTHER_TIE_BREAKER, FAILURE_SETTINGS_DIFFER,
-		  "another node with this cluster's name has logged in with another tie_breaker" },
-		{ QNET_ERROR_SAME_NODE_ID, FAILURE_SAME_NODE,
-		  "a node with this id and this cluster's name is logged in already" },
-		{ QNET_ERROR_HEARTBEAT, FAILURE_REFUSED,
-		  "its heartbeat_interval_min or heartbeat_interval_max rules out this cluster's "
-		  "times" },
-	};
+	enum arbiter_failure refusal = qnetlink_refusal(reply);
+	const char *text = courier_error_text(reply->error);
 	struct shm_disk disk = { .open = true };
 	char why[64];
 
-	for (size_t i = 0; i < ARRAY_SIZE(refusals); i++) {
-		if (reply->error == refusals[i].error) {
-			courier_report(c, refusals[i].failure, refusals[i].why);
-			return;
-		}
-	}
-	if (reply->error != QNET_NO_ERROR) {
-		(void)snprintf(why, sizeof(why), "it refuses this node with the error %u",
-			       reply->error);
-		courier_report(c, FAILURE_REFUSED, why);
-	} else if (!reply->knows_keep_active_partition) {
-		courier_report(c, FAILURE_OLD_SERVER, "it is older than corosync-qnetd 3.0.1");
-	} else {
-		courier_report(c, FAILURE_NONE, "");
+	if (refusal == FAILURE_NONE) {
+		courier_report(c, refusal, "");
 		memcpy(disk.path, c->config.arbiter[0].device, sizeof(disk.path));
 		LATEST_PUT(&c->diskio->disk, &disk);
+	} else if (refusal == FAILURE_OLD_SERVER) {
+		courier_report(c, refusal, "it is older than corosync-qnetd 3.0.1");
+	} else if (text != NULL) {
+		courier_report(c, refusal, text);
+	} else {
+		(void)snprintf(why, sizeof(why), "it refuses this node with the error %u",
+			       reply->error);
+		courier_report(c, refusal, why);
 	}
 }
 
