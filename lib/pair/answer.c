@@ -2,6 +2,14 @@
 /* What the voter polls, and what its reports prove. */
 #include "pair/rules.h"
 
+static bool proves_stop(const struct pair *p, const struct event_poll *poll)
+{
+	bool follows_last_yes = p->no_generation != 0 && poll->generation >= p->no_generation;
+
+	/* While the voter is turning the vote on, a queued yes may still replace this "no". */
+	return poll->answer == ANSWER_NO && !poll->turning_on && follows_last_yes;
+}
+
 void answer_poll_done(struct pair *p, const struct event_poll *poll, struct pair_output *out)
 {
 	if (poll->end_ms - poll->start_ms > p->policy.poll_ms)
@@ -12,9 +20,7 @@ void answer_poll_done(struct pair *p, const struct event_poll *poll, struct pair
 	/* Each poll starts votequorum's timer again, with the present times. */
 	if (poll->start_ms > p->configured_ms)
 		p->counted_ms = p->policy.poll_ms + timing_of(&p->policy).counted_ms;
-	/* While the voter is turning the vote on, a queued yes may still replace this "no". */
-	if (poll->answer == ANSWER_NO && !poll->turning_on && p->no_generation != 0 &&
-	    poll->generation >= p->no_generation)
+	if (proves_stop(p, poll))
 		p->stopped = true;
 }
 
@@ -46,13 +52,22 @@ static void log_answer(const struct pair *p, struct pair_output *out)
 		 p->publication.answer == ANSWER_NO ? p->reason : 0);
 }
 
+static bool needs_new_generation(const struct pair *p, enum answer answer)
+{
+	const struct publication *pub = &p->publication;
+	bool same_ring = p->host_life == pub->host_life && ring_same(&p->view.ring, &pub->ring);
+	bool first_no = answer == ANSWER_NO && p->no_generation == 0;
+
+	return answer != pub->answer || !same_ring || first_no;
+}
+
 void answer_run(struct pair *p, struct pair_output *out)
 {
 	struct publication *pub = &p->publication;
 	enum answer answer = ANSWER_NO;
 	uint64_t until_ms = 0;
 	uint32_t repeat_ms = p->policy.timeout_ms / 3;
-	bool changed;
+	bool changed, same_times;
 
 	p->reason = why_no_vote(p);
 	if (!is_due(p, p->lease.vote_until_ms)) {
@@ -67,11 +82,10 @@ void answer_run(struct pair *p, struct pair_output *out)
 	} else {
 		p->silent_until_ms = 0;
 	}
-	changed = answer != pub->answer || p->host_life != pub->host_life ||
-		  !ring_same(&p->view.ring, &pub->ring) ||
-		  (answer == ANSWER_NO && p->no_generation == 0);
-	if (!changed && until_ms == pub->until_ms && repeat_ms == pub->repeat_ms &&
-	    p->policy.poll_ms == pub->poll_ms)
+	changed = needs_new_generation(p, answer);
+	same_times = until_ms == pub->until_ms && repeat_ms == pub->repeat_ms &&
+		     p->policy.poll_ms == pub->poll_ms;
+	if (!changed && same_times)
 		return;
 	/* The voter does not poll during a silence, so that time must not count against it. */
 	if (pub->answer == ANSWER_SILENT && pub->generation != 0)

@@ -170,6 +170,14 @@ static void take_echo(struct pair *p, uint32_t number)
 		claim_echo(p, RULE(a_lease_begins_with_its_echo) ? p->beat_ms : p->now_ms);
 }
 
+/* With lms, the reply to a list has the vote. */
+static bool carries_vote(const struct pair *p, const struct qnet_reply *r)
+{
+	if (r->type == QNET_NODE_LIST_REPLY)
+		return p->link.login.algorithm == QNET_LMS;
+	return r->type == QNET_VOTE;
+}
+
 static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
 	if (r->error == QNET_ERROR_HEARTBEAT)
@@ -182,9 +190,7 @@ static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_o
 		return;
 	if (r->type == QNET_ECHO_REPLY)
 		take_echo(p, r->number);
-	/* With lms, the reply to a list has the vote. */
-	if (r->type == QNET_VOTE ||
-	    (r->type == QNET_NODE_LIST_REPLY && p->link.login.algorithm == QNET_LMS))
+	if (carries_vote(p, r))
 		take_vote(p, r, out);
 	if (r->type == QNET_NODE_LIST_REPLY)
 		p->link.answered = r->number;
@@ -269,6 +275,22 @@ static bool has_expired(struct pair *p, bool expired, bool tick)
 	return expired && tick;
 }
 
+static bool must_close(struct pair *p, bool tick)
+{
+	bool has_no_verdict = p->link.acked_ms == 0 && p->link.nacks == 0;
+
+	if (!wants_link(p) || login_is_outdated(p))
+		return true;
+	if (p->host_life != 0 && has_expired(p, !voter_works(p), tick))
+		return true;
+	return has_no_verdict && !claim_may_connect(p);
+}
+
+static bool may_open(struct pair *p)
+{
+	return wants_link(p) && claim_may_connect(p) && voter_works(p) && is_due(p, p->retry_ms);
+}
+
 void link_check(struct pair *p, bool tick, struct pair_output *out)
 {
 	const struct pair_link *l = &p->link;
@@ -278,9 +300,7 @@ void link_check(struct pair *p, bool tick, struct pair_output *out)
 	if (has_expired(p, is_due(p, l->heard_ms + patience_ms(p)), tick)) {
 		log_lost(p, out);
 		link_close(p, out);
-	} else if (!wants_link(p) || login_is_outdated(p) ||
-		   (p->host_life != 0 && has_expired(p, !voter_works(p), tick)) ||
-		   (l->acked_ms == 0 && l->nacks == 0 && !claim_may_connect(p))) {
+	} else if (must_close(p, tick)) {
 		link_close(p, out);
 	}
 }
@@ -339,14 +359,16 @@ static void send_members(struct pair *p, struct pair_output *out)
 static bool list_is_due(struct pair *p)
 {
 	const struct pair_link *l = &p->link;
+	bool asks_once = l->login.algorithm == QNET_LMS && is_alone(p);
+	bool exchange_is_open = l->answered != l->lists || l->owed_ms != 0;
 
 	if (!ring_same(&l->listed, &p->reported_ring))
 		return true;
-	if ((l->login.algorithm == QNET_LMS && is_alone(p)) || l->answered != l->lists ||
-	    l->owed_ms != 0)
+	if (asks_once || exchange_is_open)
 		return false;
-	return (is_alone(p) && l->stance != stance_of(p)) ||
-	       (!l->ring_acked && is_due(p, l->ask_ms) && RULE(a_list_is_repeated));
+	if (is_alone(p) && l->stance != stance_of(p))
+		return true;
+	return !l->ring_acked && is_due(p, l->ask_ms) && RULE(a_list_is_repeated);
 }
 
 static void confirm_nack(struct pair *p, struct pair_output *out)
@@ -374,12 +396,18 @@ static void send_echo(struct pair *p, struct pair_output *out)
 	(void)is_due(p, l->echo_ms);
 }
 
+/* The server crashes if a connection ends while another one has sent no node list. So the lists do
+ * not wait for the reply to the login. */
+static bool may_send(const struct pair_link *l)
+{
+	return l->phase == LINK_UP || (l->phase == LINK_LOGIN && RULE(the_lists_follow_the_login));
+}
+
 void link_run(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
 
-	if (l->phase == LINK_CLOSED && wants_link(p) && claim_may_connect(p) && voter_works(p) &&
-	    is_due(p, p->retry_ms)) {
+	if (l->phase == LINK_CLOSED && may_open(p)) {
 		p->connection++;
 		l->phase = LINK_OPENING;
 		l->login = wanted_login(p);
@@ -387,9 +415,7 @@ void link_run(struct pair *p, struct pair_output *out)
 		(void)add_order(p, QNET_OPEN, out);
 		(void)is_due(p, l->heard_ms + patience_ms(p));
 	}
-	/* The server crashes if a connection ends while another one has sent no node list. So the
-	 * lists do not wait for the reply to the login. */
-	if (l->phase != LINK_UP && (l->phase != LINK_LOGIN || !RULE(the_lists_follow_the_login)))
+	if (!may_send(l))
 		return;
 	if (!l->nodes_listed)
 		send_nodes(p, out);

@@ -35,12 +35,18 @@ struct pair_memory pair_remember(const struct pair *p)
 }
 
 /* In another ring the nodes may have met, and that ends a claim. */
+static bool memory_applies(const struct pair *p, const struct pair_memory *m)
+{
+	if (m->host_life != p->host_life || !RULE(a_restart_keeps_the_claim))
+		return false;
+	return ring_same(&m->ring, &p->view.ring) || !RULE(a_memory_is_for_one_ring);
+}
+
 static void recall(struct pair *p, struct pair_output *out)
 {
 	const struct pair_memory *m = &p->recalled;
 
-	if (m->host_life == p->host_life && RULE(a_restart_keeps_the_claim) &&
-	    (ring_same(&m->ring, &p->view.ring) || !RULE(a_memory_is_for_one_ring))) {
+	if (memory_applies(p, m)) {
 		p->peer = m->peer;
 		p->lease = m->lease;
 		p->preferred = m->preferred;
@@ -69,8 +75,10 @@ static void take_view(struct pair *p, const struct view *view, struct pair_outpu
 
 static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output *out)
 {
+	bool peer_may_wait = is_together(p) && !beside_stock(p);
+
 	pair_log(out, host_life != 0 ? LOG_COROSYNC_UP : LOG_COROSYNC_GONE, host_life, 0);
-	if (host_life == 0 && is_together(p) && !beside_stock(p) && RULE(a_gone_corosync_knocks)) {
+	if (host_life == 0 && peer_may_wait && RULE(a_gone_corosync_knocks)) {
 		p->farewell_ms = p->now_ms + FAREWELL_MS;
 		p->reported_ring = (struct ring_id){ .seq = p->view.ring.seq + 1,
 						     .node_id = p->node_id };
@@ -178,7 +186,9 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 /* A shutdown is complete when the vote has ended and the peer has been told so. */
 static void finish_leaving(struct pair *p, struct pair_output *out)
 {
-	if (!p->leaving || p->left || (!p->stopped && p->registered))
+	bool may_still_vote = !p->stopped && p->registered;
+
+	if (!p->leaving || p->left || may_still_vote)
 		return;
 	if (p->goodbye_until_ms == 0)
 		p->goodbye_until_ms = p->now_ms + GOODBYE_MS;
