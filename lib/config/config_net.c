@@ -107,6 +107,13 @@ void config_take_net(struct config_parser *p)
 	net_refuse_slots(p);
 }
 
+static bool net_host_is_valid(const char *host)
+{
+	size_t length = strspn(host, LETTERS_AND_DIGITS ".:%_-");
+
+	return host[length] == 0 && length != 0 && length < NET_HOST_SIZE;
+}
+
 void config_take_qnetd(struct config_parser *p)
 {
 	struct config *c = p->c;
@@ -120,8 +127,7 @@ void config_take_qnetd(struct config_parser *p)
 	net->ip_version = config_value(p, KEY_net_ip_version);
 	if (net->ip_version != 0 && net->ip_version != 4 && net->ip_version != 6)
 		config_complain(p, KEY_net_ip_version, "must be 4, 6, or 0 for both");
-	if (host == NULL || host[0] == 0 || strlen(host) >= sizeof(net->host) ||
-	    host[strspn(host, LETTERS_AND_DIGITS ".:%_-")] != 0) {
+	if (host == NULL || !net_host_is_valid(host)) {
 		config_complain(p, KEY_net_host,
 				"must be the name or the address of the machine that runs "
 				"corosync-qnetd, in at most %zu characters",
@@ -161,15 +167,18 @@ static void net_take_exec(struct config_parser *p, const struct check_config *ti
 	struct heuristics *h = &p->c->heuristics;
 	struct check_config k = *times;
 	char line[2 * CHECK_PROGRAM_SIZE];
+	bool name_fits, line_fits;
 
 	(void)argwords_from_qdevice(config_text(p, KEY_exec_command), line, sizeof(line));
+	name_fits = (size_t)snprintf(k.name, sizeof(k.name), "exec_%s", p->section) <
+		    sizeof(k.name);
+	line_fits = (size_t)snprintf(k.program, sizeof(k.program), "%s", line) < sizeof(k.program);
 	if (h->count == CHECKS_MAX)
 		config_complain(p, KEY_exec_command, "there must be at most %d checks", CHECKS_MAX);
-	else if ((size_t)snprintf(k.name, sizeof(k.name), "exec_%s", p->section) >= sizeof(k.name))
+	else if (!name_fits)
 		config_complain(p, KEY_exec_command, "the key must be at most %zu characters long",
 				sizeof(k.name) - 1);
-	else if (line[0] == 0 ||
-		 (size_t)snprintf(k.program, sizeof(k.program), "%s", line) >= sizeof(k.program))
+	else if (line[0] == 0 || !line_fits)
 		config_complain(p, KEY_exec_command,
 				"must be a program with its arguments, in at most %zu characters",
 				sizeof(k.program) - 1);

@@ -122,14 +122,19 @@ static bool warn_is_node(const struct config_items *items, const char *host)
 	return false;
 }
 
+static bool warn_is_kernel_name(const char *device)
+{
+	return strncmp(device, "/dev/sd", 7) == 0 || strncmp(device, "/dev/nvme", 9) == 0 ||
+	       strncmp(device, "/dev/dm-", 8) == 0;
+}
+
 static void warn_of_arbiter(const struct config_items *items, const struct arbiter_config *a,
 			    struct config_problems *w)
 {
 	struct witness_address address;
 	uint32_t i = 0;
 
-	if (strncmp(a->device, "/dev/sd", 7) == 0 || strncmp(a->device, "/dev/nvme", 9) == 0 ||
-	    strncmp(a->device, "/dev/dm-", 8) == 0)
+	if (warn_is_kernel_name(a->device))
 		config_problem(w,
 			       QARB "arbiter.%s.device = %s: this name may refer to another disk "
 				    "after a reboot; use /dev/disk/by-id or a label",
@@ -155,6 +160,8 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			     struct config_problems *w)
 {
 	const char *tie = config_find(items, DEVICE "net.tie_breaker");
+	bool net_with_slots = c->model_net && !c->policy.qnetd;
+	bool bars_qdevice = tie != NULL && strcmp(tie, "qarb") == 0;
 	uint32_t count = c->policy.arbiter_count;
 
 	if (count == 0)
@@ -167,7 +174,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			       count, count - 1);
 	for (uint32_t i = 0; i < count; i++)
 		warn_of_arbiter(items, &c->arbiter[i], w);
-	if (c->model_net && !c->policy.qnetd && (tie == NULL || strcmp(tie, "qarb") != 0))
+	if (net_with_slots && !bars_qdevice)
 		config_problem(
 			w,
 			DEVICE
@@ -268,12 +275,14 @@ static bool warn_of_late_qnetd(const struct policy *y, struct config_problems *w
 
 bool config_warn_failover(const struct policy *y, struct config_problems *warnings)
 {
+	bool patient = y->consensus_ms >= 10000 && y->consensus_ms / 5 > y->token_ms;
+
 	if (y->qnetd)
 		return warn_of_late_qnetd(y, warnings);
 	if (warn_of_late_vote(y, warnings))
 		return true;
 	/* The profile fast-patient was undone only in part, or qarbd has refused the key. */
-	if (!y->end_consensus && y->consensus_ms >= 10000 && y->consensus_ms / 5 > y->token_ms) {
+	if (patient && !y->end_consensus) {
 		config_problem(warnings,
 			       "totem.consensus = %u: end_consensus is off, so each failover takes "
 			       "that long; see qarbctl timing --profile=default",
@@ -320,11 +329,11 @@ static void warn_of_links(const struct config_items *items, const struct config 
 {
 	enum { TOKEN_MS = 1000, INTERVAL_MS = 250, TIMEOUT_MS = 1000 };
 	const char *transport = config_find(items, "totem.transport");
+	bool knet = transport == NULL || strcmp(transport, "knet") == 0;
 	uint32_t half_ms = c->policy.token_ms / 2;
 	uint64_t n = 0;
 
-	if (c->policy.token_ms >= TOKEN_MS || c->nodes.count < 2 ||
-	    (transport != NULL && strcmp(transport, "knet") != 0))
+	if (c->policy.token_ms >= TOKEN_MS || c->nodes.count < 2 || !knet)
 		return;
 	/* A running corosync also lists the default, half_ms. Treat that as not given. */
 	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
