@@ -94,7 +94,8 @@ struct log_event_type {
 	enum log_level level;
 	const char *word;
 	uint32_t flags;
-	const char *sentence; /* may contain {arbiter} and {key}, but no double quote */
+	const char *sentence;	    /* may contain {arbiter} and {key}, but no double quote */
+	const char *qnetd_sentence; /* replaces it if the arbiter is a qnetd; may be NULL */
 	struct {
 		const char *key; /* NULL: the value is not shown */
 		enum log_event_value_kind kind;

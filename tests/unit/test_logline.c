@@ -158,6 +158,22 @@ static void sentences_name_nodes_and_print_rings_as_corosync_does(void **state)
 	}
 }
 
+/* A qnetd is not opened, and can end a connection while it still answers. */
+static void a_qnetd_has_sentences_of_its_own(void **state)
+{
+	(void)state;
+	config.policy.qnetd = true;
+	(void)render(LOG_DISK_OPENED, 0, 0);
+	assert_non_null(strstr(line, "\"this node has logged in to the qnetd\""));
+	(void)render(LOG_DISK_LOST, 12, 0);
+	assert_non_null(strstr(line, "the qnetd has ended, 12 ms after its last answer\""));
+	(void)render(LOG_DISK_BACK, 2500, 0);
+	assert_non_null(strstr(line, "logged in to the qnetd again after 2.5 s\""));
+	(void)render(LOG_VOTE_YES, 26, 0);
+	assert_non_null(strstr(line, "\"this node has the vote\""));
+	config.policy.qnetd = false;
+}
+
 /* The phrases by which `qarbctl timeline` of release 0.2.0 sorts qarbd's lines. */
 static size_t old_timeline_kind(const char *text)
 {
@@ -226,6 +242,7 @@ int main(void)
 		cmocka_unit_test_setup(a_rollback_does_not_ask_for_a_restart, make_cluster),
 		cmocka_unit_test_setup(sentences_name_nodes_and_print_rings_as_corosync_does,
 				       make_cluster),
+		cmocka_unit_test_setup(a_qnetd_has_sentences_of_its_own, make_cluster),
 		cmocka_unit_test_setup(
 			a_sentence_does_not_change_how_an_older_timeline_reads_the_line,
 			make_cluster),
