@@ -132,8 +132,11 @@ static void take_vote(struct pair *p, const struct qnet_reply *r, struct pair_ou
 {
 	bool decides = r->vote == QNET_ACK || r->vote == QNET_NACK;
 
-	if (decides && is_alone(p) && ring_same(&r->ring, &p->view.ring))
-		stance_note_verdict(p, r->vote == QNET_ACK);
+	if (decides && is_alone(p) && ring_same(&r->ring, &p->view.ring)) {
+		verdict_note(p, r->vote == QNET_ACK);
+		if (r->vote == QNET_NACK)
+			stance_lose(p);
+	}
 	if (r->vote == QNET_ACK) {
 		if (ring_same(&r->ring, &p->reported_ring))
 			p->farewell_ms = 0;

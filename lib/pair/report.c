@@ -83,6 +83,16 @@ static void report_nodes(const struct pair *p, uint64_t now_ms, struct disk_stat
 	}
 }
 
+/* returns: the places of this node, of its peer, or of both. */
+static uint64_t places(const struct pair *p, bool own, bool peer)
+{
+	uint64_t set = 0;
+
+	for (uint32_t i = 0; i < p->nodes.count; i++)
+		set |= (p->nodes.node_id[i] == p->node_id ? own : peer) ? slot_bit(i) : 0;
+	return set;
+}
+
 static void report_server(const struct pair *p, uint64_t now_ms, struct disk_status *d)
 {
 	const struct pair_link *l = &p->link;
@@ -113,8 +123,7 @@ static void report_server(const struct pair *p, uint64_t now_ms, struct disk_sta
 		d->waiting_slots = places(p, false, true);
 	}
 	report_nodes(p, now_ms, d);
-	if (p->verdict.at_ms != 0)
-		verdict_report(p, &d->decision);
+	d->decision = p->verdict.decision;
 }
 
 void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s)

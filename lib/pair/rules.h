@@ -23,16 +23,6 @@ static inline bool beside_stock(const struct pair *p)
 	return p->peer.client == CLIENT_STOCK;
 }
 
-/* returns: the places of this node, of its peer, or of both. */
-static inline uint64_t places(const struct pair *p, bool own, bool peer)
-{
-	uint64_t set = 0;
-
-	for (uint32_t i = 0; i < p->nodes.count; i++)
-		set |= (p->nodes.node_id[i] == p->node_id ? own : peer) ? slot_bit(i) : 0;
-	return set;
-}
-
 /* Has this time come? If not, ask for a tick then. */
 static inline bool is_due(struct pair *p, uint64_t at_ms)
 {
@@ -85,10 +75,11 @@ bool stance_keeps_active(const struct pair *p);
 void stance_bridge(struct pair *p, const struct bridge_facts *facts);
 void stance_run(struct pair *p);
 enum qnet_heuristics stance_of(const struct pair *p);
-void stance_note_verdict(struct pair *p, bool won);
+void stance_lose(struct pair *p);
 
 /* --- verdict.c: the last decision, for `qarbctl why` */
-void verdict_report(const struct pair *p, struct decision_status *n);
+/* Call it before the vote takes effect. */
+void verdict_note(struct pair *p, bool won);
 
 /* --- answer.c: what the voter polls */
 void answer_poll_done(struct pair *p, const struct event_poll *poll, struct pair_output *out);

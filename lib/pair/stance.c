@@ -89,23 +89,7 @@ enum qnet_heuristics stance_of(const struct pair *p)
 	return p->preferred && !stance_wins_ties(p) ? QNET_NO_HEURISTICS : QNET_FAIL;
 }
 
-void stance_note_verdict(struct pair *p, bool won)
+void stance_lose(struct pair *p)
 {
-	struct pair_verdict *v = &p->verdict;
-
-	if (v->at_ms == 0 || v->won != won || !ring_same(&v->ring, &p->view.ring))
-		*v = (struct pair_verdict){
-			.at_ms = p->now_ms,
-			.ring = p->view.ring,
-			.won = won,
-			.held = p->held,
-			.fit = p->fitness.fit,
-			.unable = p->unable,
-			.weight = stance_weight(p),
-		};
-	/* The end of the peer's connection causes one ACK. Only its lists cause more. */
-	v->contested = v->contested || !won ||
-		       (p->link.ring_acked && p->link.answered == p->link.lists);
-	if (!won)
-		p->preferred = p->held = false;
+	p->preferred = p->held = false;
 }

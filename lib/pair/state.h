@@ -81,14 +81,9 @@ struct pair_memory {
 
 /* The last vote for a lone ring, for `qarbctl why`. */
 struct pair_verdict {
-	uint64_t at_ms;
-	struct ring_id ring;
 	bool won;
-	bool contested; /* the peer was connected, too */
-	bool held;
-	bool fit;
-	enum unable unable;
-	uint32_t weight;
+	bool contested;			 /* the peer was connected, too */
+	struct decision_status decision; /* with all that was known then */
 };
 
 struct pair {

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The server's last decision, for `qarbctl why`. No rule reads it. */
+#include <string.h>
+
 #include "pair/rules.h"
 
 /* The server gives no reasons. This is what follows from the stances that this node knows of. */
@@ -11,16 +13,16 @@ static enum rank_step deciding_step(const struct pair *p)
 
 	if (!v->contested)
 		return RANK_ONLY;
-	if (v->won ? v->fit && known && !its->fit : !v->fit && (!known || its->fit))
+	if (v->won ? p->fitness.fit && known && !its->fit : !p->fitness.fit && (!known || its->fit))
 		return RANK_FITNESS;
-	if (v->won ? v->held && stance_keeps_active(p)
+	if (v->won ? p->held && stance_keeps_active(p)
 		   : !known && stance_keeps_active(p) && !beside_stock(p))
 		return RANK_ACTIVE;
-	if (known && p->policy.workload_auto && v->unable != its->unable &&
-	    (v->won ? v->unable : its->unable) == UNABLE_NO)
+	if (known && p->policy.workload_auto && p->unable != its->unable &&
+	    (v->won ? p->unable : its->unable) == UNABLE_NO)
 		return RANK_ABLE;
-	if (known && p->policy.workload && v->weight != its->weight &&
-	    v->won == (v->weight > its->weight))
+	if (known && p->policy.workload && stance_weight(p) != its->weight &&
+	    v->won == (stance_weight(p) > its->weight))
 		return RANK_WORKLOAD;
 	if (v->won == stance_wins_ties(p))
 		return RANK_TIE_BREAKER;
@@ -28,7 +30,7 @@ static enum rank_step deciding_step(const struct pair *p)
 	return p->fitness.score_max != 0 && v->won ? RANK_FITNESS : RANK_ACTIVE;
 }
 
-static void report_contender(const struct pair *p, bool own, struct decision_status *n)
+static void record_contender(const struct pair *p, bool own, struct decision_status *n)
 {
 	const struct pair_verdict *v = &p->verdict;
 	uint32_t node_id = own ? p->node_id : peer_node_id(p);
@@ -42,18 +44,18 @@ static void report_contender(const struct pair *p, bool own, struct decision_sta
 	n->votes_all += n->votes[i];
 	if (!own && !v->contested)
 		return;
-	n->weight[i] = own ? v->weight : p->peer.hello.weight;
-	n->unable[i] = own ? v->unable : p->peer.hello.unable;
-	if (own ? v->fit : p->peer.heard_ms == 0 || p->peer.hello.fit)
+	n->weight[i] = own ? stance_weight(p) : p->peer.hello.weight;
+	n->unable[i] = own ? p->unable : p->peer.hello.unable;
+	if (own ? p->fitness.fit : p->peer.heard_ms == 0 || p->peer.hello.fit)
 		n->fit |= slot_bit(i);
 	n->live = n->available |= slot_bit(i);
 	*c = (struct decision_view){
-		.ring = own ? v->ring : (struct ring_id){ .node_id = node_id },
+		.ring = own ? p->view.ring : (struct ring_id){ .node_id = node_id },
 		.listed = slot_bit(i),
 		.set = slot_bit(i),
 		.votes = n->votes[i],
 		.weight = n->weight[i],
-		.active = own ? v->held : !v->won && n->step == RANK_ACTIVE,
+		.active = own ? p->held : !v->won && n->step == RANK_ACTIVE,
 		.low = node_id,
 		.high = node_id,
 		.member_count = 1,
@@ -62,25 +64,40 @@ static void report_contender(const struct pair *p, bool own, struct decision_sta
 		.serves = n->unable[i] == UNABLE_NO,
 		.step = own == v->won ? RANK_NONE : n->step,
 	};
-	if (own == v->won)
+	if (own == v->won) {
 		n->winner = n->count;
+		n->set = slot_bit(i);
+	}
 	n->count++;
 }
 
-void verdict_report(const struct pair *p, struct decision_status *n)
+static void record_decision(const struct pair *p, struct decision_status *n)
 {
-	const struct pair_verdict *v = &p->verdict;
-
-	n->at_ms = n->asked_ms = v->at_ms;
+	memset(n, 0, sizeof(*n));
+	n->at_ms = n->asked_ms = p->now_ms;
 	n->kind = DECISION_GRANT;
 	n->step = deciding_step(p);
-	n->ring = v->ring;
-	n->set = places(p, v->won, !v->won);
+	n->ring = p->view.ring;
 	n->algorithm = p->policy.algorithm;
 	n->tie_breaker = p->policy.tie_breaker;
 	n->tie_node_id = p->policy.tie_node_id;
 	n->workload = p->policy.workload;
 	n->workload_auto = p->policy.workload_auto;
-	report_contender(p, true, n);
-	report_contender(p, false, n);
+	record_contender(p, true, n);
+	record_contender(p, false, n);
+}
+
+/* The server repeats its vote. That is a new decision only if the peer has begun to contend. */
+void verdict_note(struct pair *p, bool won)
+{
+	struct pair_verdict *v = &p->verdict;
+	bool repeated = v->won == won && ring_same(&v->decision.ring, &p->view.ring);
+	/* The end of the peer's connection causes one ACK. Only its lists cause more. */
+	bool contested = !won || (p->link.ring_acked && p->link.answered == p->link.lists);
+
+	if (repeated && (v->contested || !contested))
+		return;
+	v->won = won;
+	v->contested = contested;
+	record_decision(p, &v->decision);
 }

@@ -134,18 +134,23 @@ static void vote_together(uint32_t peer_weight)
 	assert_int_equal(pair.publication.answer, ANSWER_YES);
 }
 
-/* The status as qarbctl gets it. */
-static const struct arb_status *status(void)
+/* The answer as qarbctl gets it. */
+static const struct arb_status *ask(enum ipc_type type)
 {
 	static struct ipc_response made, got;
 	static uint8_t bytes[1 << 16];
 	size_t size;
 
-	made.type = IPC_STATUS;
+	made.type = type;
 	pair_report(&pair, now_ms, &made.status.arb);
 	size = ipcwire_encode_response(&made, bytes, sizeof(bytes));
 	assert_int_equal(ipcwire_decode_response(bytes, size, &got), RC_OK);
 	return &got.status.arb;
+}
+
+static const struct arb_status *status(void)
+{
+	return ask(IPC_STATUS);
 }
 
 static void an_old_server_is_refused_and_gets_no_second_ring(void **state)
@@ -233,6 +238,43 @@ static void the_winner_of_a_split_is_not_shown_as_gone(void **state)
 	assert_false(arb_status_gone(status(), 2));
 }
 
+static void the_reason_of_a_decision_outlasts_the_return_of_the_peer(void **state)
+{
+	const struct decision_status *decision;
+
+	(void)state;
+	vote_together(5);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_NACK);
+	enter(12, (struct members){ 2, { 1, 2 } });
+	hear_peer(0);
+	decision = &ask(IPC_WHY)->disk[0].decision;
+	assert_int_equal(decision->step, RANK_WORKLOAD);
+	assert_int_equal(decision->set, slot_bit(1));
+	assert_int_equal(pair.peer.hello.weight, 0);
+	assert_int_equal(decision->view[decision->winner].weight, 5);
+}
+
+static void a_peer_that_contends_later_causes_a_new_decision(void **state)
+{
+	uint64_t first_ms;
+
+	(void)state;
+	vote_together(0);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_ACK);
+	first_ms = now_ms;
+	now_ms += 100;
+	vote(QNET_ACK);
+	assert_int_equal(status()->disk[0].decision.step, RANK_ONLY);
+	assert_int_equal(status()->disk[0].decision.at_ms, first_ms);
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_NODE_LIST_REPLY, .number = pair.link.lists });
+	vote(QNET_ACK);
+	assert_int_equal(status()->disk[0].decision.step, RANK_TIE_BREAKER);
+	assert_int_equal(status()->disk[0].decision.at_ms, now_ms);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -244,6 +286,9 @@ int main(void)
 		cmocka_unit_test_setup(a_shorter_time_is_announced_after_the_next_poll, start),
 		cmocka_unit_test_setup(the_status_shows_the_wait, start),
 		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
+		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
+				       start),
+		cmocka_unit_test_setup(a_peer_that_contends_later_causes_a_new_decision, start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
