@@ -46,6 +46,7 @@ static void report_peer(const struct pair *p, uint64_t now_ms, struct peer_statu
 	s->silent_ms = now_ms - p->peer.heard_ms;
 	s->state = h->goodbye ? SLOT_LEAVING : SLOT_RUNNING;
 	s->live = s->at_work = s->available = !h->goodbye && s->silent_ms < HELLO_GAP_MS;
+	s->fenced = p->peer.fenced;
 	s->incarnation = h->incarnation;
 	s->ring = h->ring;
 	s->cast = h->goodbye ? CAST_NONE

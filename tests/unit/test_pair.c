@@ -275,6 +275,22 @@ static void a_peer_that_contends_later_causes_a_new_decision(void **state)
 	assert_int_equal(status()->disk[0].decision.at_ms, now_ms);
 }
 
+static void a_fencing_is_shown_until_the_peer_is_heard_again(void **state)
+{
+	(void)state;
+	vote_together(0);
+	enter(8, (struct members){ 1, { 1 } });
+	assert_false(status()->disk[0].peer[1].fenced);
+	now_ms += 5000;
+	tell((struct event){
+		.type = EVENT_FENCED,
+		.u.fencing = { .node_id = 2, .result = FENCING_DONE, .at_ms = now_ms } });
+	assert_true(status()->disk[0].peer[1].fenced);
+	enter(12, (struct members){ 2, { 1, 2 } });
+	hear_peer(0);
+	assert_false(status()->disk[0].peer[1].fenced);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -289,6 +305,7 @@ int main(void)
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
 				       start),
 		cmocka_unit_test_setup(a_peer_that_contends_later_causes_a_new_decision, start),
+		cmocka_unit_test_setup(a_fencing_is_shown_until_the_peer_is_heard_again, start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
