@@ -144,6 +144,9 @@ static void alone_require_other_votes(const struct ipc_status *s)
 	if (!votes_suffice(&config, members, true))
 		COMMAND_FAIL(COMMAND_UNSAFE, "this partition would lose quorum, even with the vote "
 					     "of the device: first start more nodes");
+	if (config.policy.qnetd)
+		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum: first repair the qnetd "
+					     "or start the other node");
 	COMMAND_FAIL(COMMAND_UNSAFE,
 		     "this partition would lose quorum: first repair the arbiter or start the "
 		     "other nodes, or run 'qarbctl arbiter replace'");
@@ -175,6 +178,17 @@ static void alone_lock(const struct members *members)
 	if (members->count > 1 && peers_join(&config.nodes, &self))
 		COMMAND_FAIL(COMMAND_UNSAFE, "another node is changing the cluster: run this "
 					     "command on one member only");
+}
+
+static void alone_print_way_back(void)
+{
+	(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone --undo' "
+		   "here.");
+	if (config.policy.qnetd)
+		(void)puts(
+			"If the qnetd is gone for good, run 'qarbctl setup ARBITER' after that.");
+	else
+		(void)puts("If the arbiter is gone for good, run 'qarbctl arbiter replace' here.");
 }
 
 static int alone_run(const struct change_options *o, enum alone_task task, struct members members)
@@ -212,9 +226,7 @@ static int alone_run(const struct change_options *o, enum alone_task task, struc
 	if (task != UNDO)
 		(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
 	if (task == TAKE_VOTES)
-		(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone "
-			   "--undo' here.\nIf the arbiter is gone for good, run 'qarbctl arbiter "
-			   "replace' here.");
+		alone_print_way_back();
 	return COMMAND_DONE;
 }
 

@@ -25,6 +25,7 @@ static const char usual[] =
 static struct {
 	char file[TEXT_SIZE], saved[TEXT_SIZE], loaded[TEXT_SIZE];
 	bool maintenance, mark, never_quorate, initialised;
+	bool quorate_with_two_votes;	 /* as in a pair */
 	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at;
 	uint64_t synchronises_until_ms;
@@ -87,8 +88,8 @@ static bool is_quorate(void)
 {
 	return !node.never_quorate &&
 	       (has(node.loaded, "nodelist.node.1.quorum_votes", "3") ||
-		arb->view.members.count == 3 ||
-		(arb->view.members.count == 2 &&
+		arb->view.members.count == (node.quorate_with_two_votes ? 2 : 3) ||
+		((arb->view.members.count == 2 || node.quorate_with_two_votes) &&
 		 has(node.loaded, "nodelist.node.1.quorum_votes", "2")) ||
 		(arb->disk[0].phase == DISK_BEATING &&
 		 (arb->quorate || has(node.loaded, QARB "cold_start", "any"))));
@@ -272,6 +273,27 @@ static void the_way_back_keeps_what_was_changed_meanwhile(void **state)
 	assert_int_equal(alone("--undo"), COMMAND_DONE);
 	assert_true(has(node.loaded, "totem.token", "4000") && node.maintenance);
 	assert_null(strstr(node.loaded, "votes"));
+}
+
+static void the_file_of_a_qnetd_comes_back_unchanged(void **state)
+{
+	static const char file[] =
+		"totem {\n cluster_name: lab\n}\n"
+		"nodelist {\n node {\n  nodeid: 5\n }\n node {\n  nodeid: 2\n }\n}\n"
+		"quorum {\n provider: corosync_votequorum\n device {\n  model: net\n  votes: 1\n"
+		"  net {\n   host: third\n  }\n }\n}\n";
+
+	(void)state;
+	memcpy(node.file, file, sizeof(file));
+	node.quorate_with_two_votes = true;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	/* `arbiter replace` does not take a qnetd, and `setup` needs all nodes. */
+	assert_null(strstr(out, "arbiter replace"));
+	assert_non_null(strstr(out, "qarbctl setup ARBITER"));
+	refused(alone("--undo"), COMMAND_UNSAFE, "repair the qnetd or start the other node");
+	set_members(2);
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_string_equal(node.file, file);
 }
 
 static void a_reload_waits_for_the_end_of_a_synchronisation(void **state)
@@ -542,6 +564,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(it_refuses_while_another_node_is_seen, start),
 		cmocka_unit_test_setup(the_way_back_keeps_what_was_changed_meanwhile, start),
+		cmocka_unit_test_setup(the_file_of_a_qnetd_comes_back_unchanged, start),
 		cmocka_unit_test_setup(a_reload_waits_for_the_end_of_a_synchronisation, start),
 		cmocka_unit_test_setup(one_member_of_a_partition_takes_the_votes_that_it_lacks,
 				       start),
