@@ -149,6 +149,8 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 
 	if (d->phase != DISK_CLOSED && !d->shared)
 		return "NOT SHARED with the other nodes";
+	if (d->phase == DISK_CLOSED && rc == RC_OK && s->arb.policy.qnetd)
+		return "not connected";
 	if (d->phase == DISK_CLOSED)
 		return rc == RC_OK ? "not in use yet" : rc_text(rc);
 	if (d->phase != DISK_BEATING)
