@@ -51,22 +51,6 @@ static uint64_t repeat_ms(const struct arb *a, const struct arbiter *s)
 	return s->read_taken_ms + a->policy.interval_ms;
 }
 
-/* Even if the previous block reached only a minority of the arbiters, other nodes may have read its
- * times. So rely only on the shorter of the times. */
-static void keep_shortest_times(struct arb *a)
-{
-	struct timings *shown = &a->round.published;
-	const struct timings *last = &a->round.written.timings;
-
-	if (!several_arbiters(a))
-		return;
-	shown->normal_ms = min_u32(timings_normal_ms(shown), timings_normal_ms(last));
-	shown->hold_ms = min_u32(shown->hold_ms, last->hold_ms);
-	shown->poll_ms = min_u32(shown->poll_ms, last->poll_ms);
-	shown->counted_ms = min_u32(shown->counted_ms, last->counted_ms);
-	shown->interval_ms = min_u32(shown->interval_ms, last->interval_ms);
-}
-
 static void begin_round(struct arb *a, uint32_t cover_ms)
 {
 	struct round *r = &a->round;
@@ -94,7 +78,10 @@ static void begin_round(struct arb *a, uint32_t cover_ms)
 	r->begin_ms = a->now_ms;
 	if (r->claimed)
 		next.order.count = ++r->own.order.count;
-	keep_shortest_times(a);
+	/* Even if the previous block reached only a minority of the arbiters, other nodes may have
+	 * read its times. */
+	if (several_arbiters(a))
+		r->published = round_times_in_force(a);
 	r->changes += !slot_same_promises(&next, &r->written);
 	r->written = next;
 }

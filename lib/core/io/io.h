@@ -45,6 +45,9 @@ void blocks_remember(struct arb *a, const struct event_io *io, uint64_t used, ui
 void round_wake_at(struct arb *a, uint64_t at_ms);
 /* Begin the next round as soon as possible, because this node's block has changed. */
 void round_now(struct arb *a);
+/* The times on which a vote may rely. Other nodes may have read the block of the last complete
+ * round or any later one, so each time is the shortest of those. */
+struct timings round_times_in_force(const struct arb *a);
 /* Run rounds back to back until this time. */
 void round_fast_until(struct arb *a, uint64_t until_ms);
 /* When the last complete round began. If there was none yet, when the slot was taken over. */

@@ -28,6 +28,20 @@ void round_now(struct arb *a)
 		round_wake_at(a, a->now_ms);
 }
 
+struct timings round_times_in_force(const struct arb *a)
+{
+	const struct timings *shown = &a->round.published;
+	const struct timings *last = &a->round.written.timings;
+
+	return (struct timings){
+		.hold_ms = min_u32(shown->hold_ms, last->hold_ms),
+		.poll_ms = min_u32(shown->poll_ms, last->poll_ms),
+		.counted_ms = min_u32(shown->counted_ms, last->counted_ms),
+		.interval_ms = min_u32(shown->interval_ms, last->interval_ms),
+		.normal_ms = min_u32(timings_normal_ms(shown), timings_normal_ms(last)),
+	};
+}
+
 void round_fast_until(struct arb *a, uint64_t until_ms)
 {
 	a->round.hurry_until_ms = max_u64(a->round.hurry_until_ms, until_ms);

@@ -39,8 +39,7 @@ static bool lease_may_be_shared(const struct arb *a)
 uint32_t cover_lacking_ms(const struct arb *a)
 {
 	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
-	bool published = a->round.published.counted_ms >= counted_ms &&
-			 a->round.written.timings.counted_ms >= counted_ms;
+	bool published = round_times_in_force(a).counted_ms >= counted_ms;
 
 	if ((a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for))
 		return 0;

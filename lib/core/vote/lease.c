@@ -33,14 +33,13 @@ static uint32_t published_ms(const struct arb *a, const struct timings *t)
 
 uint32_t lease_ms(const struct arb *a)
 {
+	struct timings in_force = round_times_in_force(a);
 	uint32_t extended_ms = a->wanted.outage_ms;
 
 	if (!a->extended.on)
 		return a->policy.hold_ms;
 	if (RULE(a_long_hold_is_published_first))
-		extended_ms = min_u32(extended_ms,
-				      min_u32(published_ms(a, &a->round.published),
-					      published_ms(a, &a->round.written.timings)));
+		extended_ms = min_u32(extended_ms, published_ms(a, &in_force));
 	return max_u32(a->policy.hold_ms, extended_ms);
 }
 

@@ -105,11 +105,9 @@ void times_complete(struct arb *a)
 void times_run(struct arb *a)
 {
 	struct timings wanted = timing_of(&a->wanted);
-	/* Both the last complete round and the block in flight must have the times. */
-	bool published = times_cover(&a->round.published, &wanted) &&
-			 times_cover(&a->round.written.timings, &wanted);
+	struct timings in_force = round_times_in_force(a);
 
-	if (!a->times.wait || (vote_may_depend(a) && !published))
+	if (!a->times.wait || (vote_may_depend(a) && !times_cover(&in_force, &wanted)))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
