@@ -57,22 +57,3 @@ bool cover_doubts(const struct arb *a, const struct event_poll *p)
 	return p->turning_on && RULE(an_unconfirmed_yes_may_return) &&
 	       a->now_ms < yes_ms + times_counted_ms(a) + queued_ms(a);
 }
-
-void cover_poll_done(struct arb *a, const struct event_poll *p)
-{
-	struct yes_cover *c = &a->cover;
-	bool before = c->on;
-
-	if (p->turning_on) {
-		c->on = c->wanted = true;
-	} else if (c->wanted) {
-		/* The voter may try to turn the vote on again until it has seen the next
-		 * publication. */
-		c->wanted = false;
-		recall_begin(a, &c->recall);
-	} else if (!c->recall.open) {
-		c->on = false;
-	}
-	if (c->on != before)
-		round_now(a);
-}

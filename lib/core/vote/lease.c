@@ -12,25 +12,6 @@
  */
 #include "core/vote/vote.h"
 
-void recall_begin(struct arb *a, struct recall *r)
-{
-	r->open = true;
-	r->generation = a->vote.publication.generation + 1;
-	r->since_ms = a->now_ms;
-	a->vote.republish = true;
-}
-
-void recall_heard(struct recall *r, const struct event_poll *p)
-{
-	if (r->open && p->generation >= r->generation && p->start_ms >= r->since_ms)
-		r->open = false;
-}
-
-static uint32_t published_ms(const struct arb *a, const struct timings *t)
-{
-	return a->extended.shared ? t->hold_ms : timings_normal_ms(t);
-}
-
 uint32_t lease_ms(const struct arb *a)
 {
 	struct timings in_force = round_times_in_force(a);
@@ -41,17 +22,6 @@ uint32_t lease_ms(const struct arb *a)
 	if (RULE(a_long_hold_is_published_first))
 		extended_ms = min_u32(extended_ms, published_ms(a, &in_force));
 	return max_u32(a->policy.hold_ms, extended_ms);
-}
-
-struct timings lease_timings(const struct arb *a)
-{
-	struct timings t = timing_of(&a->wanted);
-
-	if (a->extended.shared && a->wanted.outage_ms > t.hold_ms)
-		t.normal_ms = t.hold_ms;
-	if (a->extended.on)
-		t.hold_ms = (uint32_t)max_u64(t.hold_ms, a->wanted.outage_ms);
-	return t;
 }
 
 /* Has every node outside the grant certainly stopped? A member of this node's ring does not count
@@ -84,25 +54,6 @@ static bool may_share(const struct arb *a, uint64_t set)
 	return a->cast.view_visible && ring_same(&a->reg.accepted.grant.ring, &a->view.ring) &&
 	       !a->extended.shorten && !a->extended.carried &&
 	       a->extended.shared == a->extended.on && RULE(holders_share_a_lease);
-}
-
-/* Has the accepted grant left this node out while it publishes a shared lease? Only that lease then
- * keeps a leader from granting a ring that has no member in common with this node's. */
-static bool is_left_out(const struct arb *a)
-{
-	return a->round.own.timings.normal_ms != 0 && a->round.own.cast != CAST_NONE &&
-	       (value_named(&a->reg.accepted) & slot_bit(a->own_slot)) == 0;
-}
-
-/* The slot may publish the normal lease once the voter has polled with it. */
-static void recall_extended(struct arb *a)
-{
-	a->extended.shorten = true;
-	recall_begin(a, &a->extended.recall);
-	/* If the voter reports nothing, the slot publishes the extended lease until its takeover
-	 * time has passed. */
-	a->times.due_ms = max_u64(a->times.due_ms,
-				  a->now_ms + timing_takeover_ms(&a->round.own.timings));
 }
 
 static void use_normal_lease(struct arb *a)
@@ -170,19 +121,4 @@ void lease_round(struct arb *a)
 	own->normal_ms = shared ? timings_normal_ms(own) : 0;
 	own->hold_ms = max_u32(own->hold_ms, a->wanted.outage_ms);
 	round_now(a);
-}
-
-void lease_run(struct arb *a)
-{
-	struct timings *own = &a->round.own.timings;
-
-	if (!a->extended.shorten ||
-	    (a->extended.recall.open && RULE(a_short_hold_is_heard_first)) || is_left_out(a))
-		return;
-	a->extended.shorten = false;
-	own->normal_ms = 0;
-	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
-					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
-	if (majority_is(a, ARBITER_USABLE))
-		round_now(a);
 }

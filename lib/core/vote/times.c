@@ -8,25 +8,6 @@
  */
 #include "core/vote/vote.h"
 
-/* Is every time of a at least as long as that of b? */
-static bool times_cover(const struct timings *a, const struct timings *b)
-{
-	return a->hold_ms >= b->hold_ms && timings_normal_ms(a) >= timings_normal_ms(b) &&
-	       a->poll_ms >= b->poll_ms && a->counted_ms >= b->counted_ms &&
-	       a->interval_ms >= b->interval_ms;
-}
-
-static struct timings times_longest(const struct timings *a, const struct timings *b)
-{
-	uint32_t hold_ms = max_u32(a->hold_ms, b->hold_ms);
-	uint32_t normal_ms = max_u32(timings_normal_ms(a), timings_normal_ms(b));
-
-	return (struct timings){ hold_ms, max_u32(a->poll_ms, b->poll_ms),
-				 max_u32(a->counted_ms, b->counted_ms),
-				 max_u32(a->interval_ms, b->interval_ms),
-				 normal_ms < hold_ms ? normal_ms : 0 };
-}
-
 /* Use the shorter of the old and the new value, until the longer one has been published. */
 static void use_shorter(struct policy *now, const struct policy *before)
 {
@@ -45,22 +26,6 @@ static bool vote_may_depend(const struct arb *a)
 {
 	return majority_is(a, ARBITER_USABLE) || a->cast.active ||
 	       a->now_ms < a->cast.lease_until_ms;
-}
-
-static void publish_times(struct arb *a)
-{
-	struct timings wanted = lease_timings(a);
-	struct timings before = a->round.own.timings;
-	struct timings longest = times_longest(&before, &wanted);
-
-	/* A vote that was polled with the earlier times may still be counted, so keep publishing
-	 * the longer times. */
-	if (!times_cover(&wanted, &before))
-		a->times.due_ms = max_u64(a->times.due_ms,
-					  a->now_ms + timing_takeover_ms(&longest));
-	a->round.own.timings = RULE(shorter_times_are_published_late) ? longest : wanted;
-	if (majority_is(a, ARBITER_USABLE))
-		round_now(a);
 }
 
 /* votequorum's running timer keeps the timeout with which it was armed. */
@@ -91,15 +56,6 @@ void times_config(struct arb *a, const struct policy *p)
 	if (a->policy.hold_ms < before.hold_ms)
 		lease_shortened(a);
 	a->times.wait = true;
-}
-
-void times_complete(struct arb *a)
-{
-	if (a->times.due_ms != 0 && a->now_ms >= a->times.due_ms) {
-		a->round.own.timings = lease_timings(a);
-		a->times.due_ms = 0;
-		a->extended.shorten = false;
-	}
 }
 
 void times_run(struct arb *a)

@@ -5,29 +5,37 @@
 
 #include "core/grant/grant.h"
 
-/* --- lease.c: recalls, and the extended lease of a node that has the vote alone */
+/* --- published.c: the times that this node's slot publishes */
 /* The next publication adds a restriction. r stays open until the voter has seen it. */
 void recall_begin(struct arb *a, struct recall *r);
 void recall_heard(struct recall *r, const struct event_poll *p);
+bool times_cover(const struct timings *a, const struct timings *b);
+struct timings times_longest(const struct timings *a, const struct timings *b);
+uint32_t published_ms(const struct arb *a, const struct timings *t);
+void publish_times(struct arb *a);
+void recall_extended(struct arb *a);
+/* Publish the normal lease once the voter has polled with it. */
+void lease_run(struct arb *a);
+/* The times that this node's slot should publish. */
+struct timings lease_timings(const struct arb *a);
+/* After a complete round: stop publishing earlier, longer times if they have expired. */
+void times_complete(struct arb *a);
+void cover_poll_done(struct arb *a, const struct event_poll *p);
+
+/* --- lease.c: the extended lease of a node that has the vote alone */
 /* After a complete round: begin or end the extended lease. */
 void lease_round(struct arb *a);
 void lease_end_extension(struct arb *a);
 /* A reload has shortened the normal lease. If an extension is just ending, wait for the voter
  * again. */
 void lease_shortened(struct arb *a);
-/* Publish the normal lease once the voter has polled with it. */
-void lease_run(struct arb *a);
 /* The lease in use, normal or extended. */
 uint32_t lease_ms(const struct arb *a);
-/* The times that this node's slot should publish. */
-struct timings lease_timings(const struct arb *a);
 
 /* --- times.c: configured times that change while a vote depends on them */
 void times_config(struct arb *a, const struct policy *p);
 /* a->round.own has just been taken over from the previous daemon. */
 void times_adopt(struct arb *a);
-/* After a complete round: stop publishing earlier, longer times if they have expired. */
-void times_complete(struct arb *a);
 /* Use longer times as soon as the slot has published them. */
 void times_run(struct arb *a);
 /* The longest counted time with which votequorum's timer may be armed. */
@@ -42,7 +50,6 @@ uint32_t cover_ms(const struct arb *a);
 uint32_t cover_lacking_ms(const struct arb *a);
 /* May an earlier yes still override this poll? */
 bool cover_doubts(const struct arb *a, const struct event_poll *p);
-void cover_poll_done(struct arb *a, const struct event_poll *p);
 
 /* --- cast.c: does the accepted grant let this node vote? */
 void cast_round(struct arb *a);
