@@ -62,7 +62,7 @@ static void complete_round(struct step *st, const struct read *r)
 	struct arb *a = st->a;
 	struct agreed_state previous;
 
-	times_complete(a);
+	published_round(a);
 	liveness_take_round(st, &r->io, r->used); /* which nodes are alive? */
 	if (register_round(st, &previous))	  /* which value is agreed on? */
 		why_accept(a, &previous);
@@ -226,7 +226,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	 * heartbeat_run() must follow everything that changes the next block, because it may write
 	 * that block. */
 	times_run(a);
-	lease_run(a);
+	published_run(a);
 	fitness_run(a);
 	standing_run(&st);
 	if (node_update_block(a))

@@ -260,7 +260,7 @@ struct casting {
 	struct proposal_id view_bal; /* the highest bal that was read in that round */
 };
 
-/* ---- vote/times.c, vote/lease.c, vote/cover.c: the times that this node's slot publishes ---- */
+/* ---- vote/published.c: the times that this node's slot publishes ---- */
 
 /* Tracks whether the voter has seen a new restriction, such as a shorter lease. The recall stays
  * open until the voter reports a poll that was based on the restricted publication or a later
@@ -272,28 +272,33 @@ struct recall {
 	uint64_t since_ms;
 };
 
+enum extension_state {
+	EXTENSION_NONE = 0,
+	EXTENSION_WANTED,   /* new blocks publish it; it may be used once it is in force */
+	EXTENSION_RECALLED, /* it is still published, because the voter may still rely on it */
+	EXTENSION_CARRIED,  /* it is still published, because the previous daemon published it */
+};
+
+/* A time that is longer than the configured one. */
+struct extension {
+	enum extension_state state;
+	struct recall recall; /* open until the voter has polled without the extension */
+};
+
+struct published {
+	struct extension lease; /* while no other partition could have the vote (lease.c) */
+	bool shared; /* that lease is wanted, and other nodes of the ring hold the vote too */
+	struct extension cover; /* of the counted time, while the vote is turned on (cover.c) */
+	uint64_t due_ms;	/* when the slot may stop publishing earlier, longer times */
+};
+
+/* ---- vote/times.c: configured times that change ---- */
+
 struct times {
-	bool wait;	 /* longer times are configured, but the slot has not published them yet */
-	uint64_t due_ms; /* when the slot may stop publishing earlier, longer times */
+	bool wait; /* longer times are configured, but the slot has not published them yet */
 	/* an earlier, longer counted time with which votequorum's timer may still be running */
 	uint64_t old_counted_ms;
 	uint64_t old_counted_until_ms;
-};
-
-/* A longer lease, which a node uses while no other partition could have the vote. */
-struct extended_lease {
-	bool on;
-	bool shared;  /* on, and other nodes of the ring hold the vote too */
-	bool shorten; /* the lease is normal again, but the slot still publishes the extended one */
-	bool carried; /* the previous daemon published the extended lease */
-	struct recall recall; /* open until the voter has polled with the normal lease */
-};
-
-/* The slot publishes a longer counted time, the cover, while the voter turns the vote on. */
-struct yes_cover {
-	bool wanted;	      /* the voter's last report asked for the cover */
-	bool on;	      /* new blocks publish the cover */
-	struct recall recall; /* open until the voter knows that the cover ends */
 };
 
 /* ---- vote/vote.c: what the voter may poll ---- */
@@ -433,9 +438,8 @@ struct arb {
 	struct outage outage;
 	struct decision_status decision; /* the last one, for status */
 	struct casting cast;
+	struct published published;
 	struct times times;
-	struct extended_lease extended;
-	struct yes_cover cover;
 	struct vote vote;
 	struct evictor evictor;
 };

@@ -634,7 +634,7 @@ end:	do
 	:: d_step { polls != 0 && !(granted && KIND(ACCEPTED) == AHEAD) && REPORTED -> polls = 0 }
 #endif
 #ifdef SHARED
-	/* lease_end_extension() and lease_run(), after a round that renewed the lease */
+	/* lease_end_extension() and published_run(), after a round that renewed the lease */
 #ifdef unshared_early
 	:: d_step { shares && unread == 0 -> UNSHARE; write() }
 #else

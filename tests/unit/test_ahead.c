@@ -311,9 +311,9 @@ static void a_lease_that_is_shortened_twice_covers_the_published_yes(void **stat
 	(void)state;
 	l->policy.outage_ms = 0;
 	lab_policy(l, n);
-	for (int i = 0; i < 10 && !n->arb.extended.shorten; i++)
+	for (int i = 0; i < 10 && n->arb.published.lease.state != EXTENSION_RECALLED; i++)
 		lab_io(l, n);
-	assert_true(n->arb.extended.recall.open);
+	assert_true(n->arb.published.lease.recall.open);
 	n->path = false;
 	l->policy.hold_ms -= 100;
 	lab_policy(l, n);

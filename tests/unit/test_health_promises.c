@@ -88,7 +88,9 @@ static void what_it_says_it_survives_it_survives(void **state)
 			survives = (h->fatal_nodes >> victim & 1) == 0;
 			power_off(l, victim);
 		}
-		lab_run(l, l->node[0].arb.extended.on ? OUTAGE_MS_DEFAULT + 1000 : 3000);
+		bool extended = l->node[0].arb.published.lease.state == EXTENSION_WANTED;
+
+		lab_run(l, extended ? OUTAGE_MS_DEFAULT + 1000 : 3000);
 		if (survives != all_quorate(l))
 			fail_msg("run %u: survives=%d is wrong", run, survives);
 		outcomes[survives]++;

@@ -145,8 +145,8 @@ uint64_t arb_alive_until_ms(const struct arb *a)
 		return 0;
 	/* With a shared lease, fence_qarb would take that much longer for each further death. */
 	return a->round.complete_begin_ms +
-	       (a->extended.shared && RULE(the_watchdog_shares_no_lease) ? a->policy.hold_ms
-									 : lease_ms(a));
+	       (a->published.shared && RULE(the_watchdog_shares_no_lease) ? a->policy.hold_ms
+									  : lease_ms(a));
 }
 
 bool arb_lease_is_normal(const struct arb *a)

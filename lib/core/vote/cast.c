@@ -24,7 +24,7 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
  * since may have found a fault. */
 static bool ahead_is_ready(const struct arb *a)
 {
-	return a->cast.active && a->reg.accepted_valid && !a->extended.shared &&
+	return a->cast.active && a->reg.accepted_valid && !a->published.shared &&
 	       (a->cast.confirmed || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (majority_is(a, ARBITER_HEALTHY) || !RULE(ahead_needs_a_good_read)) &&
 	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;
@@ -186,7 +186,7 @@ static bool awaits_return(const struct arb *a)
 {
 	const struct agreed_state *best = register_highest(a);
 
-	return a->extended.shared && best != NULL && best->grant.set != 0 &&
+	return a->published.shared && best != NULL && best->grant.set != 0 &&
 	       grant_is_for(&best->grant, &a->view.ring, &a->view.members) &&
 	       RULE(a_shared_lease_outlasts_a_narrowing);
 }

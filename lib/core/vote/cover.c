@@ -24,7 +24,9 @@ static uint32_t queued_ms(const struct arb *a)
 
 uint32_t cover_ms(const struct arb *a)
 {
-	return a->cover.on && RULE(a_queued_yes_is_waited_for) ? queued_ms(a) : 0;
+	if (a->published.cover.state == EXTENSION_NONE || !RULE(a_queued_yes_is_waited_for))
+		return 0;
+	return queued_ms(a);
 }
 
 /* May the published yes rest on a shared lease? A predecessor's yes says so itself, because this
@@ -33,15 +35,16 @@ static bool lease_may_be_shared(const struct arb *a)
 {
 	if (a->vote.restart_lease_ms != 0 && a->vote.publication.turn_on_ms == NO_LEASE_COVERS_MS)
 		return true;
-	return a->extended.shared || a->round.own.timings.normal_ms != 0;
+	return a->published.shared || a->round.own.timings.normal_ms != 0;
 }
 
 uint32_t cover_lacking_ms(const struct arb *a)
 {
 	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
-	bool published = round_times_in_force(a).counted_ms >= counted_ms;
+	bool wanted = a->published.cover.state == EXTENSION_WANTED;
+	bool in_force = round_times_in_force(a).counted_ms >= counted_ms;
 
-	if ((a->cover.wanted && published) || !RULE(a_queued_yes_is_waited_for))
+	if ((wanted && in_force) || !RULE(a_queued_yes_is_waited_for))
 		return 0;
 	if (lease_may_be_shared(a) && RULE(a_shared_lease_is_no_cover))
 		return NO_LEASE_COVERS_MS;

@@ -14,13 +14,12 @@
 
 uint32_t lease_ms(const struct arb *a)
 {
-	struct timings in_force = round_times_in_force(a);
 	uint32_t extended_ms = a->wanted.outage_ms;
 
-	if (!a->extended.on)
+	if (a->published.lease.state != EXTENSION_WANTED)
 		return a->policy.hold_ms;
 	if (RULE(a_long_hold_is_published_first))
-		extended_ms = min_u32(extended_ms, published_ms(a, &in_force));
+		extended_ms = min_u32(extended_ms, published_lease_in_force_ms(a));
 	return max_u32(a->policy.hold_ms, extended_ms);
 }
 
@@ -52,28 +51,26 @@ static bool may_share(const struct arb *a, uint64_t set)
 			return false;
 	}
 	return a->cast.view_visible && ring_same(&a->reg.accepted.grant.ring, &a->view.ring) &&
-	       !a->extended.shorten && !a->extended.carried &&
-	       a->extended.shared == a->extended.on && RULE(holders_share_a_lease);
+	       (a->published.lease.state == EXTENSION_NONE || a->published.shared) &&
+	       RULE(holders_share_a_lease);
 }
 
 static void use_normal_lease(struct arb *a)
 {
 	a->cast.lease_until_ms = min_u64(a->cast.lease_until_ms,
 					 round_last_ms(a) + a->policy.hold_ms);
-	recall_extended(a);
+	published_recall_lease(a);
 }
 
 void lease_end_extension(struct arb *a)
 {
-	if (!a->extended.on)
-		return;
-	a->extended.on = a->extended.shared = false;
-	use_normal_lease(a);
+	if (a->published.lease.state == EXTENSION_WANTED)
+		use_normal_lease(a);
 }
 
 void lease_shortened(struct arb *a)
 {
-	if (a->extended.shorten)
+	if (a->published.lease.state == EXTENSION_RECALLED)
 		use_normal_lease(a);
 }
 
@@ -81,16 +78,14 @@ void lease_shortened(struct arb *a)
  * that daemon's yes. */
 static void end_carried(struct arb *a)
 {
-	if (!a->extended.carried || !a->cast.active || a->vote.restart_lease_ms != 0 ||
-	    a->vote.publication.answer != ANSWER_YES)
+	if (a->published.lease.state != EXTENSION_CARRIED || !a->cast.active)
 		return;
-	a->extended.carried = false;
-	recall_extended(a);
+	if (a->vote.restart_lease_ms == 0 && a->vote.publication.answer == ANSWER_YES)
+		published_recall_lease(a);
 }
 
 void lease_round(struct arb *a)
 {
-	struct timings *own = &a->round.own.timings;
 	uint64_t set = a->reg.accepted.grant.set;
 	bool shared = set != slot_bit(a->own_slot);
 	bool wanted = a->wanted.outage_ms > a->wanted.hold_ms && a->cast.active &&
@@ -98,11 +93,12 @@ void lease_round(struct arb *a)
 		      has_no_rival(a, set) && (!shared || may_share(a, set));
 
 	/* cast_round() decides whether a node that was left out may use up its lease. */
-	if (a->extended.shared && (set & slot_bit(a->own_slot)) == 0)
+	if (a->published.shared && (set & slot_bit(a->own_slot)) == 0)
 		return;
 	/* This round may have hung throughout an outage. A normal lease counts from the start of
 	 * the round, and would expire at once. So end the extension after the next round. */
-	if (a->extended.on && !wanted && RULE(a_pause_ends_one_round_later) &&
+	if (a->published.lease.state == EXTENSION_WANTED && !wanted &&
+	    RULE(a_pause_ends_one_round_later) &&
 	    a->now_ms >= round_last_ms(a) + a->policy.hold_ms / 2) {
 		round_now(a);
 		return;
@@ -112,13 +108,5 @@ void lease_round(struct arb *a)
 		end_carried(a);
 		return;
 	}
-	a->extended.on = true;
-	a->extended.shared = shared;
-	a->extended.carried = false;
-	a->extended.shorten = false;
-	if (published_ms(a, own) >= a->wanted.outage_ms)
-		return;
-	own->normal_ms = shared ? timings_normal_ms(own) : 0;
-	own->hold_ms = max_u32(own->hold_ms, a->wanted.outage_ms);
-	round_now(a);
+	published_want_lease(a, shared);
 }

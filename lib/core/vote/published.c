@@ -1,5 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The times that this node's slot publishes. */
+/*
+ * The times that this node's slot publishes (doc/protocol.md#times-that-change). Other nodes
+ * compute this node's takeover time from them. So a longer time is published before it is used, and
+ * a shorter time is used before it is published.
+ *
+ * Only this file changes round.own.timings and the state of an extension. times.c, lease.c and
+ * cover.c say what they want, and use a longer time only when it is in force.
+ *
+ * The extended lease and the cover go through the same states:
+ *
+ *   NONE -> WANTED -> RECALLED -> NONE
+ *
+ * A recalled extension is published until the voter has polled without it. A recalled lease also
+ * ends when its takeover time has passed. A lease of the previous daemon begins as CARRIED, and is
+ * then recalled too. In every state an extension can be wanted again. A cover ends at once
+ * with its corosync instance.
+ */
 #include "core/vote/vote.h"
 
 void recall_begin(struct arb *a, struct recall *r)
@@ -17,14 +33,14 @@ void recall_heard(struct recall *r, const struct event_poll *p)
 }
 
 /* Is every time of a at least as long as that of b? */
-bool times_cover(const struct timings *a, const struct timings *b)
+static bool times_cover(const struct timings *a, const struct timings *b)
 {
 	return a->hold_ms >= b->hold_ms && timings_normal_ms(a) >= timings_normal_ms(b) &&
 	       a->poll_ms >= b->poll_ms && a->counted_ms >= b->counted_ms &&
 	       a->interval_ms >= b->interval_ms;
 }
 
-struct timings times_longest(const struct timings *a, const struct timings *b)
+static struct timings times_longest(const struct timings *a, const struct timings *b)
 {
 	uint32_t hold_ms = max_u32(a->hold_ms, b->hold_ms);
 	uint32_t normal_ms = max_u32(timings_normal_ms(a), timings_normal_ms(b));
@@ -35,56 +51,142 @@ struct timings times_longest(const struct timings *a, const struct timings *b)
 				 normal_ms < hold_ms ? normal_ms : 0 };
 }
 
-uint32_t published_ms(const struct arb *a, const struct timings *t)
+/* The part of the lease in t that this node may use. Only a node that shares its lease may use all
+ * of a shared one. */
+static uint32_t usable_lease_ms(const struct arb *a, const struct timings *t)
 {
-	return a->extended.shared ? t->hold_ms : timings_normal_ms(t);
+	return a->published.shared ? t->hold_ms : timings_normal_ms(t);
 }
 
-struct timings lease_timings(const struct arb *a)
+bool published_config_in_force(const struct arb *a)
+{
+	struct timings in_force = round_times_in_force(a);
+	struct timings configured = timing_of(&a->wanted);
+
+	return times_cover(&in_force, &configured);
+}
+
+uint32_t published_lease_in_force_ms(const struct arb *a)
+{
+	struct timings in_force = round_times_in_force(a);
+
+	return usable_lease_ms(a, &in_force);
+}
+
+/* What the slot publishes when no earlier time matters any more. The cover is not part of it:
+ * heartbeat_run() adds that to each block. */
+static struct timings wanted_times(const struct arb *a)
 {
 	struct timings t = timing_of(&a->wanted);
 
-	if (a->extended.shared && a->wanted.outage_ms > t.hold_ms)
+	if (a->published.shared && a->wanted.outage_ms > t.hold_ms)
 		t.normal_ms = t.hold_ms;
-	if (a->extended.on)
-		t.hold_ms = (uint32_t)max_u64(t.hold_ms, a->wanted.outage_ms);
+	if (a->published.lease.state == EXTENSION_WANTED)
+		t.hold_ms = max_u32(t.hold_ms, a->wanted.outage_ms);
 	return t;
 }
 
-void publish_times(struct arb *a)
+/* A vote that was polled with the times t may still be counted until their takeover time ends. */
+static void keep_for_takeover(struct arb *a, const struct timings *t)
 {
-	struct timings wanted = lease_timings(a);
+	a->published.due_ms = max_u64(a->published.due_ms, a->now_ms + timing_takeover_ms(t));
+}
+
+static void recall_extension(struct arb *a, struct extension *e)
+{
+	e->state = EXTENSION_RECALLED;
+	recall_begin(a, &e->recall);
+}
+
+void published_start(struct arb *a)
+{
+	a->round.own.timings = timing_of(&a->wanted);
+}
+
+/* The predecessor's yes may still be polled and counted with the predecessor's times. So times that
+ * are shorter now are published only after the old takeover time. */
+void published_adopt(struct arb *a)
+{
+	struct slot *own = &a->round.own;
+	struct timings old = own->timings;
+
+	own->timings = timing_of(&a->wanted);
+	a->published.due_ms = 0;
+	if (own->cast != CAST_NONE) {
+		keep_for_takeover(a, &old);
+		own->timings = times_longest(&own->timings, &old);
+	}
+	if (own->timings.hold_ms > a->wanted.hold_ms)
+		a->published.lease.state = EXTENSION_CARRIED;
+}
+
+void published_reload(struct arb *a)
+{
+	struct timings wanted = wanted_times(a);
 	struct timings before = a->round.own.timings;
 	struct timings longest = times_longest(&before, &wanted);
 
-	/* A vote that was polled with the earlier times may still be counted, so keep publishing
-	 * the longer times. */
 	if (!times_cover(&wanted, &before))
-		a->times.due_ms = max_u64(a->times.due_ms,
-					  a->now_ms + timing_takeover_ms(&longest));
+		keep_for_takeover(a, &longest);
 	a->round.own.timings = RULE(shorter_times_are_published_late) ? longest : wanted;
 	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);
 }
 
-void times_complete(struct arb *a)
+void published_want_lease(struct arb *a, bool shared)
 {
-	if (a->times.due_ms != 0 && a->now_ms >= a->times.due_ms) {
-		a->round.own.timings = lease_timings(a);
-		a->times.due_ms = 0;
-		a->extended.shorten = false;
+	struct timings *own = &a->round.own.timings;
+
+	a->published.lease.state = EXTENSION_WANTED;
+	a->published.shared = shared;
+	if (usable_lease_ms(a, own) >= a->wanted.outage_ms)
+		return;
+	own->normal_ms = shared ? timings_normal_ms(own) : 0;
+	own->hold_ms = max_u32(own->hold_ms, a->wanted.outage_ms);
+	round_now(a);
+}
+
+void published_recall_lease(struct arb *a)
+{
+	a->published.shared = false;
+	recall_extension(a, &a->published.lease);
+	/* The voter may report nothing. */
+	keep_for_takeover(a, &a->round.own.timings);
+}
+
+void published_want_cover(struct arb *a, bool wanted)
+{
+	struct extension *cover = &a->published.cover;
+
+	if (wanted) {
+		if (cover->state == EXTENSION_NONE)
+			round_now(a);
+		cover->state = EXTENSION_WANTED;
+	} else if (cover->state == EXTENSION_WANTED) {
+		/* The voter may try to turn the vote on again until it has seen the next
+		 * publication. */
+		recall_extension(a, cover);
+	} else if (cover->state == EXTENSION_RECALLED && !cover->recall.open) {
+		cover->state = EXTENSION_NONE;
+		round_now(a);
 	}
 }
 
-/* The slot may publish the normal lease once the voter has polled with it. */
-void recall_extended(struct arb *a)
+void published_drop_cover(struct arb *a)
 {
-	a->extended.shorten = true;
-	recall_begin(a, &a->extended.recall);
-	/* If the voter reports nothing, the slot publishes the extended lease until its takeover
-	 * time has passed. */
-	a->times.due_ms = max_u64(a->times.due_ms,
-				  a->now_ms + timing_takeover_ms(&a->round.own.timings));
+	a->published.cover = (struct extension){ .state = EXTENSION_NONE };
+}
+
+void published_round(struct arb *a)
+{
+	struct published *p = &a->published;
+
+	if (p->due_ms == 0 || a->now_ms < p->due_ms)
+		return;
+	a->round.own.timings = wanted_times(a);
+	p->due_ms = 0;
+	if (p->lease.state == EXTENSION_RECALLED)
+		p->lease.state = EXTENSION_NONE;
 }
 
 /* Has the accepted grant left this node out while it publishes a shared lease? Only that lease then
@@ -95,36 +197,18 @@ static bool is_left_out(const struct arb *a)
 	       (value_named(&a->reg.accepted) & slot_bit(a->own_slot)) == 0;
 }
 
-void lease_run(struct arb *a)
+void published_run(struct arb *a)
 {
+	struct extension *lease = &a->published.lease;
 	struct timings *own = &a->round.own.timings;
 
-	if (!a->extended.shorten ||
-	    (a->extended.recall.open && RULE(a_short_hold_is_heard_first)) || is_left_out(a))
+	if (lease->state != EXTENSION_RECALLED)
 		return;
-	a->extended.shorten = false;
+	if ((lease->recall.open && RULE(a_short_hold_is_heard_first)) || is_left_out(a))
+		return;
+	lease->state = EXTENSION_NONE;
 	own->normal_ms = 0;
-	own->hold_ms = (uint32_t)min_u64(own->hold_ms,
-					 max_u64(a->wanted.hold_ms, a->policy.hold_ms));
+	own->hold_ms = min_u32(own->hold_ms, max_u32(a->wanted.hold_ms, a->policy.hold_ms));
 	if (majority_is(a, ARBITER_USABLE))
-		round_now(a);
-}
-
-void cover_poll_done(struct arb *a, const struct event_poll *p)
-{
-	struct yes_cover *c = &a->cover;
-	bool before = c->on;
-
-	if (p->turning_on) {
-		c->on = c->wanted = true;
-	} else if (c->wanted) {
-		/* The voter may try to turn the vote on again until it has seen the next
-		 * publication. */
-		c->wanted = false;
-		recall_begin(a, &c->recall);
-	} else if (!c->recall.open) {
-		c->on = false;
-	}
-	if (c->on != before)
 		round_now(a);
 }

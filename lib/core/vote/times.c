@@ -46,13 +46,13 @@ void times_config(struct arb *a, const struct policy *p)
 	a->round.own.config_hash = p->hash;
 	if (!a->configured) {
 		a->configured = true;
-		a->round.own.timings = timing_of(p);
+		published_start(a);
 		return;
 	}
 	if (RULE(longer_times_are_used_late))
 		use_shorter(&a->policy, &before);
 	times_keep_counted(a, before_counted_ms);
-	publish_times(a);
+	published_reload(a);
 	if (a->policy.hold_ms < before.hold_ms)
 		lease_shortened(a);
 	a->times.wait = true;
@@ -60,10 +60,7 @@ void times_config(struct arb *a, const struct policy *p)
 
 void times_run(struct arb *a)
 {
-	struct timings wanted = timing_of(&a->wanted);
-	struct timings in_force = round_times_in_force(a);
-
-	if (!a->times.wait || (vote_may_depend(a) && !times_cover(&in_force, &wanted)))
+	if (!a->times.wait || (vote_may_depend(a) && !published_config_in_force(a)))
 		return;
 	a->times.wait = false;
 	a->policy = a->wanted;
@@ -99,20 +96,13 @@ uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 	       excess_ms(own->timings.interval_ms, wanted.interval_ms);
 }
 
-/* The predecessor's yes may still be polled and counted with the predecessor's times. So times that
- * are shorter now are published only after the old takeover time. */
 void times_adopt(struct arb *a)
 {
 	struct slot *own = &a->round.own;
-	struct timings old = own->timings;
 
-	own->timings = timing_of(&a->wanted);
 	own->config_hash = a->wanted.hash;
-	a->times.due_ms = 0;
-	if (own->cast != CAST_NONE) {
-		a->times.due_ms = a->now_ms + timing_takeover_ms(&old);
-		times_keep_counted(a, old.counted_ms);
-		own->timings = times_longest(&own->timings, &old);
-	}
-	a->extended.carried = own->timings.hold_ms > a->wanted.hold_ms;
+	/* The predecessor's yes may still be counted with the predecessor's times. */
+	if (own->cast != CAST_NONE)
+		times_keep_counted(a, own->timings.counted_ms);
+	published_adopt(a);
 }

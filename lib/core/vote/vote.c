@@ -279,10 +279,10 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_instance)
 		a->vote.entered = p->ring;
 	recall_heard(&a->vote.ahead, p);
-	recall_heard(&a->extended.recall, p);
-	recall_heard(&a->cover.recall, p);
+	recall_heard(&a->published.lease.recall, p);
+	recall_heard(&a->published.cover.recall, p);
 	if (this_instance)
-		cover_poll_done(a, p);
+		published_want_cover(a, p->turning_on);
 	if (p->end_ms - p->start_ms > a->policy.poll_ms)
 		step_log(st, LOG_POLL_LATE, p->end_ms - p->start_ms);
 	/* A poll of yes has returned after the vote had already timed out. votequorum may be
@@ -331,7 +331,7 @@ void vote_corosync(struct step *st, uint64_t host_life)
 	a->vote.instance_generation = a->vote.publication.generation + 1;
 	a->host_life = host_life;
 	memset(&a->vote.entered, 0, sizeof(a->vote.entered));
-	memset(&a->cover, 0, sizeof(a->cover));
+	published_drop_cover(a);
 	a->registered = a->quorate = a->warm = a->cold_barred = false;
 	memset(&a->view, 0, sizeof(a->view));
 	memset(&a->registered_peers, 0, sizeof(a->registered_peers));

@@ -9,18 +9,28 @@
 /* The next publication adds a restriction. r stays open until the voter has seen it. */
 void recall_begin(struct arb *a, struct recall *r);
 void recall_heard(struct recall *r, const struct event_poll *p);
-bool times_cover(const struct timings *a, const struct timings *b);
-struct timings times_longest(const struct timings *a, const struct timings *b);
-uint32_t published_ms(const struct arb *a, const struct timings *t);
-void publish_times(struct arb *a);
-void recall_extended(struct arb *a);
-/* Publish the normal lease once the voter has polled with it. */
-void lease_run(struct arb *a);
-/* The times that this node's slot should publish. */
-struct timings lease_timings(const struct arb *a);
+/* The first configuration has arrived. */
+void published_start(struct arb *a);
+/* a->round.own has just been taken over from the previous daemon. */
+void published_adopt(struct arb *a);
+/* a->wanted has changed. */
+void published_reload(struct arb *a);
+/* Publish the extended lease, as a shared one or for this node alone. */
+void published_want_lease(struct arb *a, bool shared);
+/* The extended lease is no longer used. Publish it until the voter knows that. */
+void published_recall_lease(struct arb *a);
+/* After each poll: does the voter need the cover? */
+void published_want_cover(struct arb *a, bool wanted);
+/* The corosync instance has ended, and with it every queued yes. */
+void published_drop_cover(struct arb *a);
 /* After a complete round: stop publishing earlier, longer times if they have expired. */
-void times_complete(struct arb *a);
-void cover_poll_done(struct arb *a, const struct event_poll *p);
+void published_round(struct arb *a);
+/* Publish the normal lease once the voter has polled with it. */
+void published_run(struct arb *a);
+/* May a vote rely on the configured times, a->wanted? */
+bool published_config_in_force(const struct arb *a);
+/* The longest lease on which a vote may rely. */
+uint32_t published_lease_in_force_ms(const struct arb *a);
 
 /* --- lease.c: the extended lease of a node that has the vote alone */
 /* After a complete round: begin or end the extended lease. */
