@@ -12,6 +12,7 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 	[PROBLEM_PEER_WITHOUT_COROSYNC] = "does not run corosync",
 	[PROBLEM_NODE_LEFT] = "was shut down",
 	[PROBLEM_NODE_DOWN] = "is down",
+	[PROBLEM_NODE_FENCED] = "was fenced, and is not back",
 	[PROBLEM_NODE_ABSENT] = "is not a member, but may be running",
 	[PROBLEM_QDEVICE_WITHOUT_VOTE] = "has no vote",
 	[PROBLEM_NO_VOTE] = "has no vote",
@@ -37,8 +38,10 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 	if (p->state == SLOT_LEAVING)
 		return PROBLEM_NODE_LEFT;
 	/* A qnetd shows the other node only by giving it the vote. */
+	if (policy->qnetd && h->s->arb.reason == REASON_NOT_GRANTED)
+		return PROBLEM_SPLIT;
 	if (policy->qnetd)
-		return h->s->arb.reason == REASON_NOT_GRANTED ? PROBLEM_SPLIT : PROBLEM_NODE_ABSENT;
+		return p->fenced ? PROBLEM_NODE_FENCED : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
 	return PROBLEM_NODE_DOWN;

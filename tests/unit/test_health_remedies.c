@@ -37,6 +37,21 @@ static void the_fenced_loser_boots(void **state)
 	free(l);
 }
 
+static void with_a_qnetd_a_fenced_node_is_not_merely_absent(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.policy.qnetd = true;
+	assert_first("node-absent", "");
+	shown.status.arb.disk[0].peer[1].fenced = true;
+	assert_first("node-fenced", "");
+	free(l);
+}
+
 static void an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -260,6 +275,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_fenced_loser_boots),
+		cmocka_unit_test(with_a_qnetd_a_fenced_node_is_not_merely_absent),
 		cmocka_unit_test(
 			an_emptied_witness_is_replaced_without_a_node_only_as_the_last_resort),
 		cmocka_unit_test(pacemaker_must_be_able_to_fail_over),
