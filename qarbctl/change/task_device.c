@@ -211,6 +211,14 @@ bool task_voting(const struct job *job)
 	return why_no_vote(job) == NULL;
 }
 
+/* Without quorum, a wait for an arbiter that was dead before the change and still is saves no
+ * service. It only delays the second run, which can bring quorum back. */
+static bool waits_in_vain(const struct job *job)
+{
+	return job->flags.back && job->flags.unretired && !limit_ask_quorum().quorate &&
+	       task_leaves_old_majority(job);
+}
+
 bool task_await_vote(const struct job *job)
 {
 	const struct node_file *goal = job_goal(job);
@@ -219,6 +227,10 @@ bool task_await_vote(const struct job *job)
 
 	if (goal->device != NODE_QARB)
 		return true;
+	if (waits_in_vain(job)) {
+		(void)command_refuse(COMMAND_FAILED, "no vote: the old arbiter cannot be reached");
+		return true;
+	}
 	for (uint64_t ms = 0; ms < limit_ms; ms += TASK_POLL_MS) {
 		why = why_no_vote(job);
 		if (why == NULL)

@@ -76,6 +76,8 @@ static struct mock {
 	int leaves_after;		/* node2 is in the ring for so many more questions */
 	bool corosync_hangs;		/* from the change with the number fault_at on */
 	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
+	bool no_quorum;
+	uint64_t slept_ms; /* by all processes together */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */
@@ -490,7 +492,8 @@ uid_t __wrap_geteuid(void)
 
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
-	(void)ms;
+	if (mock != NULL)
+		mock->slept_ms += ms;
 }
 
 void __wrap_command_exit(int exit_code)
@@ -619,7 +622,7 @@ struct quorumstate __wrap_quorumstate_ask(void)
 	const struct mock_node *n = &mock->node[mock_here];
 	struct quorumstate state = n->started_with;
 
-	state.quorate = true;
+	state.quorate = !mock->no_quorum;
 	state.device_votes = mock_votes(mock_here) || (n->qdevice && !mock->qnetd_refuses);
 	state.device_votes &= !mock->vote_not_cast;
 	state.two_node = strstr(n->loaded, "two_node") != NULL;

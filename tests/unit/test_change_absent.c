@@ -5,6 +5,7 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/outdated.h"
+#include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 
 #define FILE_WITH(arbiters) FILE_OF("", "", arbiters)
@@ -298,8 +299,8 @@ static void sync_brings_the_node_up_to_date_and_never_spreads_the_old_file(void 
 	demand(arbiter("sync") == COMMAND_DONE && said("Nothing to do"));
 }
 
-/* Kill `replace` at the first change that has this text.  in: prepare, sets the scene. */
-static void kill_after(void (*prepare)(void), const char *change)
+/* Plant a fault at the first change of `replace` with this text.  in: prepare, sets the scene. */
+static void plant(enum mock_fault fault, void (*prepare)(void), const char *change)
 {
 	const char *found;
 	int at = 1;
@@ -311,8 +312,13 @@ static void kill_after(void (*prepare)(void), const char *change)
 	for (const char *c = mock->log; c < found; c++)
 		at += *c == '\n';
 	prepare();
-	mock->fault = FAULT_KILL;
+	mock->fault = fault;
 	mock->fault_at = at;
+}
+
+static void kill_after(void (*prepare)(void), const char *change)
+{
+	plant(FAULT_KILL, prepare, change);
 	demand(replace() != COMMAND_DONE);
 	mock->fault_at = 0;
 }
@@ -381,6 +387,47 @@ static void the_plan_of_an_undo_warns_of_a_dead_arbiter(void **state)
 	(void)state;
 	kill_after(begin_with_dead_witness, "systemctl start qarbd");
 	demand(undo() == COMMAND_DONE && said("Left out: node2") && said("can lose quorum"));
+}
+
+static void revive_the_witness(void)
+{
+	dead = 0;
+}
+
+static void begin_with_two_of_four_and_a_dead_witness(void)
+{
+	begin(four_lms);
+	kill_the_witness();
+	mock->lost = false;
+	mock->node[1].qarbd = true;
+}
+
+static void begin_with_a_node_that_will_die(void)
+{
+	plant(FAULT_NODE_LOST, begin_with_two_of_four_and_a_dead_witness, "node1: systemctl mask");
+	mock->no_vote = mock->no_quorum = true;
+}
+
+static void without_quorum_the_way_back_does_not_wait_for_a_dead_arbiter(void **state)
+{
+	(void)state;
+	begin_with_a_node_that_will_die();
+	demand(replace() == COMMAND_FAILED && said("node2 has dropped out"));
+	demand(said("[undo 3/") && mock->slept_ms < TASK_SPARE_MS);
+	demand(said("no vote: the old arbiter") && mock->node[0].qarbd && has_usual_votes());
+	mock->no_vote = false;
+	demand(replace() == COMMAND_DONE && mock_votes(0));
+}
+
+static void the_way_back_waits_if_that_can_save_the_services(void **state)
+{
+	(void)state;
+	begin_with_a_node_that_will_die();
+	meanwhile = revive_the_witness;
+	demand(replace() == COMMAND_FAILED && mock->slept_ms >= TASK_SPARE_MS);
+	begin_with_a_node_that_will_die();
+	mock->no_quorum = false;
+	demand(replace() == COMMAND_FAILED && mock->slept_ms >= TASK_SPARE_MS);
 }
 
 static void an_undo_that_brings_no_vote_back_has_failed(void **state)
@@ -511,6 +558,8 @@ int main(void)
 		cmocka_unit_test(a_node_that_returns_cannot_undo_what_the_others_have_finished),
 		cmocka_unit_test(it_warns_of_missing_nodes_that_have_quorum_by_themselves),
 		cmocka_unit_test(the_plan_of_an_undo_warns_of_a_dead_arbiter),
+		cmocka_unit_test(without_quorum_the_way_back_does_not_wait_for_a_dead_arbiter),
+		cmocka_unit_test(the_way_back_waits_if_that_can_save_the_services),
 		cmocka_unit_test(an_undo_that_brings_no_vote_back_has_failed),
 		cmocka_unit_test(the_member_that_has_taken_votes_takes_those_that_are_lacking_now),
 		cmocka_unit_test(sync_records_no_votes_that_were_taken_over),
