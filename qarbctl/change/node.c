@@ -20,13 +20,11 @@ static char *node_copy(const char *text)
 
 static enum node_device node_device_of(const struct config_items *items, bool taken_over)
 {
-	const char *model = config_find(items, "quorum.device.model");
-
-	if (model == NULL)
+	if (config_find(items, "quorum.device.model") == NULL)
 		return NODE_NO_DEVICE;
 	if (config_uses_qnetd(items))
 		return taken_over ? NODE_QARB : NODE_QDEVICE;
-	return strcmp(model, "qarb") == 0 || config_model_is_net(items) ? NODE_QARB : NODE_QDEVICE;
+	return ctl_model_suits_qarbd(items) ? NODE_QARB : NODE_QDEVICE;
 }
 
 /* returns: the value of a key, or "". */

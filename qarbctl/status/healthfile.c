@@ -2,8 +2,6 @@
 /* Reads and judges this node's corosync.conf for the detectors. */
 #include "qarbctl/status/healthfile.h"
 
-#include <string.h>
-
 #include "qarbctl/shared/ctl.h"
 
 static bool is_read;
@@ -16,14 +14,11 @@ static struct health_file read_file(void)
 	static char error[CONFIG_LINE_SIZE];
 	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
 	struct health_file file = { .items = &items };
-	const char *model;
 
 	/* That this user may not read the file is no fault of the file. */
 	if (rc != RC_OK)
 		return (struct health_file){ .error = rc == RC_SYNTAX ? error : NULL };
-	model = config_find(&items, "quorum.device.model");
-	file.has_qarb = model != NULL &&
-			(strcmp(model, "qarb") == 0 || config_model_is_net(&items));
+	file.has_qarb = ctl_model_suits_qarbd(&items);
 	problems.count = problems.votes = 0;
 	if (config_parse(&items, &config, &problems) == RC_OK)
 		file.config = &config;
