@@ -68,7 +68,7 @@ static bool change_is_taken_over(const struct conf *f)
 	static struct node_file file;
 
 	node_parse(&file, f->text);
-	return file.qnetd && file.cluster.nodes.count <= 2 && unit_is_standin();
+	return file.qnetd && file.cluster.nodes.count <= QNETD_NODES_MAX && unit_is_standin();
 }
 
 void change_begin(struct conf *f)

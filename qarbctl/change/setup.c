@@ -72,7 +72,7 @@ static int setup_take_over(const struct change_options *o, struct conf *f)
 	node_parse(&file, f->text);
 	if (!file.qnetd)
 		return setup_refuse_arguments();
-	if (file.cluster.nodes.count > 2)
+	if (file.cluster.nodes.count > QNETD_NODES_MAX)
 		return command_refuse(COMMAND_FAILED,
 				      "qarbd uses a qnetd only for two nodes, so corosync-qdevice "
 				      "goes on: for %u nodes, run 'qarbctl setup witness:HOST'",

@@ -54,7 +54,7 @@ static const struct standin_file *standin_read(void)
 	if (f.refused)
 		(void)snprintf(f.why, sizeof(f.why), "%s", problems.line[0]);
 	f.qnetd = config_uses_qnetd(&f.conf.items);
-	f.too_many = f.qnetd && c.nodes.count > 2;
+	f.too_many = f.qnetd && c.nodes.count > QNETD_NODES_MAX;
 	return &f;
 }
 

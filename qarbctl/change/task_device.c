@@ -125,7 +125,7 @@ static bool start_qdevice(const struct job *job)
 {
 	static struct conf f;
 	/* With more nodes, the stand-in of the package runs corosync-qdevice anyway. */
-	bool is_pair = job_goal(job)->cluster.nodes.count <= 2;
+	bool is_pair = job_goal(job)->cluster.nodes.count <= QNETD_NODES_MAX;
 
 	if (!(is_pair ? unit_restore_original() : unit_remove_own()))
 		return false;

@@ -25,10 +25,12 @@ static bool corosync_runs(void)
 /* With a qnetd, the file is the same for both programs. */
 static bool belongs_to_qdevice(const struct health_file *file)
 {
+	const char *one_too_many = status_text("nodelist.node.%d.nodeid", QNETD_NODES_MAX);
+
 	if (file->items == NULL || !config_uses_qnetd(file->items))
 		return false;
-	return config_find(file->items, "nodelist.node.2.nodeid") != NULL ||
-	       qdevice_is_locked(QDEVICE_DIR) || !unit_is_standin();
+	return config_find(file->items, one_too_many) != NULL || qdevice_is_locked(QDEVICE_DIR) ||
+	       !unit_is_standin();
 }
 
 /* returns: whether a problem was raised. A file that may not be read gives none. */
