@@ -112,13 +112,11 @@ static void absent_print_way_back(const struct job *job)
  */
 static uint64_t absent_held_vote_ms(void)
 {
-	static struct ipc_response r;
+	const struct ipc_status *s = change_ask_qarbd();
 
-	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+	if (s == NULL || !status_has_vote(s) || status_current(s))
 		return 0;
-	if (!status_has_vote(&r.status) || status_current(&r.status))
-		return 0;
-	return status_left(&r.status, r.status.arb.publication.until_ms);
+	return status_left(s, s->arb.publication.until_ms);
 }
 
 bool absent_warn_of_quorum(const struct job *job)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The question, the signals, and running a program or writing a file on this node. */
+/* The question, the signals, and asking qarbd, running a program or writing a file on this node. */
 #include "qarbctl/change/local.h"
 
 #include <errno.h>
@@ -18,6 +18,15 @@ enum { LOCAL_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
 
 volatile sig_atomic_t change_signal;
 char *change_output;
+
+const struct ipc_status *change_ask_qarbd(void)
+{
+	static struct ipc_response r;
+
+	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+		return NULL;
+	return &r.status;
+}
 
 void change_confirm(const struct change_options *o)
 {

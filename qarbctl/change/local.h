@@ -25,6 +25,9 @@ bool change_run(const char *const argv[], bool report);
 /* What the last program printed. It is never NULL after change_run(). */
 extern char *change_output;
 
+/* returns: the status until the next call, or NULL unless qarbd runs and has a configuration. */
+const struct ipc_status *change_ask_qarbd(void);
+
 /* Replace a file durably. Unless mode is 0600, an existing file keeps its links, owner, group and
  * mode. That is atomic unless the file has hard links.
  * returns: whether it was written; the reason was printed. */

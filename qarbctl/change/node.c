@@ -237,12 +237,12 @@ static bool node_status_is_silent(const struct ipc_status *s, uint32_t index)
 
 bool node_knows_silent(const struct config *c, uint32_t arbiter)
 {
-	static struct ipc_response r;
+	const struct ipc_status *s = change_ask_qarbd();
 
-	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+	if (s == NULL)
 		return false;
-	for (uint32_t i = 0; i < r.status.arb.arbiter_count; i++)
-		if (node_status_is_of(&r.status.disk[i], &c->arbiter[arbiter]))
-			return node_status_is_silent(&r.status, i);
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
+		if (node_status_is_of(&s->disk[i], &c->arbiter[arbiter]))
+			return node_status_is_silent(s, i);
 	return false;
 }

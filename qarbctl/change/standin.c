@@ -58,16 +58,6 @@ static const struct standin_file *standin_read(void)
 	return &f;
 }
 
-/* returns: the status, or NULL unless qarbd runs and has a configuration. */
-static const struct ipc_status *standin_ask_qarbd(void)
-{
-	static struct ipc_response r;
-
-	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
-		return NULL;
-	return &r.status;
-}
-
 /* Whether the cluster's services would stop here without the device. */
 static bool standin_is_needed(void)
 {
@@ -87,7 +77,7 @@ static int standin_stop(void)
 {
 	const struct standin_file *f = standin_read();
 
-	if (f->refused && standin_ask_qarbd() != NULL)
+	if (f->refused && change_ask_qarbd() != NULL)
 		(void)printf("qarbd keeps running, because it could not start again with "
 			     "corosync.conf: %s\n",
 			     f->why);
@@ -126,7 +116,7 @@ static int standin_become_qdevice(const struct standin_file *f, char **options)
  * Until then qarbd goes on with the settings of the pair. */
 static bool standin_must_hand_over(const struct standin_file *f)
 {
-	const struct ipc_status *s = f->too_many ? standin_ask_qarbd() : NULL;
+	const struct ipc_status *s = f->too_many ? change_ask_qarbd() : NULL;
 
 	return f->too_many && (s == NULL || (s->config_refused && !standin_is_needed()));
 }
@@ -155,7 +145,7 @@ static int standin_run(char **options)
 {
 	const struct timespec look = { .tv_sec = STANDIN_LOOK_S };
 	const struct standin_file *f = standin_read();
-	bool runs = standin_ask_qarbd() != NULL;
+	bool runs = change_ask_qarbd() != NULL;
 	sigset_t term;
 
 	if (standin_falls_back(f) && !runs)

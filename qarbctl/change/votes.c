@@ -124,16 +124,16 @@ uint32_t votes_find_taker(const struct config *c, uint32_t self)
 
 void votes_warn_if_outdated(void)
 {
-	static struct ipc_response r;
+	const struct ipc_status *s = change_ask_qarbd();
 
-	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
+	if (s == NULL)
 		return;
-	for (uint32_t i = 0; i < r.status.arb.arbiter_count; i++)
-		if (status_failure(&r.status, i) == FAILURE_RETIRED)
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
+		if (status_failure(s, i) == FAILURE_RETIRED)
 			(void)printf("warning: the other nodes have retired arbiter %s and gone on "
 				     "without this node. They have\n  newer data, and this command "
 				     "cannot see whether they still run.\n",
-				     r.status.disk[i].name);
+				     s->disk[i].name);
 }
 
 bool votes_are_taken(void)
