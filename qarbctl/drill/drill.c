@@ -349,7 +349,7 @@ int drill_main(int argc, char **argv)
 		change_confirm(&o);
 		return fault_cause(d.fault, (uint32_t)cause);
 	}
-	d.node_id = argc > 1 ? evict_find(argv[1])
+	d.node_id = argc > 1 ? evict_find(&ctl_answer(&status_request)->status, argv[1])
 			     : ctl_answer(&status_request)->status.arb.node_id;
 	(void)members_add(&d.hit, d.node_id);
 	h = require_health();

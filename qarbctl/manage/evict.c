@@ -16,11 +16,9 @@ static const char poison_help[] =
 	"up the vote and fences itself as on_poison specifies. A written order does not prove\n"
 	"that the node is dead; fence_qarb(8) waits until that is certain.\n";
 
-uint32_t evict_find(const char *word)
+uint32_t evict_find(const struct ipc_status *s, const char *word)
 {
 	static struct config c;
-	const struct ipc_status *s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })
-					      ->status;
 	uint32_t i;
 
 	c.nodes.count = s->node_count;
@@ -41,10 +39,12 @@ static int evict_order(int argc, char **argv, enum ipc_type type, const char *he
 		argv[0], help, NULL, 1, 1, "the name or id of one node"
 	};
 	struct ipc_request q = { .type = type };
+	const struct ipc_status *s;
 
 	ctl_parse(&line, &argc, &argv);
-	q.u.evict.node_id = evict_find(argv[0]);
-	if (ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status.arb.policy.qnetd)
+	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
+	q.u.evict.node_id = evict_find(s, argv[0]);
+	if (s->arb.policy.qnetd)
 		return command_refuse(COMMAND_FAILED, "nothing was ordered: " NEEDS_WITNESS);
 	(void)ctl_answer(&q);
 	(void)printf("%s: %s ordered\n", argv[0], type == IPC_EVICT ? "eviction" : "poison");

@@ -63,7 +63,7 @@ int ctl_ask_running(const struct ipc_request *q, struct ipc_response *r);
 const struct ipc_response *ctl_answer(const struct ipc_request *q);
 
 /* returns: the id of the daemon's node with this name or id. */
-uint32_t evict_find(const char *word);
+uint32_t evict_find(const struct ipc_status *s, const char *word);
 
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
 #define COMMAND(name, help) int name##_main(int argc, char **argv);
