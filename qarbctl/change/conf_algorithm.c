@@ -4,6 +4,7 @@
 
 #include "config/config_parser.h"
 #include "qarbctl/change/conf.h"
+#include "qarbctl/convert/convert.h"
 
 void conf_fit_votes(struct conf *f, enum algorithm algorithm)
 {
@@ -37,7 +38,7 @@ bool conf_read_algorithm(const char *word, enum algorithm *algorithm)
 
 void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
 {
-	static const char converted[] = "algorithm: ";
+	static const char converted[] = CONVERT_ALGORITHM_NOTE;
 	struct config_problems *notes = &f->notes;
 	uint32_t kept = 0;
 

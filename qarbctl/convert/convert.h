@@ -9,6 +9,9 @@
 
 enum { CONVERT_NOTE_SIZE = STATUS_TEXT_SIZE };
 
+/* A note on the choice of the algorithm begins like this. */
+#define CONVERT_ALGORITHM_NOTE "algorithm: "
+
 /* The result of a conversion. */
 struct convert {
 	struct policy totem; /* its token and consensus */

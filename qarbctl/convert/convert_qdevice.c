@@ -29,9 +29,11 @@ static void take_algorithm(const struct config_items *items, const struct config
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
 		lms = true;
-		convert_note("algorithm: ffsplit became lms, which does the same with two nodes.");
+		convert_note(CONVERT_ALGORITHM_NOTE
+			     "ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
-		convert_note("algorithm: %s: qarb has only lms and ffsplit, so lms is used.",
+		convert_note(CONVERT_ALGORITHM_NOTE
+			     "%s: qarb has only lms and ffsplit, so lms is used.",
 			     algorithm);
 	}
 	conf_set(c->file, QARB "algorithm", lms ? "lms" : "ffsplit");
