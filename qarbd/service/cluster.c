@@ -22,8 +22,7 @@ enum {
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
 	CLUSTER_RECORD_MS = 60000,
 	CLUSTER_PATHS_MS = 30000,
-	CLUSTER_STOCK_SYNC_MS = 30000, /* votequorum's default of sync_timeout */
-	CLUSTER_STACK = 2048 * 1024,   /* corosync's dispatch needs 1 MiB of stack */
+	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
 
 struct cluster {
@@ -321,7 +320,7 @@ static void cluster_take_config(struct cluster *c)
 	/* The qnetd needs 12 s to drop a dead stock client, and corosync must wait for that. */
 	if (c->beside_stock)
 		c->next.policy.sync_timeout_ms = max_u32(c->next.policy.sync_timeout_ms,
-							 CLUSTER_STOCK_SYNC_MS);
+							 config_keys[KEY_sync_timeout_ms].fallback);
 	if (!cluster_set_times(c, &c->next.policy))
 		return;
 	if (running && c->problems_logged != 0 && !c->votes)
