@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The arbiters of the mock cluster of fixture_change.h, and their keys. */
+#ifndef QARB_TESTS_FIXTURE_CHANGE_ARBITERS_H
+#define QARB_TESTS_FIXTURE_CHANGE_ARBITERS_H
+
+#include "fixture_change_state.h"
+#include "disk/blknet.h"
+#include "disk/witness.h"
+#include "qarbctl/change/line.h"
+#include "qarbctl/change/qnetd.h"
+
+enum rc __wrap_blkdev_open_reading(const char *path, int *fd);
+enum arbiter_failure __wrap_blknet_failure(void);
+bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
+			     const struct witness_address *a, char *why);
+void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
+const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
+
+const char *__wrap_qnetd_why_unreachable(const char *host, const char *port)
+{
+	(void)host, (void)port;
+	return mock->no_qnetd ? "Connection refused" : NULL;
+}
+
+bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
+{
+	(void)c, (void)arbiter;
+	*reads = (struct disk_latency){ 0 };
+	disk_latency_add(reads, mock->node[mock_here].line_us);
+	return true;
+}
+
+/* A witness opens if the node has its key. */
+static inline bool mock_has_key(const char *host)
+{
+	char path[CREDENTIALS_PATH_SIZE];
+
+	(void)snprintf(path, sizeof(path), CREDENTIALS_DIR "/%.2s.psk", host);
+	return mock_text(mock_here, path) != NULL &&
+	       strcmp(mock_text(mock_here, path), "wrong") != 0;
+}
+
+enum rc __wrap_blkdev_open_reading(const char *path, int *fd)
+{
+	if (!mock_has_key(strchr(path, ':') + 1))
+		return RC_REFUSED;
+	*fd = dup(STDIN_FILENO);
+	return RC_OK;
+}
+
+enum arbiter_failure __wrap_blknet_failure(void)
+{
+	return FAILURE_NO_KEY;
+}
+
+bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
+			     const struct witness_address *a, char *why)
+{
+	(void)dir, (void)key_file;
+	why[0] = 0;
+	c->key = (struct keyfile_key){ .size = 16, .name = "lab@1" };
+	return mock_has_key(a->host[0]);
+}
+
+void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
+{
+	const struct arbiter_config *a = &c->arbiter[arbiter];
+	const char host[] = { a->device[8], a->device[9], 0 };
+
+	if (a->key[0] == 0 && !mock_has_key(host))
+		COMMAND_FAIL(COMMAND_FAILED, "%s: no keys", a->device);
+	if (purpose != DISK_RESET_OWN && purpose != DISK_RETIRE_OWN)
+		return;
+	for (int n = 0; n < 2; n++)
+		if (mock_votes(n) && strstr(mock->node[n].loaded, host) != NULL)
+			mock_violate("an arbiter is initialised while qarbd uses it");
+	if (!mock_change(a->device))
+		COMMAND_FAIL(COMMAND_FAILED, "planted");
+	mock->retired &= ~(1U << (host[1] & 15));
+	if (purpose == DISK_RETIRE_OWN)
+		mock->retired |= 1U << (host[1] & 15);
+}
+
+#endif

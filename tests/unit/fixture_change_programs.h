@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The programs and the files of a node in the mock cluster of fixture_change.h. */
+#ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
+#define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
+
+#include "fixture_change_ssh.h"
+
+int __real_child_run(const char *const argv[], const struct child_options *o, char **output);
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
+enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n);
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
+bool __real_change_write(const char *path, const char *text, unsigned int mode);
+int __wrap_access(const char *path, int mode);
+
+static inline void mock_systemctl(struct mock_node *n, const char *verb, const char *unit)
+{
+	bool qarbd = strcmp(unit, "qarbd") == 0;
+	bool qdevice = strcmp(unit, "corosync-qdevice") == 0 && strstr(n->loaded, "model: net");
+
+	/* The stand-in starts qarbd instead. */
+	if (qdevice && strcmp(verb, "start") == 0 &&
+	    strstr(mock_unit(mock_here), "Wants=") != NULL) {
+		n->qarbd |= !n->masked && !n->qdevice;
+		return;
+	}
+	if (qarbd && strcmp(verb, "stop") == 0 && n->qarbd && mock->agents && !mock->maintenance)
+		mock_violate("qarbd stops while its agents are monitored");
+	if (qarbd && strcmp(verb, "start") == 0 && n->masked)
+		mock_violate("a masked unit is started");
+	if ((qarbd || qdevice) && (strcmp(verb, "start") == 0 || strcmp(verb, "stop") == 0))
+		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
+	if (qarbd && (strcmp(verb, "stop") == 0 || strcmp(verb, "reset-failed") == 0))
+		n->failed = strcmp(verb, "stop") == 0 && mock->silent;
+	if (qarbd && strcmp(verb, "restart") == 0)
+		n->qarbd = true;
+	if (qarbd && strstr(verb, "mask") != NULL)
+		n->masked = strcmp(verb, "mask") == 0;
+	if (qarbd && strstr(verb, "able") != NULL)
+		n->enabled = strcmp(verb, "enable") == 0;
+}
+
+static inline void mock_program(const char *const argv[])
+{
+	struct mock_node *n = &mock->node[mock_here];
+
+	if (strcmp(argv[0], "systemctl") == 0 && argv[2] != NULL)
+		mock_systemctl(n, argv[1], argv[2]);
+	if (strcmp(argv[0], "crm_attribute") == 0)
+		*(strcmp(argv[2], "maintenance-mode") == 0
+			  ? &mock->maintenance
+			  : &mock->mark) = strcmp(argv[3], "--update") == 0;
+	for (int i = 0; i < MOCK_FILES && strcmp(argv[0], "rm") == 0; i++)
+		if (strncmp(n->file[i].path, argv[2], strlen(argv[2])) == 0)
+			memset(&n->file[i], 0, sizeof(n->file[i]));
+	if (strcmp(argv[0], "cp") == 0)
+		mock_put(mock_here, argv[2], mock_text(mock_here, argv[1]));
+	if (strcmp(argv[0], "timeout") == 0 && strcmp(argv[2], "pcs") == 0 && !mock->lost)
+		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
+	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++) {
+		memcpy(mock->node[i].knet, mock->node[i].loaded, MOCK_TEXT_SIZE);
+		memcpy(mock->node[i].loaded, mock_text(i, CTL_CONFIG), MOCK_TEXT_SIZE);
+	}
+	mock_audit();
+}
+
+static inline int mock_list(const char *directory, char **output)
+{
+	const char *names = "";
+
+	for (int i = 0; i < MOCK_FILES; i++) {
+		const char *path = mock->node[mock_here].file[i].path;
+
+		if (strncmp(path, directory, strlen(directory)) == 0)
+			names = status_text("%s%s\n", names, path + strlen(directory) + 1);
+	}
+	return mock_answer(output, names, 0);
+}
+
+int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
+{
+	const char *timeout = mock->fences_by_timeout ? "10s\n" : "0\n";
+	const struct {
+		const char *line;
+		bool good;
+		const char *answer;
+	} queries[] = {
+		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
+		{ "crm_attribute --query --name", mock->mark, "" },
+		{ "crm_attribute --query --quiet --default=0 --name stonith-watchdog-timeout",
+		  !mock->pacemaker_stopped, timeout },
+		{ "env CIB_file=/var/lib/pacemaker/cib/cib.xml crm_attribute --query", true,
+		  timeout },
+		{ "crm_attribute --query", true, mock->maintenance ? "true\n" : "false\n" },
+		{ "cibadmin --query --scope", mock->cib != NULL,
+		  mock->cib != NULL ? mock->cib : "" },
+		{ "corosync -t", true, "" },
+		{ "cibadmin", mock->agents, "" },
+		{ "corosync-quorumtool -l", true, mock->vote_list != NULL ? mock->vote_list : "" },
+		{ "qarb-check gateway", mock->node[mock_here].router_answers, "0 of 1 answer\n" },
+		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
+		{ "systemctl is-failed", mock->node[mock_here].failed, "" },
+		{ "systemctl is-enabled", true, "" },
+		{ "systemctl cat", true, mock_unit(mock_here) },
+	};
+	char line[512] = "";
+
+	if (o->function != NULL)
+		return mock_call(argv, o, output);
+	if (strcmp(argv[0], "ssh") == 0)
+		return mock_ssh(argv, o, output);
+	if (strcmp(argv[0], "ls") == 0)
+		return mock_list(argv[1], output);
+	for (int i = 0; argv[i] != NULL; i++)
+		(void)snprintf(line + strlen(line), sizeof(line) - strlen(line), "%s ", argv[i]);
+	for (size_t i = 0; i < ARRAY_SIZE(queries); i++)
+		if (strncmp(line, queries[i].line, strlen(queries[i].line)) == 0) {
+			*output = strdup(queries[i].answer);
+			return queries[i].good ? 0 : 1;
+		}
+	*output = strdup("planted");
+	if (strcmp(argv[0], "cp") == 0 && mock_text(mock_here, argv[1]) == NULL)
+		return 1;
+	if (!mock_change(line))
+		return 1;
+	mock_program(argv);
+	return 0;
+}
+
+enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n)
+{
+	const char *found = mock_text(mock_here, path);
+
+	(void)snprintf(error, n, "%s: not found", path);
+	*text = found != NULL ? strdup(found) : NULL;
+	*size = found != NULL ? strlen(found) : 0;
+	return found != NULL ? RC_OK : RC_NOTFOUND;
+}
+
+static inline long mock_version(const char *text)
+{
+	return strtol(strstr(text, "config_version:") + 15, NULL, 10);
+}
+
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
+{
+	bool pve = strcmp(path, MOCK_PVE) == 0;
+
+	if (strstr(text, MOCK_SECRET) != NULL && mode != 0600)
+		mock_violate("others can read a key");
+	if (!mock_change(path))
+		return false;
+	mock_put(mock_here, path, text);
+	for (int n = 0; pve && n < 2; n++) {
+		mock_put(n, path, text);
+		if (mock_version(text) > mock_version(mock_text(n, CTL_CONFIG)))
+			mock_put(n, CTL_CONFIG, text);
+	}
+	return true;
+}
+
+int __wrap_access(const char *path, int mode)
+{
+	(void)mode;
+	return mock != NULL && mock_text(mock_here, path) != NULL ? 0 : -1;
+}
+
+#endif
