@@ -10,6 +10,13 @@ votes_return()
 	lab_demand 20 back "node2 has the vote again" lab_votes node2
 }
 
+# A connection that is made before that would still use TLS, and go on working.
+both_have_reloaded()
+{
+	grep -q 'configuration reloaded' "$LAB_DIR/node1/log/syslog" &&
+		grep -q 'configuration reloaded' "$LAB_DIR/node2/log/syslog"
+}
+
 scenario()
 {
 	scene_both_vote
@@ -35,6 +42,7 @@ scenario()
 	votes_return
 
 	LAB_NET_TLS=off lab_reload "tls: off"
+	lab_require 10 "both have the new file" both_have_reloaded
 	LAB_NET_TLS=required lab_qnetd_restart TERM 0
 	scene_health 'problem: the section net .* it requires TLS, but net.tls is off' node1 node2
 	lab_reload "tls: on"
