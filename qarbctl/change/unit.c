@@ -6,8 +6,10 @@
 
 #include "model/config_key.h"
 
-/* Every release has this line in the files that make the stand-in. */
+/* Every release since 0.2.0 has this line in the files that make the stand-in. */
 #define UNIT_SIGN "Wants=qarbd.service"
+/* The description of the whole unit of release 0.1.0. */
+#define UNIT_FIRST_SIGN "Nothing in the place of corosync-qdevice"
 /* A drop-in in /etc replaces one of the same name elsewhere. */
 #define UNIT_SWITCHED_OFF                                                                          \
 	"# 'qarbctl remove' has switched off the drop-in of the package qarb-qdevice.\n"
@@ -50,7 +52,8 @@ bool unit_install_whole(void)
 
 bool unit_update_whole(void)
 {
-	if (!unit_file_has(UNIT_WHOLE, "/qdevice-stop"))
+	if (!unit_file_has(UNIT_WHOLE, "/qdevice-stop") &&
+	    !unit_file_has(UNIT_WHOLE, UNIT_FIRST_SIGN))
 		return unit_reload();
 	return unit_copy(QDEVICE ".service", UNIT_WHOLE);
 }

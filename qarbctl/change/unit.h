@@ -19,7 +19,8 @@
 
 bool unit_is_standin(void);
 bool unit_install_whole(void);
-/* Replace a whole unit of release 0.3.0, which needs a script that is gone. */
+/* Replace the whole unit of an earlier release. That of 0.1.0 does not start qarbd, and those of
+ * 0.2.0 and 0.3.0 need a script that is gone. */
 bool unit_update_whole(void);
 bool unit_install_dropin(void);
 /* Remove the drop-in in /etc, even one that only switches off that of the package. */
