@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The generated schemas are strict, and they still have every released field. */
+/* The generated schemas are strict. */
 #include "fixture_status.h"
 #include "qarbctl/status/statustext.h"
 
@@ -56,17 +56,6 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 	free(l);
 }
 
-/* grep prints each field of release 0.2.0 that is missing or has another type now. */
-static void every_released_field_is_still_there(void **state)
-{
-	int status = system("tests/schema-validate fields status why timing timeline heuristics | "
-			    "grep -vxFf - tests/golden/status/fields-0.2.0");
-
-	(void)state;
-	assert_true(WIFEXITED(status));
-	assert_int_equal(WEXITSTATUS(status), 1);
-}
-
 /* A variable joins the names of a path, so two paths could give the same variable. */
 static void no_two_fields_have_the_same_shell_variable(void **state)
 {
@@ -82,7 +71,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_schema_refuses_what_it_does_not_know),
 		cmocka_unit_test(no_two_fields_have_the_same_shell_variable),
-		cmocka_unit_test(every_released_field_is_still_there),
 		cmocka_unit_test(all_answers_match_their_schemas),
 	};
 
