@@ -205,12 +205,20 @@ bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)
 	return false;
 }
 
+uint32_t node_common_arbiters(const struct config *a, const struct config *b)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
+		if (node_has_arbiter(b, &a->arbiter[i]))
+			count++;
+	return count;
+}
+
 bool node_same_arbiters(const struct config *a, const struct config *b)
 {
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		if (!node_has_arbiter(b, &a->arbiter[i]))
-			return false;
-	return a->policy.arbiter_count == b->policy.arbiter_count;
+	return a->policy.arbiter_count == b->policy.arbiter_count &&
+	       node_common_arbiters(a, b) == a->policy.arbiter_count;
 }
 
 bool node_reaches(const struct config *c, uint32_t arbiter)

@@ -63,6 +63,8 @@ const char *node_address(const struct conf *f, uint32_t id);
 const char *node_name(const struct node_file *f, uint32_t id);
 /* Whether c has this arbiter, under any name. */
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
+/* returns: how many of the arbiters of a are also in b. */
+uint32_t node_common_arbiters(const struct config *a, const struct config *b);
 /* In any order. */
 bool node_same_arbiters(const struct config *a, const struct config *b);
 /* Whether this node can open a disk or a witness. For a witness, blknet_why() has the reason. */

@@ -16,18 +16,6 @@
 #include "qarbctl/change/votes.h"
 #include "qarbctl/change/survey.h"
 
-/* returns: how many of the old arbiters the new file has. */
-static uint32_t plan_count_staying(const struct job *job)
-{
-	const struct config *old = &job->before.config;
-	uint32_t count = 0;
-
-	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
-		if (node_has_arbiter(&job->after.config, &old->arbiter[i]))
-			count++;
-	return count;
-}
-
 static bool plan_needs_initialise(const struct change *change)
 {
 	const struct job *job = &change->job;
@@ -99,7 +87,8 @@ static bool plan_is_one_way(const struct job *job)
 		return true;
 	/* If an arbiter stays, the way back must initialise the old set. That set would make its
 	 * first decision only when all of its arbiters are there. */
-	if (plan_count_staying(job) == 0 && !plan_retires_a_set(job))
+	if (node_common_arbiters(&job->before.config, &job->after.config) == 0 &&
+	    !plan_retires_a_set(job))
 		return false;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]) &&

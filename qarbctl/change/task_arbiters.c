@@ -6,20 +6,12 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/disk/disk.h"
 
-static bool share_an_arbiter(const struct config *a, const struct config *b)
-{
-	for (uint32_t i = 0; i < a->policy.arbiter_count; i++)
-		if (node_has_arbiter(b, &a->arbiter[i]))
-			return true;
-	return false;
-}
-
 bool task_initialise(const struct job *job)
 {
 	const struct config *goal = &job_goal(job)->config;
 
 	/* The old arbiters are untouched, unless one of them is also a new one. */
-	if (job->flags.back && !share_an_arbiter(&job->before.config, &job->after.config))
+	if (job->flags.back && node_common_arbiters(&job->before.config, &job->after.config) == 0)
 		return true;
 	for (uint32_t i = 0; i < goal->policy.arbiter_count; i++)
 		disk_prepare(goal, i, DISK_RESET_OWN);
