@@ -184,7 +184,7 @@ check-outcomes: host-free
 	$(call cluster-deps,pacemaker headers witness outcomes)
 	$(call build,demo-build witness)
 	$(if $(filter bucket,$(TAG)),@tests/deps/deps.sh bucket && tests/bucket/install minio)
-	@$(counted) tests/cts/outcomes/run --jobs $(JOBS) $(if $(RESULTS),--results '$(RESULTS)') \
+	@$(counted) tests/cts/outcomes/run --jobs $(or $(CLUSTERS),$(JOBS)) $(if $(RESULTS),--results '$(RESULTS)') \
 		$(if $(filter command line,$(origin COMMIT)),--commit '$(COMMIT)') $(if $(TAG),--tag '$(TAG)') $(or $(SEEDS),kept 1-20 2000-2008)
 check-outcomes-short: host-free lab-build
 	@$(counted) tests/cts/outcomes/run --jobs 2 PrimaryDies SplitAgainstSmallServices
@@ -205,7 +205,7 @@ check-admin:
 check-pairs: host-free lab-build
 	@$(counted) tests/cts/run --jobs $(or $(CLUSTERS),1) --without each
 check-systemd check-pcs: host-free deps
-	@$(counted) tests/systemd/run --jobs 2
+	@$(counted) tests/systemd/run --jobs $(or $(CLUSTERS),2)
 check-machines:
 	@tests/deps/deps.sh build pacemaker headers machines
 	@$(counted) tests/machines/run
