@@ -233,7 +233,7 @@ $(BENCHMARKS): bench-%: host-free
 bench-rest: host-free
 	$(call build,lab-build)
 	@rm -f $(BUILD)/bench-rest.csv
-	@tests/bench/failover --columns rest-3000,awake-3000 --csv $(BUILD)/bench-rest.csv
+	@tests/bench/failover --rounds 20 --columns rest-3000,awake-3000 --csv $(BUILD)/bench-rest.csv
 bench-upload: host-free
 	$(call cluster-deps,witness bench)
 	$(call build,lab-build)
