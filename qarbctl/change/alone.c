@@ -26,6 +26,11 @@ static const char alone_help[] =
 	"  -y, --yes             do not ask before the change\n"
 	"  -n, --dry-run         check and show the plan, but change nothing\n";
 
+enum {
+	ALONE_OPENING_MS = 10000, /* a disk that hangs reports no failure */
+	ALONE_POLL_MS = 500,
+};
+
 static struct conf before, edited, usual;
 static struct config config; /* of the usual file */
 
@@ -38,8 +43,8 @@ static bool alone_switch(const struct conf *f)
 	if (!change_write(CTL_CONFIG, f->text, 0644) || !reload_corosync())
 		return false;
 	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
-		clock_sleep_ms(
-			500); /* votequorum counts again only after the reload has returned */
+		/* Votequorum counts again only after the reload has returned. */
+		clock_sleep_ms(ALONE_POLL_MS);
 		if (CHANGE_ASK("corosync-quorumtool", "-s"))
 			return true;
 	}
@@ -97,10 +102,39 @@ static const struct ipc_status *alone_ask(void)
 	return &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 }
 
-/* Like alone_ask(), but first wait until a missing node that rests would have written. */
-static const struct ipc_status *alone_watch(void)
+/* Whether qarbd is still opening an arbiter. It then sees no other node there, and no failure. */
+static bool alone_is_opening(const struct ipc_status *s)
+{
+	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)
+		if (!status_usable(s, i) && !s->arb.disk[i].idle &&
+		    status_failure(s, i) == FAILURE_NONE)
+			return true;
+	return false;
+}
+
+/* Like alone_ask(), but first give a qarbd that has just started the time to read its arbiters. */
+static const struct ipc_status *alone_await_arbiters(void)
 {
 	const struct ipc_status *s = alone_ask();
+	uint64_t end_ms = clock_now_ms() + ALONE_OPENING_MS;
+
+	if (alone_is_opening(s)) {
+		(void)puts("Waiting until qarbd has read the arbiters.");
+		(void)fflush(stdout);
+	}
+	while (alone_is_opening(s) && clock_now_ms() < end_ms) {
+		if (s->arb.adopt_at_ms > s->arb.now_ms)
+			end_ms = clock_now_ms() + ALONE_OPENING_MS;
+		clock_sleep_ms(ALONE_POLL_MS);
+		s = alone_ask();
+	}
+	return s;
+}
+
+/* Like alone_ask(), but first wait until a missing node that runs would have written. */
+static const struct ipc_status *alone_watch(void)
+{
+	const struct ipc_status *s = alone_await_arbiters();
 	uint64_t wait_ms = 0;
 
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
@@ -110,9 +144,9 @@ static const struct ipc_status *alone_watch(void)
 			if (!members_contain(&s->arb.view.members, p->node_id))
 				wait_ms = max_u64(wait_ms, alone_doubt_ms(s, i, p));
 	}
-	if (wait_ms == 0 || s->arb.policy.rest_ms == 0)
+	if (wait_ms == 0)
 		return s;
-	(void)printf("A missing node may only rest: watching it for %s.\n", status_time(wait_ms));
+	(void)printf("A missing node may still run: watching it for %s.\n", status_time(wait_ms));
 	(void)fflush(stdout);
 	clock_sleep_ms(wait_ms + s->arb.policy.interval_ms);
 	return alone_ask();
@@ -304,6 +338,10 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 		conf_set(&edited, QARB "cold_start", "any");
 		return alone_run(o, LIFT_COLD_START, *members);
 	}
+	/* Another node may already count on the reset, so qarbd cannot disarm the watchdog. */
+	if (s->arb.evict.watchdog_ms != 0 && !status_current(s))
+		(void)puts("warning: without the arbiters, the watchdog will reset this node all "
+			   "the same. After the\n  reboot it has quorum, and keeps running.");
 	votes_take(&edited, &config, members, s->arb.node_id);
 	return alone_run(o, TAKE_VOTES, *members);
 }

@@ -182,9 +182,14 @@ uint64_t __wrap_clock_now_ms(void)
 	return node.now_ms;
 }
 
+static void (*asleep)(void); /* happens once, while the command sleeps */
+
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
 	node.now_ms += 10 * ms;
+	if (asleep != NULL)
+		asleep();
+	asleep = NULL;
 }
 
 const struct ipc_response *__wrap_ctl_answer(const struct ipc_request *q)
@@ -221,6 +226,7 @@ static inline int start(void **state)
 	arb->arbiter_count = 1;
 	arb->policy.dead_ms = 2250;
 	arb->disk[0].shared = true;
+	node.answer.status.disk[0].failure_code = FAILURE_NO_ANSWER;
 	arb->disk[0].peer[0] = (struct peer_status){ .node_id = 2, .state = SLOT_RUNNING };
 	arb->disk[0].peer[1] = (struct peer_status){ .node_id = 5,
 						     .state = SLOT_RUNNING,

@@ -5,6 +5,13 @@
 
 #define alone(...) call(alone_main, "alone", "--yes", __VA_ARGS__, NULL)
 
+/* It has said before what it waits for. */
+static void sees_node_5(int code)
+{
+	assert_int_equal(code, COMMAND_UNSAFE);
+	assert_non_null(strstr(err, "node 5 is not off"));
+}
+
 static bool is_as_usual(void)
 {
 	return strcmp(node.file, usual) == 0 && strcmp(node.loaded, usual) == 0 &&
@@ -27,11 +34,11 @@ static void it_refuses_while_another_node_is_seen(void **state)
 	set_members(1);
 	arb->disk[0].phase = DISK_BEATING;
 	arb->disk[0].peer[1].silent_ms = 300;
-	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 is not off");
+	sees_node_5(alone("--others-are-off"));
 	/* Without a majority of the arbiters, no heartbeat completes on the remaining one. */
 	arb->disk[0].beat_age_ms = 9000;
 	arb->disk[0].peer[1].reach = REACH_OK;
-	refused(alone("--others-are-off"), COMMAND_UNSAFE, "node 5 is not off");
+	sees_node_5(alone("--others-are-off"));
 	refused(alone("--others"), COMMAND_USAGE, "--others");
 	refused(alone("--dry-run"), COMMAND_USAGE, "either");
 	refused(alone("--undo", "--others-are-off"), COMMAND_USAGE, "either");
@@ -47,8 +54,7 @@ static void it_does_not_take_a_node_that_rests_for_off(void **state)
 	arb->policy.rest_ms = 10000;
 	arb->disk[0].phase = DISK_BEATING;
 	arb->disk[0].peer[1].silent_ms = arb->policy.dead_ms + 4000;
-	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
-	assert_non_null(strstr(err, "node 5 is not off"));
+	sees_node_5(alone("--others-are-off"));
 	assert_true(node.now_ms >= begin_ms + 6000);
 	assert_int_equal(node.wakes, 2);
 	assert_int_equal(node.changes, 0);
@@ -281,6 +287,39 @@ static void a_failure_is_undone_and_a_second_run_finishes_the_job(void **state)
 	}
 }
 
+static void the_arbiter_shows_node_5(void)
+{
+	arb->disk[0].phase = DISK_BEATING;
+	arb->disk[0].peer[1].silent_ms = 0;
+}
+
+static void it_waits_until_a_new_daemon_has_read_the_arbiter(void **state)
+{
+	static const enum disk_phase phases[] = { DISK_CLOSED, DISK_ADOPTING };
+
+	(void)state;
+	node.answer.status.disk[0].failure_code = FAILURE_NONE;
+	for (size_t i = 0; i < ARRAY_SIZE(phases); i++) {
+		arb->disk[0].phase = phases[i];
+		asleep = the_arbiter_shows_node_5;
+		sees_node_5(alone("--others-are-off"));
+		assert_int_equal(node.changes, 0);
+	}
+	/* A disk that hangs never reports a failure. */
+	arb->disk[0].phase = DISK_CLOSED;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+}
+
+static void it_does_not_hide_that_the_watchdog_will_fire(void **state)
+{
+	(void)state;
+	assert_int_equal(alone("--others-are-off", "--dry-run"), COMMAND_DONE);
+	assert_null(strstr(out, "watchdog"));
+	arb->evict.watchdog_ms = 7000;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_non_null(strstr(out, "the watchdog will reset this node all the same"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -296,6 +335,8 @@ int main(void)
 		cmocka_unit_test_setup(what_happens_while_the_question_waits_counts, start),
 		cmocka_unit_test_setup(cold_start_is_lifted_only_until_quorum_has_come, start),
 		cmocka_unit_test(a_failure_is_undone_and_a_second_run_finishes_the_job),
+		cmocka_unit_test_setup(it_waits_until_a_new_daemon_has_read_the_arbiter, start),
+		cmocka_unit_test_setup(it_does_not_hide_that_the_watchdog_will_fire, start),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
