@@ -174,6 +174,39 @@ static const char *diff_for_message(const struct diff_line *line)
 	return text;
 }
 
+static const char *diff_ending(const struct diff_line *line)
+{
+	if (line->text[line->length - 1] != '\n')
+		return "nothing";
+	return line->length > 1 && line->text[line->length - 2] == '\r' ? "CR LF" : "LF";
+}
+
+/* in: removed, a line of the edit.  returns: the added line that takes its place, or NULL. */
+static const struct diff_line *diff_successor(const struct diff_line *removed,
+					      const struct diff_line *end)
+{
+	while (removed < end && removed->kind == DIFF_REMOVED)
+		removed++;
+	return removed < end && removed->kind == DIFF_ADDED ? removed : NULL;
+}
+
+/* in: line, the first one of the edit that differs. */
+static const char *diff_describe_line(size_t number, const struct diff_line *line,
+				      const struct diff_line *end)
+{
+	const struct diff_line *found = diff_successor(line, end);
+
+	if (line->kind == DIFF_ADDED)
+		return status_text("line %zu, '%s', is extra", number, diff_for_message(line));
+	if (found == NULL)
+		return status_text("line %zu should be '%s'", number, diff_for_message(line));
+	if (strcmp(diff_printable(found), diff_printable(line)) == 0)
+		return status_text("line %zu ends with %s instead of %s", number,
+				   diff_ending(found), diff_ending(line));
+	return status_text("line %zu is '%s' instead of '%s'", number, diff_for_message(found),
+			   diff_for_message(line));
+}
+
 const char *diff_describe(const char *text, const char *expected)
 {
 	struct diff d = diff_make(expected, text);
@@ -183,13 +216,8 @@ const char *diff_describe(const char *text, const char *expected)
 
 	for (; line < end && line->kind == DIFF_SAME; line++)
 		number++;
-	if (line < end && line->kind == DIFF_ADDED)
-		result = status_text("line %zu, '%s', is extra", number, diff_for_message(line));
-	else if (line + 1 < end && line[1].kind == DIFF_ADDED)
-		result = status_text("line %zu is '%s' instead of '%s'", number,
-				     diff_for_message(line + 1), diff_for_message(line));
-	else if (line < end)
-		result = status_text("line %zu should be '%s'", number, diff_for_message(line));
+	if (line < end)
+		result = diff_describe_line(number, line, end);
 	free(d.line);
 	return result;
 }

@@ -52,6 +52,10 @@ static void the_first_difference_is_described(void **state)
 	assert_string_equal(diff_describe("a\nx\n", "a\nb\n"), "line 2 is 'x' instead of 'b'");
 	assert_string_equal(diff_describe("x\na\n", "a\n"), "line 1, 'x', is extra");
 	assert_string_equal(diff_describe("a\n", "a\nb\n"), "line 2 should be 'b'");
+	assert_string_equal(diff_describe("a\r\nb\r\n", "a\nb\n"),
+			    "line 1 ends with CR LF instead of LF");
+	assert_string_equal(diff_describe("a\nb\n", "a\nb\r\n"),
+			    "line 2 ends with LF instead of CR LF");
 	assert_string_equal(diff_describe("\t\ta\n", " a\n"),
 			    "line 1 is '\\t\\ta' instead of ' a'");
 }
