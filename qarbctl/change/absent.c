@@ -162,7 +162,7 @@ void absent_print_plan(const struct job *job)
 
 void absent_print_rest(const struct job *job)
 {
-	if (job->flags.dropped || !node_same(job->before.text, job->after.text))
+	if (job_outdates_absent(job))
 		(void)printf("Not changed: %s. When such a node has booted, run 'qarbctl arbiter "
 			     "sync' here.\n",
 			     absent_names(job));

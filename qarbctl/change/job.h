@@ -45,6 +45,8 @@ const struct node_file *job_goal(const struct job *job);
 bool job_leaves(const struct job *job);
 /* Whether only the program changes that asks the qnetd, or qarbd is restarted. */
 bool job_keeps_file(const struct job *job);
+/* Whether the nodes that are left out miss the file or a key. */
+bool job_outdates_absent(const struct job *job);
 /* Whether fewer nodes have quorum without a device in the new file. A node that drops out may have
  * loaded it. So the others cannot go back, where the device could give them quorum, too. */
 bool job_lowers_quorum(const struct job *job);

@@ -7,7 +7,7 @@
 
 /* The nodes that every run of an unfinished change has left out. */
 #define NODE_SAVED_ABSENT NODE_SAVED "/absent"
-/* The nodes that still have an earlier corosync.conf. */
+/* The nodes that still have an earlier corosync.conf or key. */
 #define OUTDATED "/var/lib/qarb/outdated"
 /* Those of them whose arbiters could not be retired. */
 #define OUTDATED_UNRETIRED "/var/lib/qarb/outdated-unretired"

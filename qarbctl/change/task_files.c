@@ -104,9 +104,7 @@ static bool update_list(const struct job *job, const char *path, bool all)
 
 bool task_list_outdated(const struct job *job)
 {
-	bool missed = job->flags.dropped || !node_same(job->before.text, job->after.text);
-
-	return update_list(job, OUTDATED, missed) &&
+	return update_list(job, OUTDATED, job_outdates_absent(job)) &&
 	       update_list(job, OUTDATED_UNRETIRED, job->flags.unretired);
 }
 

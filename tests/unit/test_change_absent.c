@@ -541,6 +541,18 @@ static void the_votes_stay_taken_until_corosync_counts_the_new_vote(void **state
 	demand(replace() == COMMAND_FAILED && said("does not count") && votes_are_taken());
 }
 
+/* corosync.conf stays the same. */
+static void a_node_misses_the_key_of_a_reinstalled_witness(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock->node[0].qarbd = false;
+	demand(arbiter("replace", "--others-are-off", "witness:w1", "witness:w1") == COMMAND_DONE);
+	demand(lists_node2(OUTDATED) && said("run 'qarbctl arbiter sync' here"));
+	mock->lost = false;
+	demand(arbiter("sync") == COMMAND_DONE && said("node2 is up to date"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -571,6 +583,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_is_off_but_still_in_the_ring_is_no_fault_of_the_login),
 		cmocka_unit_test(the_last_line_is_true_if_corosync_hangs),
 		cmocka_unit_test(the_votes_stay_taken_until_corosync_counts_the_new_vote),
+		cmocka_unit_test(a_node_misses_the_key_of_a_reinstalled_witness),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
