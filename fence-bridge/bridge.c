@@ -449,7 +449,7 @@ static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_rep
 		const struct evict_node *n = &b->answer.node[i];
 		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
 
-		if (f != NULL && !f->controller_left)
+		if (f != NULL && f->fenced_if_missing)
 			out->expected |= slot_bit(i);
 		if (f != NULL && b->failed[i].node_id == n->node_id)
 			out->failed[out->failed_count++] = b->failed[i];

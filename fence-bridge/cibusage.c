@@ -381,6 +381,7 @@ static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
 		return;
+	load->active = true;
 	needed = cibusage_service_role(c, rsc);
 	if (needed == ROLE_UNKNOWN || role < needed)
 		return;

@@ -130,6 +130,16 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 	return s;
 }
 
+/* A new DC can write expected=down for a node that has come back since its last fencing. The
+ * scheduler still fences it for the resources that ran there. in: state, or NULL. */
+static bool cibnode_fenced_if_missing(const struct cibusage_cluster *c, const xmlNode *state)
+{
+	if (cibxml_attribute(state, "in_ccm") == NULL)
+		return cibvalue_truth(cluster_state_property(c, "startup-fencing")) != 0;
+	return cibvalue_online(cibxml_attribute(state, "crmd")) ||
+	       cibxml_has(state, "expected", "member") || cibusage_of(c, state).active;
+}
+
 /* Read everything about a node that has a uname. out: out, which the caller has zeroed. */
 static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out)
 {
@@ -138,6 +148,7 @@ static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, 
 	(void)snprintf(out->name, sizeof(out->name), "%s", cibxml_attribute(node, "uname"));
 	out->node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
 	out->controller_left = true; /* unless it has a node_state */
+	out->fenced_if_missing = cibnode_fenced_if_missing(c, NULL);
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		const xmlNode *transient = cibxml_child(state, "transient_attributes");
 
@@ -150,6 +161,7 @@ static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, 
 		/* A crashed controller still has expected=member, and Pacemaker fences its node. */
 		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				       !cibxml_has(state, "expected", "member");
+		out->fenced_if_missing = cibnode_fenced_if_missing(c, state);
 	}
 	out->maintenance = cibnode_in_maintenance(&a);
 	out->serving = cibnode_serving(c, node);

@@ -30,6 +30,8 @@ struct cibnode {
 	bool maintenance;     /* the node or the whole cluster is in maintenance mode */
 	bool shutting_down;   /* the transient attribute "shutdown" is set */
 	bool controller_left; /* its controller is offline, and is not expected to be online */
+	/* If it is no member, Pacemaker fences it before it recovers anything. */
+	bool fenced_if_missing;
 	struct node_serving serving;
 };
 
@@ -71,6 +73,7 @@ struct cibusage_cluster {
 struct cibusage {
 	bool probed;		      /* the node has a history */
 	bool failed;		      /* an operation with on-fail=standby has failed */
+	bool active;		      /* a resource runs there, even if it is no service */
 	uint32_t running;	      /* services, also on its remote and guest nodes */
 	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
 	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */

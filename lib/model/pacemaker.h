@@ -17,8 +17,8 @@ struct failed_fencing {
 
 struct pacemaker_report {
 	bool quorum_ignored; /* no-quorum-policy=ignore */
-	/* The nodes that Pacemaker expects to run, one bit for each index of the node list. If such
-	 * a node is lost, it must be fenced. */
+	/* The nodes that Pacemaker expects to run, or has not yet seen, one bit for each index of
+	 * the node list. If such a node is missing, it must be fenced. */
 	uint64_t expected;
 	uint32_t failed_count;
 	struct failed_fencing failed[NODES_MAX];

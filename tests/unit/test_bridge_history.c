@@ -364,7 +364,8 @@ static void a_failure_is_reported_until_a_success_or_a_cleanup(void **state)
 	see("beta", FENCE_REBOOT, FENCING_STARTED, now_ms);
 	see("gamma", FENCE_OFF, FENCING_FAILED, now_ms);
 	see("alpha", FENCE_ON, FENCING_FAILED, now_ms);
-	bridge.cib.node[2].controller_left = true;
+	bridge.cib.node[0].fenced_if_missing = true;
+	bridge.cib.node[1].fenced_if_missing = true;
 	bridge_make_sync(&bridge, &s);
 	assert_int_equal(s.pacemaker.failed_count, 2);
 	assert_int_equal(s.pacemaker.failed[0].node_id, 2);

@@ -232,6 +232,45 @@ static void only_ignore_ignores_quorum(void **state)
 	assert_false(facts.quorum_ignored);
 }
 
+#define DOWN "in_ccm='false' crmd='offline' join='down' expected='down'"
+#define PING(rc)                                                                                   \
+	"<node_state id='2' uname='beta' " DOWN "><lrm><lrm_resources><lrm_resource id='ping'>"    \
+	"<lrm_rsc_op operation='monitor' call-id='9' op-status='0' interval='0' rc-code='" rc      \
+	"'/></lrm_resource></lrm_resources></lrm></node_state>"
+
+static void pacemaker_also_fences_a_node_that_it_does_not_expect(void **state)
+{
+	static const struct {
+		const char *properties, *status;
+		bool fenced;
+	} cases[] = {
+		{ "", STATE(JOINED, ""), true },
+		{ "", STATE("in_ccm='false' crmd='offline' join='down' expected='member'", ""),
+		  true },
+		{ "", STATE(DOWN, ""), false },
+		/* A new DC may not know that a node has come back since its last fencing. */
+		{ "", PING("0"), true },
+		{ "", PING("7"), false },
+		/* It was not seen since the cluster started. */
+		{ "", "", true },
+		{ "", STATE("crmd='offline' join='down' expected='down'", ""), true },
+		{ SET("s", NVPAIR("startup-fencing", "false")), "", false },
+	};
+	char text[4096];
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		(void)snprintf(text, sizeof(text),
+			       "<cib><configuration><crm_config>%s</crm_config><nodes>"
+			       "<node id='2' uname='beta'/></nodes><resources><clone id='c'>"
+			       "<primitive id='ping'/></clone></resources></configuration>"
+			       "<status>%s</status></cib>",
+			       cases[i].properties, cases[i].status);
+		read_text(text);
+		assert_int_equal(facts.node[0].fenced_if_missing, cases[i].fenced);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -244,6 +283,7 @@ int main(void)
 		cmocka_unit_test(maintenance_of_one_node),
 		cmocka_unit_test(maintenance_until_the_node_is_booted_comes_first),
 		cmocka_unit_test(a_clean_shutdown_is_seen_in_each_of_its_stages),
+		cmocka_unit_test(pacemaker_also_fences_a_node_that_it_does_not_expect),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
