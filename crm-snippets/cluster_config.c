@@ -139,6 +139,8 @@ static void read_device(struct cluster_config *cfg)
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
 	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");
+	cfg->watchdog_resets = cfg->qarb && text_starts_with(device_key(cfg, "watchdog"), "/") &&
+			       !text_is_one_of(device_key(cfg, "on_poison"), "stop");
 }
 
 void cluster_load(struct cluster_config *cfg)

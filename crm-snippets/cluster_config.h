@@ -41,6 +41,7 @@ struct cluster_config {
 	bool workload_auto;	  /* running resources have a weight without an agent */
 	bool qarb;		  /* the quorum device is qarb */
 	bool end_consensus;	  /* qarbd ends totem's wait for consensus */
+	bool watchdog_resets;	  /* a poisoned node reboots, and its watchdog proves that */
 	bool halves;		  /* ffsplit: a winner needs half of all votes */
 	uint32_t sync_timeout_ms; /* the quorum device's sync_timeout */
 	uint32_t sbd_watchdog_ms; /* SBD_WATCHDOG_TIMEOUT; 0 if unknown */

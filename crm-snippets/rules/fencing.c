@@ -13,6 +13,7 @@ struct fencing {
 	xmlNode *stopped;    /* a device that could do so if it were not stopped, or NULL */
 	xmlNode **level;     /* its topology levels; if there are any, only their devices count */
 	size_t qarb_devices; /* how many of the devices use fence_qarb */
+	bool refusing;	     /* a fence_qarb is left out, because it would refuse */
 };
 
 static bool is_name(const char *text, size_t length, const char *name)
@@ -99,6 +100,14 @@ static bool levels_name(xmlNode *const *level, const char *device)
 	return false;
 }
 
+/* fence_qarb refuses a node whose silence would prove nothing. */
+static bool would_refuse(const struct cluster_config *cfg, const xmlNode *device)
+{
+	return cluster_agent_has(cfg, device, "type", "fence_qarb") && cfg->corosync != NULL &&
+	       !cfg->watchdog_resets &&
+	       cibvalue_score(cluster_parameter(cfg, device, "unsafe_silence", NULL)) <= 0;
+}
+
 static struct fencing fencing_of(const struct cluster_config *cfg, const char *node)
 {
 	struct fencing x = { .qarb_devices = 0 };
@@ -115,6 +124,10 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const char *n
 			continue;
 		if (cibvalue_is(cluster_meta(cfg, device, "target-role", NULL), "Stopped")) {
 			x.stopped = device;
+			continue;
+		}
+		if (would_refuse(cfg, device)) {
+			x.refusing = true;
 			continue;
 		}
 		*ARRAY_APPEND(x.device) = device;
@@ -194,6 +207,11 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 		finding_add_ids(out, x.level);
 		if (x.stopped != NULL)
 			advise_start(out, cibxml_id(x.stopped));
+		else if (x.refusing)
+			finding_remedy(out,
+				       "fence_qarb needs a watchdog, and the default on_poison: "
+				       "read fence_qarb(8), and run 'qarbctl set "
+				       "watchdog=/dev/watchdog on_poison=reboot'");
 		else
 			finding_remedy(
 				out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
