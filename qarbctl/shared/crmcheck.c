@@ -21,7 +21,7 @@ enum {
 static const char *const rules[] = {
 	"stonith-disabled", "no-quorum-ignore", "node-unfenced",       "sbd-timeout",
 	"end-consensus",    "node-names",	"infinity-preference", "workload-colocation",
-	"device-delay",	    "fencing-delay",
+	"device-delay",	    "fencing-delay",	"fence-qarb-alone",
 };
 
 /* It is installed beside this program. The PATH of a monitoring system often lacks that place. */

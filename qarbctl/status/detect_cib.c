@@ -34,6 +34,24 @@ bool health_may_ask_pacemaker(const struct health *h)
 	return h->s->arb.evict.bridge && h->s->arb.evict.known && h->verdict <= HEALTH_AT_RISK;
 }
 
+/* A watchdog that is not armed is no emergency, and only the CIB shows what depends on it. */
+static bool may_ask(const struct health *h)
+{
+	return health_may_ask_pacemaker(h) ||
+	       (health_has(h, PROBLEM_NO_WATCHDOG) && h->s->arb.evict.known && h->missing == 0);
+}
+
+/* For a cluster in which a node has no fence device but fence_qarb. */
+static void check_watchdogs(struct health *h)
+{
+	/* Without the key watchdog, the agent has unsafe_silence. */
+	if (h->s->arb.evict.watchdog_ms == 0 && !health_has(h, PROBLEM_NO_WATCHDOG))
+		return;
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if ((h->members & slot_bit(i)) != 0 && !h->node[i].peer->watchdog_armed)
+			PROBLEM_RAISE(h, UNFENCEABLE, .node = &h->node[i]);
+}
+
 void detect_cib(struct health *h)
 {
 	static const char *const failures[] = {
@@ -43,8 +61,9 @@ void detect_cib(struct health *h)
 	};
 	static struct crmcheck check;
 	static uint64_t keep_until_ms;
+	bool by_watchdogs = false;
 
-	if (!health_may_ask_pacemaker(h))
+	if (!may_ask(h))
 		return;
 	if (clock_now_ms() >= keep_until_ms) {
 		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, &check);
@@ -58,5 +77,8 @@ void detect_cib(struct health *h)
 
 		if (problem_of(f) != PROBLEM_NONE)
 			problem_raise(h, problem_of(f), &facts);
+		by_watchdogs = by_watchdogs || strcmp(f->rule, "fence-qarb-alone") == 0;
 	}
+	if (by_watchdogs)
+		check_watchdogs(h);
 }

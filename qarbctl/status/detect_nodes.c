@@ -142,6 +142,21 @@ static bool gateway_fails(const struct health *h)
 	return strstr(status_text(", %s,", h->s->failing), ", gateway,") != NULL;
 }
 
+/* The fenced loser of a split boots into a cold start, although the cluster was not down. That
+ * matters only if the winner has lost the vote since. */
+static void raise_cold_start(struct health *h)
+{
+	if (!health_has(h, PROBLEM_SPLIT)) {
+		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
+			      .what = "the whole cluster was down");
+		return;
+	}
+	FOR_EACH_SLOT (i, h->missing)
+		if (h->node[i].vote != ANSWER_NO)
+			return;
+	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = "this node has restarted");
+}
+
 void detect_nodes(struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
@@ -171,7 +186,6 @@ void detect_nodes(struct health *h)
 		if (id != PROBLEM_NONE && a->host_life != 0)
 			raise_for_node(h, n, id);
 	}
-	/* The fenced loser of a split boots into a cold start, but the cluster is not down. */
-	if (a->reason == REASON_COLD_START && !health_has(h, PROBLEM_SPLIT))
-		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing);
+	if (a->reason == REASON_COLD_START)
+		raise_cold_start(h);
 }

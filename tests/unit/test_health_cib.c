@@ -126,12 +126,47 @@ static void health_does_not_wait_for_pacemaker(void **state)
 	free(l);
 }
 
+static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **state)
+{
+	static const char alone[] = "warning\tfence-qarb-alone\ta\tb\n";
+	struct lab *l = cluster_new(pair);
+	struct peer_status *node = shown.status.arb.disk[0].peer;
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	/* Without the key, the agent has unsafe_silence, or qarb-crm finds an error. */
+	assert_int_equal(examine(6, alone)->verdict, HEALTH_HEALTHY);
+	assert_non_null(strstr(crm.rules, " fence-qarb-alone "));
+	shown.status.arb.evict.watchdog_ms = 5000;
+	node[0].watchdog_armed = true;
+	assert_int_equal(examine(0, "")->verdict, HEALTH_HEALTHY);
+	h = examine(6, alone);
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_string_equal(h->problem,
+			    "fencing relies on fence_qarb, but node2 has no armed watchdog");
+	assert_int_equal(h->fatal_nodes, h->members);
+	node[1].watchdog_armed = true;
+	assert_int_equal(examine(6, alone)->verdict, HEALTH_HEALTHY);
+
+	shown.status.arb.evict.watchdog_ms = 0;
+	node[0].watchdog_armed = false;
+	(void)snprintf(shown.status.watchdog_failure, sizeof(shown.status.watchdog_failure),
+		       "busy");
+	assert_int_equal(examine(0, "")->fatal_nodes, 0);
+	h = examine(6, alone);
+	assert_string_equal(problem_types[h->problems[0]->id].code, "no-watchdog");
+	assert_int_equal(h->fatal_nodes, h->members);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
 		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
 		cmocka_unit_test(health_does_not_wait_for_pacemaker),
+		cmocka_unit_test(a_node_that_fence_qarb_cannot_fence_is_not_survived),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

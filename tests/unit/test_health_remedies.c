@@ -32,7 +32,7 @@ static void the_fenced_loser_boots(void **state)
 	lab_run(l, 20000);
 	health_of(l, 1, 0);
 	assert_first("split", "");
-	assert_not_printed("whole cluster was down");
+	assert_not_printed("cold_start");
 	assert_not_printed("alone");
 	free(l);
 }
@@ -297,6 +297,26 @@ static void a_change_that_needs_a_failed_arbiter_waits_for_its_repair(void **sta
 	free(l);
 }
 
+/* The winner of a split has lost a node since, and with ffsplit its vote. */
+static void cold_start_is_named_if_the_other_side_has_no_vote(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 20000);
+	cluster_ask(l, 1, 0);
+	shown.status.arb.disk[0].peer[0].cast = CAST_NONE;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_first("split", "");
+	assert_printed("also:    this node has restarted, and cold_start waits for node1");
+	assert_not_printed("alone");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -313,6 +333,7 @@ int main(void)
 		cmocka_unit_test(an_unfinished_change_is_not_healthy),
 		cmocka_unit_test(a_change_that_needs_a_failed_arbiter_waits_for_its_repair),
 		cmocka_unit_test(all_answers_match_their_schemas),
+		cmocka_unit_test(cold_start_is_named_if_the_other_side_has_no_vote),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
