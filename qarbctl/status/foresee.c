@@ -47,9 +47,23 @@ static const char *foresee_sparing(const struct health *h)
 	return "";
 }
 
+/* Whether too many arbiters have failed. One that is only being opened has not. */
+static bool lacks_arbiters(const struct health *h)
+{
+	uint32_t count = h->s->arb.arbiter_count, hopeful = 0;
+
+	for (uint32_t k = 0; k < count; k++)
+		hopeful |= (uint32_t)(status_failure(h->s, k) == FAILURE_NONE) << k;
+	return !arbiters_are_majority(hopeful, count);
+}
+
 /* The problem of a wait is often not the first one, so its countdown is repeated here. */
 static const char *foresee_decision(const struct health *h)
 {
+	/* These waits have no end, and outlast all others. */
+	if (health_has(h, PROBLEM_COLD_START) || health_has(h, PROBLEM_WAIT_FOR_ALL) ||
+	    lacks_arbiters(h))
+		return "";
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		const struct problem *p = h->problems[i];
 
@@ -68,11 +82,14 @@ const char *health_foresee(const struct health *h)
 	/* Each answer of a slow witness renews a long lease. */
 	bool renewed = health_has(h, PROBLEM_WITNESS_SLOW) &&
 		       status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
+	bool loses_quorum = h->members == h->self && !health_has(h, PROBLEM_ALONE);
 	const char *next;
 
+	if (a->evict.watchdog_ms != 0 && !status_current(h->s) && !renewed)
+		return "the watchdog will reset this node, unless the arbiters answer soon";
 	if (status_has_vote(h->s) && !status_current(h->s) && !renewed)
 		return status_text("this node will lose the vote%s in %s",
-				   h->members == h->self ? " and quorum" : "",
+				   loses_quorum ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
 	if (health_unfenced(h) != 0 && !health_has(h, PROBLEM_FENCING_FAILS))
 		return status_text("Pacemaker will fence %s, and only then recover the services",

@@ -471,6 +471,62 @@ static void a_lost_gateway_comes_before_what_it_may_cause(void **state)
 	free(l);
 }
 
+/* The end of another wait would read as the end of this one. */
+static void a_cold_start_has_no_countdown(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 4000);
+	l->node[0].up = false;
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 45000);
+	cluster_ask(l, 1, 0);
+	shown.status.arb.disk[0].waiting = WAIT_CLASSIFY;
+	shown.status.arb.disk[0].waiting_until_ms = shown.status.arb.now_ms + 15000;
+	h = assert_first("cold-start", "boot node1");
+	assert_non_null(find(h, "wait-classification"));
+	assert_string_equal(h->next, "");
+	free(l);
+}
+
+static void a_reset_is_announced_before_a_loss_of_the_vote(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_cut(0, 0, NULL);
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 4000);
+	cluster_ask(l, 0, 0);
+	assert_null(strstr(health_judge(&shown)->next, "watchdog"));
+	shown.status.arb.evict.watchdog_ms = 7000;
+	assert_string_equal(health_judge(&shown)->next,
+			    "the watchdog will reset this node, unless the arbiters answer soon");
+	free(l);
+}
+
+static void no_countdown_runs_without_the_arbiters(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	l->node[1].up = false;
+	cluster_start(l, 0, 111);
+	cluster_ring(l, 1);
+	lab_run(l, 200);
+	cluster_ask(l, 0, 0);
+	assert_non_null(strstr(health_judge(&shown)->next, "qarbd will go on"));
+	shown.status.disk[0].failure_code = FAILURE_NO_ANSWER;
+	assert_string_equal(health_judge(&shown)->next, "");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -492,6 +548,9 @@ int main(void)
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
 		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
 		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
+		cmocka_unit_test(a_cold_start_has_no_countdown),
+		cmocka_unit_test(a_reset_is_announced_before_a_loss_of_the_vote),
+		cmocka_unit_test(no_countdown_runs_without_the_arbiters),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
