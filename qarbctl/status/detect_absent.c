@@ -49,10 +49,21 @@ static bool is_the_only_writer(const struct health *h)
 	return h->members != h->self && status_current(h->s);
 }
 
+static bool a_member_has_other_settings(const struct health *h)
+{
+	FOR_EACH_SLOT (i, h->members & ~h->self) {
+		const struct peer_status *p = h->node[i].peer;
+
+		if (p->live && p->config_hash != 0 && p->config_hash != h->s->arb.policy.hash)
+			return true;
+	}
+	return false;
+}
+
 /* Only a retired arbiter proves that this node has missed a change. But an arbiter that has not
  * worked since qarbd started looks just like one that was replaced because it was dead. And if it
- * is not shared or not used by the others, and no other node is known to be outdated, then this one
- * may be. */
+ * is not shared, not used by the others, or lost while they have other settings, and no other node
+ * is known to be outdated, then this one may be. */
 void health_mark_outdated(struct health *h)
 {
 	bool others = mark_listed_nodes(h);
@@ -63,6 +74,7 @@ void health_mark_outdated(struct health *h)
 		enum arbiter_failure failure = status_failure(h->s, k);
 
 		suspect |= failure != FAILURE_NONE && d->beats == 0;
+		suspect |= failure != FAILURE_NONE && !others && a_member_has_other_settings(h);
 		suspect |= !d->shared && !others;
 		retired |= failure == FAILURE_RETIRED;
 	}

@@ -193,6 +193,22 @@ static void only_a_restart_forgets_a_node_that_has_left(void **state)
 	free(l);
 }
 
+/* The two arbiters that have stayed give the node its heartbeats. */
+static void two_of_three_arbiters_do_not_hide_a_missed_change(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
+
+	(void)state;
+	cluster_cut(0, 2, NO_ANSWER);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_false(health_judge(&shown)->maybe_outdated);
+	for (uint32_t k = 0; k < 3; k++)
+		shown.status.arb.disk[k].peer[1].config_hash = shown.status.arb.policy.hash + 1;
+	assert_non_null(strstr(health_judge(&shown)->advice, "run 'qarbctl arbiter sync'"));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -203,6 +219,7 @@ int main(void)
 		cmocka_unit_test(the_sync_gives_all_nodes_the_vote),
 		cmocka_unit_test(only_a_restart_forgets_a_node_that_has_left),
 		cmocka_unit_test(all_answers_match_their_schemas),
+		cmocka_unit_test(two_of_three_arbiters_do_not_hide_a_missed_change),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
