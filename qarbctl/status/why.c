@@ -159,6 +159,7 @@ static void print_qnetd_decision(const struct ipc_status *s, const struct decisi
 static void print_decision(const struct ipc_status *s, const struct disk_status *d)
 {
 	const struct decision_status *n = &d->decision;
+	bool restarted = !n->own && n->by_node_id == s->arb.node_id;
 
 	(void)printf("  %s: ring %x.%" PRIx64 ", nodes %s",
 		     n->kind == DECISION_GROWTH ? "a member joined" : "granted", n->ring.node_id,
@@ -168,6 +169,8 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 	if (n->kind == DECISION_GROWTH)
 		(void)printf("  because: a member started to use the arbiter, and every member "
 			     "gets the vote\n");
+	else if (n->winner == n->count && restarted)
+		(void)printf("  because: not known, since qarbd has restarted: see its log\n");
 	else if (n->winner == n->count)
 		(void)printf("  because: not known on this node: run 'qarbctl why' on node %u\n",
 			     n->by_node_id);
@@ -176,7 +179,9 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 			     n->heir_kept ? "; another partition now ranks higher, but for less "
 					    "than settle_ms so far"
 					  : "");
-	if (!n->own)
+	if (restarted)
+		(void)printf("  these values are this node's view at its start\n");
+	else if (!n->own)
 		(void)printf("  these values are this node's view; node %u has those that the "
 			     "decision used\n",
 			     n->by_node_id);

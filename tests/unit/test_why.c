@@ -269,6 +269,25 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **state)
 	assert_non_null(strstr(why_not_ranked(&n, &n.view[0]), "cold_start"));
 }
 
+static void a_node_is_not_sent_to_itself(void **state)
+{
+	struct lab *l = lab_granted(2, TIE_LOWEST);
+	struct decision_status *n = &shown.status.arb.disk[0].decision;
+
+	(void)state;
+	split(l, 6, 1, 2, 0);
+	(void)decided(l, 0);
+	/* It has decided before its restart. */
+	n->by_node_id = 1;
+	n->own = false;
+	n->winner = n->count;
+	assert_int_equal(call(show, "show", NULL), 0);
+	assert_printed("because: not known, since qarbd has restarted: see its log");
+	assert_printed("these values are this node's view at its start");
+	assert_null(strstr(out, "on node 1"));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -285,6 +304,7 @@ int main(void)
 		cmocka_unit_test(automatic_weights_are_named_as_such),
 		cmocka_unit_test(a_partition_that_cold_start_keeps_out_is_named),
 		cmocka_unit_test(all_answers_match_their_schemas),
+		cmocka_unit_test(a_node_is_not_sent_to_itself),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
