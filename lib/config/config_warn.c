@@ -418,11 +418,11 @@ void config_warn(const struct config_items *items, const struct config *c,
 	/* With fewer than three arbiters, the failure of one affects all nodes at once. */
 	if (c->watchdog[0] != 0 && y->arbiter_count < 3)
 		config_complain(&p, KEY_watchdog,
-				"if the shared disk fails, every node is reset; use three arbiters "
+				"if an arbiter fails, every node is reset; use three arbiters "
 				"to tolerate the loss of one");
 	if (y->on_loss != SELF_NOTHING && y->arbiter_count < 3)
 		config_complain(&p, KEY_on_loss,
-				"if the shared disk fails, all nodes take this action at once; use "
+				"if an arbiter fails, all nodes take this action at once; use "
 				"three arbiters to tolerate the loss of one");
 	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
 		config_complain(&p, KEY_evict_after_ms,
