@@ -45,9 +45,11 @@ wire() {
 supply() {
 	local name=$1
 	set +e
+	mkfifo "$lab/$name/silence"
 	while :; do
+		# Most machines are off all the time. Unlike sleep, this starts no process.
 		while [ -e "$shared/$name.off" ]; do
-			sleep 0.5
+			read -r -t 0.5 <>"$lab/$name/silence"
 		done
 		cables up "$name" 0 1 2
 		(
