@@ -14,12 +14,13 @@ arrived arbiter{,2,3}.example.org
 
 step "arbiter2 loses power" power_off arbiter2
 undisturbed "arbiter2 goes down"
-step "the nodes notice, and keep the vote" within 30 both status_has '^arbiters: 2 of 3 grant'
+# A witness counts until the long lease of the last rest has run out.
+step "the nodes notice, and keep the vote" within 60 both status_has '^arbiters: 2 of 3 grant'
 step "one command replaces it" typed doc/procedures.md '^qarbctl arbiter replace '
 arrived arbiter{,3,4}.example.org
 
 step "the first witness stops" on arbiter systemctl stop qarb-witness
-step "the two new ones carry the vote" within 30 both status_has '^arbiters: 2 of 3 grant'
+step "the two new ones carry the vote" within 60 both status_has '^arbiters: 2 of 3 grant'
 step "both nodes have it" both votes
 step "the first witness starts" on arbiter systemctl start qarb-witness
 
