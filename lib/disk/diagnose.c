@@ -91,8 +91,9 @@ struct diagnosis diagnose_silence(int fd)
 	if (tcp.tcpi_bytes_received < DIAGNOSE_SMALL_BYTES && tcp.tcpi_unacked == 0)
 		return found(
 			FAILURE_NO_ANSWER,
-			"no answer in time on a new connection: check the load of the witness, and "
-			"the MTU of the path");
+			"no answer in time on a new connection: after a crash, one of several "
+			"witnesses waits for up to a minute; otherwise check its load, and the MTU "
+			"of the path");
 	return found(FAILURE_NO_ANSWER, "no answer in time");
 }
 
