@@ -154,15 +154,26 @@ static size_t timeline_find_loss(const struct timeline *t)
 	return found;
 }
 
+/* returns: when the ring formed that the lost nodes have left, or 0. What is older belongs to an
+ * earlier incident. */
+static uint64_t timeline_whole_ms(const struct timeline *t, size_t loss)
+{
+	const struct timeline_entry *whole = timeline_last(t, loss, t->entry[loss].node_id,
+							   FACT_RING);
+
+	return whole != NULL ? whole->at_ms : 0;
+}
+
 /* returns: the last sign of life of a lost node before the new ring; 0: not known. */
-static uint64_t timeline_seen_ms(const struct timeline *t, const struct timeline_entry *ring)
+static uint64_t timeline_seen_ms(const struct timeline *t, const struct timeline_entry *ring,
+				 uint64_t whole_ms)
 {
 	uint64_t seen_ms = 0;
 
 	for (const struct timeline_entry *e = t->entry; e < t->entry + t->count; e++)
 		if (e->fact == FACT_DEAD && members_contain(&ring->lost, e->about) &&
-		    e->seen_ms <= ring->at_ms && e->seen_ms + TIMELINE_SILENT_MS > ring->at_ms &&
-		    e->seen_ms > seen_ms)
+		    e->at_ms > whole_ms && e->seen_ms <= ring->at_ms &&
+		    e->seen_ms + TIMELINE_SILENT_MS > ring->at_ms && e->seen_ms > seen_ms)
 			seen_ms = e->seen_ms;
 	return seen_ms;
 }
@@ -178,6 +189,7 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 {
 	size_t loss = timeline_find_loss(t);
 	const struct timeline_entry *ring;
+	uint64_t whole_ms;
 
 	memset(w, 0, sizeof(*w));
 	if (since_ms != 0) {
@@ -193,12 +205,14 @@ bool timeline_choose(const struct timeline *t, uint64_t since_ms, struct timelin
 	w->lost = ring->lost;
 	w->ring_ms = ring->at_ms;
 	w->vote_ms = timeline_vote_ms(t, &ring->ring);
-	w->zero_ms = timeline_seen_ms(t, ring);
+	whole_ms = timeline_whole_ms(t, loss);
+	w->zero_ms = timeline_seen_ms(t, ring, whole_ms);
 	w->seen = w->zero_ms != 0;
 	w->first = loss;
 	for (size_t i = loss; i-- > 0 && t->entry[i].at_ms + TIMELINE_SILENT_MS > ring->at_ms;)
 		if (w->seen ? t->entry[i].at_ms >= w->zero_ms
-			    : timeline_led_to_ring(&t->entry[i], ring))
+			    : t->entry[i].at_ms > whole_ms &&
+				      timeline_led_to_ring(&t->entry[i], ring))
 			w->first = i;
 	if (!w->seen)
 		w->zero_ms = t->entry[w->first].at_ms;

@@ -363,6 +363,23 @@ static void what_is_no_record_is_refused(void **state)
 		"/nonexistent: No such file");
 }
 
+/* Node 2 comes back and is cut off, so it still writes to the arbiter. */
+static void a_second_failover_does_not_count_from_the_first(void **state)
+{
+	char text[2 * sizeof(survivor)], path[BLKDEV_PATH_SIZE];
+	const char *end = strstr(survivor, EVENT("tick", "90000000"));
+
+	(void)state;
+	(void)snprintf(text, sizeof(text), "%.*s%s ring=21.1 members=1\n%s%s",
+		       (int)(end - survivor), survivor, EVENT("view", "95000"),
+		       EVENT("poll_done", "95005"),
+		       " generation=6 ring=21.1 answer=yes ok=1 start=95004 end=95005\n");
+	put("trace-0.txt", text, path);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	expect("\nvote: 5 ms\n");
+	expect_not("reboot");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -388,6 +405,8 @@ int main(void)
 						make_node, remove_node),
 		cmocka_unit_test_setup_teardown(what_is_no_record_is_refused, make_node,
 						remove_node),
+		cmocka_unit_test_setup_teardown(a_second_failover_does_not_count_from_the_first,
+						make_node, remove_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
