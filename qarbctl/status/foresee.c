@@ -79,9 +79,10 @@ static const char *foresee_decision(const struct health *h)
 const char *health_foresee(const struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
-	/* Each answer of a slow witness renews a long lease. */
-	bool renewed = health_has(h, PROBLEM_WITNESS_SLOW) &&
-		       status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
+	bool slow = health_has(h, PROBLEM_WITNESS_SLOW) || health_has(h, PROBLEM_BUCKET_SLOW) ||
+		    health_has(h, PROBLEM_QNETD_SLOW);
+	/* Each answer over a slow line renews a long lease. */
+	bool renewed = slow && status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
 	bool loses_quorum = h->members == h->self && !health_has(h, PROBLEM_ALONE);
 	const char *next;
 

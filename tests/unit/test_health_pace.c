@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What `qarbctl health` and `status` say of a rest, a slow line, a shared lease and a hand-over. */
 #include "fixture_health.h"
+#include "wire/qnetlink.h"
 #include "qarbctl/status/health.h"
 
 static const struct shape resting = { .nodes = 2, .arbiters = 1, .line = true, .rest_ms = 10000 };
@@ -236,6 +237,10 @@ static void slow_answers_announce_no_end_of_a_long_lease(void **state)
 	shown.status.disk[0].answer_ms = 1150;
 	shown.status.disk[0].answered_ms = l->now_ms - 1000;
 	assert_string_equal(assert_first("witness-slow")->next, "");
+	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "s3://bucket/lab");
+	assert_string_equal(assert_first("bucket-slow")->next, "");
+	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, QNETLINK_SCHEME "host");
+	assert_string_equal(assert_first("qnetd-slow")->next, "");
 	free(l);
 }
 
