@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# For scenarios that upgrade a running cluster of $release to today's packages, with the commands of doc/upgrading.md.
+
+: "${lab:?}" "${release:?}"
+[ -d "$lab/trees/$release" ] || skip "release $release is not in the history of this repository"
+. "${here:?}/lab/change.sh"
+
+page() { told follow doc/upgrading.md "$@"; }
+
+# ---- the cluster of the release, made as its own manual says
+
+# Old packages remove corosync-qdevice, and today's need it again. A node has no way to Debian's archive, so it gets
+# an archive of its own, with the package made from the installed files.
+keep_qdevice_package() {
+	# shellcheck disable=SC2016 # for the shell of the node
+	on "$1" sh -e -c '
+		mkdir -p /tmp/package/DEBIAN && cd /tmp/package
+		for file in $(dpkg --listfiles corosync-qdevice); do
+			[ ! -f "$file" ] || cp --parents "$file" .
+		done
+		dpkg --status corosync-qdevice | grep -v -e ^Status: -e ^Conffiles: -e "^ /" >DEBIAN/control
+		for file in /var/lib/dpkg/info/corosync-qdevice.*; do
+			[ "${file##*.}" = list ] || cp "$file" "DEBIAN/${file##*.}"
+		done
+		cd /srv && dpkg-deb --build /tmp/package . && dpkg-scanpackages . >Packages
+		echo "deb [trusted=yes] file:/srv ./" >/etc/apt/sources.list && apt-get update'
+}
+
+install_old_node() {
+	keep_qdevice_package "$1" &&
+		on "$1" sh -c "cd ~/$release && apt-get install -y ./qarb_*.deb ./qarb-pacemaker_*.deb ./qarb-qdevice_*.deb"
+}
+
+install_old_witness() {
+	on arbiter sh -c "cd ~/$release && apt-get install -y ./qarb-witness_*.deb && systemctl enable --now qarb-witness" &&
+		within 30 on arbiter test -s "${key:?}"
+}
+
+make_old_witness_cluster() {
+	make_cluster --enable
+	step "the third machine is a witness of $release" install_old_witness
+	step "the nodes have the packages of $release" both install_old_node
+	step "they have the key" both copy_key
+	step "the witness gets a disk" on node1 qarbctl disk init --label w1 witness:arbiter.example.org
+	step "pcs adds the quorum device" \
+		pcs quorum device add timeout=1125 sync_timeout=2250 model qarb witness=arbiter.example.org --force
+	recovers
+}
+
+# ---- the upgrade
+
+# runs_package MACHINE UNIT PACKAGE PROGRAM: the process of the unit is the program in today's package.
+runs_package() {
+	dpkg-deb --fsys-tarfile "$lab/trees/packages/$3"_*.deb | tar -x -O "./usr/sbin/$4" |
+		on "$1" cmp - "/proc/$(main_pid "$1" "$2")/exe"
+}
+is_upgraded() { runs_package "$1" qarbd qarb qarbd && runs_package "$1" qarb-fence-bridge qarb-pacemaker qarb-fence-bridge; }
+
+# A disk that is formatted again has another UUID.
+uuid_of() { on node1 qarbctl disk dump "$1" | grep -m 1 -oE '[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}'; }
+is_healthy() { told on "$1" qarbctl health | grep ': HEALTHY'; }
+
+# What programs read in a running cluster: metrics with the names of their labels, and JSON that has no schema.
+# names_in_output ARBITER
+names_in_output() {
+	local command
+	{
+		on node1 qarbctl status --output-as=prometheus
+		[[ $1 != witness:* || $release == 0.2.0 ]] || on arbiter qarb-witness status --output-as=prometheus
+	} | sed -E '/^# HELP/d; s/="[^"]*"//g; /^#/!s/ .*//'
+	for command in "disk list $1" "disk dump $1" 'weight list' explain; do
+		[[ $command == explain && $release == 0.1.0 ]] || on node1 sh -c "qarbctl $command --output-as=json" |
+			jq -r --arg command "$command" 'paths | "\($command): \(map(strings) | join("."))"'
+	done
+}
+
+has_old_names() {
+	names_in_output "$1" >"$lab/names.new" && grep -x qarb_vote "$lab/names.old" && grep '^disk dump.*: slots' "$lab/names.old" &&
+		! grep -vxFf "$lab/names.new" "$lab/names.old"
+}
+
+upgrade_witness() {
+	put arbiter /root "$lab"/trees/packages/*.deb
+	step "the witness gets today's package" page arbiter '^apt-get install ./qarb-witness_'
+	step "it runs today's program" runs_package arbiter qarb-witness qarb-witness qarb-witness
+	step "the old nodes have the vote" within 30 both votes
+	steady
+}
+
+upgrade_node() {
+	local more=
+	! on "$1" dpkg --status qarb-qdevice >/dev/null 2>&1 || more='./qarb-qdevice_*.deb'
+	put "$1" /root "$lab"/trees/packages/*.deb
+	step "$1 stops its daemons" page "$1" '^systemctl stop '
+	step "it gets today's packages" page "$1" '^apt-get install ./qarb_' "$more -y"
+	step "it starts its daemons" page "$1" '^systemctl start '
+	step "it has the vote" within 30 eval "page $1 '^qarbctl status' | grep '^vote: YES'"
+	step "it runs today's programs" is_upgraded "$1"
+	steady
+}
+
+# upgrade_cluster ARBITER
+upgrade_cluster() {
+	local uuid first
+	uuid=$(uuid_of "$1") first=$(serving)
+	step "the disk has a UUID" test -n "$uuid"
+	names_in_output "$1" >"$lab/names.old"
+	step "a new record of quorum begins" both forget_quorum
+	[[ $1 != witness:* ]] || upgrade_witness
+	upgrade_node "$first"
+	step "the releases vote together for longer than an eviction takes" throughout 25 both votes
+	upgrade_node "$(other "$first")"
+	[[ $1 != witness:* ]] || step "the nodes get the setting of '3. Afterwards'" set_rest
+	step "health says HEALTHY on both nodes" within 60 both is_healthy
+	step "the disk is the one that $release has made" test "$uuid" = "$(uuid_of "$1")"
+	step "the output has all metrics and fields of $release" has_old_names "$1"
+	steady
+}
+
+set_rest() {
+	local command
+	command=$(grep -m 1 -o 'qarbctl set rest_ms=[0-9]\+' "$lab/trees/qarb/doc/upgrading.md") &&
+		told on node1 sh -c "$command --yes"
+}
+
+# The units that the upgrade has left must also bring back a node that boots.
+fails_over() {
+	local node
+	node=$(serving)
+	step "$node loses power" power_off "$node"
+	step "the other node takes over" within 90 serves "$(other "$node")"
+	step "$node boots" power_on "$node"
+	[ -z "${loop:-}" ] || step "its /dev gets the disk again" give_disk "$node"
+	recovers "$node goes down" "$(other "$node") fences $node" "app starts on $(other "$node")"
+	step "health says HEALTHY again" within 60 both is_healthy
+}
