@@ -55,6 +55,9 @@ bool task_release(const struct job *job)
 	/* They stay retired, and can be added again all the same. */
 	if (job->flags.others_off && !job->flags.back)
 		return true;
+	/* A qnetd stores nothing. */
+	if (source->policy.qnetd)
+		return true;
 	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
 		if (!node_has_arbiter(goal, &source->arbiter[i]))
 			release(source, i);

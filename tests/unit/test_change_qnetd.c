@@ -121,6 +121,7 @@ static void the_pair_moves_on_to_a_witness_and_back(void **state)
 			install_package(n);
 		demand(run(setup, "--yes") == 0 && run(set, "--yes", "workload=auto") == 0);
 		demand(run(setup, "--yes", "witness:w1") == 0 && loaded("witness: w1"));
+		demand(!said("could not be emptied"));
 		demand(run(undo, "--yes") == 0 && program_is(true) && loaded("workload: auto"));
 		demand(run(setup, "--yes", "witness:w1") == 0 && run(remove, "--yes") == 0);
 		demand(node_same(mock->node[1].loaded, pair) && program_is(false));
