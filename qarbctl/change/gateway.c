@@ -14,14 +14,15 @@ static bool gateway_has_heuristics(const struct conf *f)
 	char name[CONFIG_KEY_SIZE];
 	uint32_t at = 0;
 
-	return config_find(&f->items, QARB "gateway") != NULL ||
-	       config_next_name(&f->items, QARB "heuristics.", &at, name, sizeof(name));
+	return config_next_name(&f->items, QARB "heuristics.", &at, name, sizeof(name));
 }
 
 const struct conf *gateway_propose(struct conf *f)
 {
 	static struct conf without;
 
+	if (config_find(&f->items, QARB "gateway") != NULL)
+		return NULL;
 	/* One more check would change what the scores of the others mean. */
 	if (gateway_has_heuristics(f)) {
 		config_problem(&f->notes,

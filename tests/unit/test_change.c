@@ -141,6 +141,10 @@ static void the_gateway_is_not_added_to_settings_of_the_administrator(void **sta
 			"  heuristics {\n   mode: on\n   exec_a: /bin/true\n  }\n }\n"));
 	set_routers(true, true);
 	demand(setup("--yes", "witness:w3") == 0 && !has_gateway() && said("its own heuristics"));
+	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
+			"  qarb {\n   gateway: auto\n  }\n }\n"));
+	set_routers(true, true);
+	demand(setup("--yes", "witness:w3") == 0 && has_gateway() && !said("is not added"));
 }
 
 static void an_unfinished_setup_keeps_its_choice_of_the_gateway(void **state)
