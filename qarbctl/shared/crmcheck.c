@@ -99,10 +99,12 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 
 char *crmcheck_state(uint32_t timeout_ms)
 {
-	static const char *const argv[] = {
-		"crm_mon", "-1", "--output-as=xml", "--exclude=all", "--include=nodes,resources",
-		NULL
-	};
+	static const char *const argv[] = { "crm_mon",
+					    "-1",
+					    "--output-as=xml",
+					    "--exclude=all",
+					    "--include=nodes,resources,bans",
+					    NULL };
 	const struct child_options options = { .prepare = extend_path,
 					       .drop_stderr = true,
 					       .timeout_ms = timeout_ms };

@@ -16,6 +16,15 @@
 	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
 
+/* The bans that are meant to end, by how their ids begin. */
+static const struct ban {
+	const char *id;
+	enum problem_id problem;
+} bans[] = {
+	{ "drbd-fence-by-handler", PROBLEM_REPLICA_OUTDATED },
+	{ "cli-ban-", PROBLEM_RESOURCE_BANNED },
+};
+
 /* returns: the value of an expression, as status_text(). */
 static const char *text_of(xmlXPathContext *x, xmlNode *from, const char *path)
 {
@@ -80,11 +89,63 @@ static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *servi
 	}
 }
 
+/* returns: the elements that a path selects, for the caller to free.  out: count. */
+static xmlXPathObject *select_all(xmlXPathContext *x, const char *path, int *count)
+{
+	xmlXPathObject *found = xmlXPathEval((const xmlChar *)path, x);
+
+	*count = found != NULL ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
+	return found;
+}
+
+/* Whether such a ban keeps the resource from this node. Ids are XML names, so they have no quotes.
+ */
+static bool is_banned(xmlXPathContext *x, const struct ban *ban, const char *resource,
+		      const struct health_node *n)
+{
+	return holds(x, root_of(x),
+		     status_text("/*/bans/ban[starts-with(@id, '%s')][@resource='%s']"
+				 "[@weight <= -1000000][@node=/*/nodes/node[@id='%u']/@name]",
+				 ban->id, resource, n->node_id));
+}
+
+/* in: resource, a running service, or its group or clone. */
+static void check_ban(struct health *h, xmlXPathContext *x, const struct ban *ban,
+		      xmlNode *resource)
+{
+	const char *name = text_of(x, resource, "@id");
+	uint64_t allowed = h->members;
+
+	FOR_EACH_SLOT (i, h->members)
+		if (is_banned(x, ban, name, &h->node[i]))
+			allowed &= ~slot_bit(i);
+	if (allowed == h->members || __builtin_popcountll(allowed) != 1)
+		return;
+	h->fatal_nodes |= allowed;
+	h->survives_split = false;
+	h->exposed = true;
+	problem_raise(h, ban->problem,
+		      &(struct problem_facts){ .node = &h->node[slot_first(allowed)],
+					       .what = name });
+}
+
+static void check_bans(struct health *h, xmlXPathContext *x)
+{
+	int count;
+	xmlXPathObject *found = select_all(
+		x, SERVICES "/ancestor-or-self::*[@id=/*/bans/ban/@resource]", &count);
+
+	for (int i = 0; i < count; i++)
+		for (const struct ban *ban = bans; ban < bans + ARRAY_SIZE(bans); ban++)
+			check_ban(h, x, ban, found->nodesetval->nodeTab[i]);
+	xmlXPathFreeObject(found);
+}
+
 static void check_state(struct health *h, xmlXPathContext *x)
 {
 	uint64_t in_maintenance = check_nodes(h, x);
-	xmlXPathObject *found = xmlXPathEval((const xmlChar *)SERVICES "[@managed='false']", x);
-	int count = found != NULL ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
+	int count;
+	xmlXPathObject *found = select_all(x, SERVICES "[@managed='false']", &count);
 
 	if ((h->able & in_maintenance) != 0)
 		health_count_without(in_maintenance);
@@ -95,6 +156,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
 		h->exposed = true;
 	xmlXPathFreeObject(found);
+	check_bans(h, x);
 }
 
 /* returns: the state of the cluster, or NULL. It is kept for the next calls. */

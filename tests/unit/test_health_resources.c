@@ -12,6 +12,17 @@
 	"<clone>" RESOURCE("pg", "ocf:a:b", "managed='false' role='" role "'", node) "</clone>"
 #define STATE(nodes, resources)                                                                    \
 	"<result><nodes>" nodes "</nodes><resources>" resources "</resources></result>"
+#define PROMOTED(node)                                                                             \
+	"<clone id='clone'>" RESOURCE("data", "ocf:a:b", "managed='true' role='Promoted'",         \
+				      node) "</clone>"
+#define BAN(id, resource, node, weight)                                                            \
+	"<ban id='" id "' resource='" resource "' node='node" node "' weight='" weight "'/>"
+#define BY_DRBD(node) BAN("drbd-fence-by-handler-r0-rule-clone", "clone", node, "-1000000")
+#define NAMED(id) "<node id='" id "' name='node" id "'/>"
+#define BANNED(resources, bans)                                                                    \
+	"<result><nodes>" NAMED("1") NAMED("2") NAMED("3") "</nodes><resources>" resources         \
+							   "</resources><bans>" bans               \
+							   "</bans></result>"
 #define NODE1_IN_MAINTENANCE "<node id='1' maintenance='true'/><node id='2' maintenance='false'/>"
 
 static const char *crm_mon;
@@ -93,6 +104,20 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
 		{ 3, HEALTH_UNPROTECTED, 1, "node-unmanaged",
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1")) },
+		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  BANNED(PROMOTED("2"), BY_DRBD("1")) },
+		{ 3, HEALTH_HEALTHY, 0, "", BANNED(PROMOTED("2"), BY_DRBD("1")) },
+		{ 3, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  BANNED(PROMOTED("2"), BY_DRBD("1") BY_DRBD("3")) },
+		{ 2, HEALTH_UNPROTECTED, 1, "resource-banned",
+		  BANNED(MANAGED("db", "1"), BAN("cli-ban-db-on-node2", "db", "2", "-1000000")) },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  BANNED(MANAGED("db", "1"), BAN("cli-ban-web-on-node2", "web", "2", "-1000000")) },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  BANNED(MANAGED("db", "1"), BAN("cli-ban-db-on-node2", "db", "2", "-100")) },
+		/* qarb-crm judges the constraints that are there on purpose. */
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  BANNED(MANAGED("db", "1"), BAN("licence", "db", "2", "-1000000")) },
 		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", NULL },
 		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", "<result>" },
 	};
