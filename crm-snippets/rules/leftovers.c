@@ -87,7 +87,8 @@ void drbd_fence_check(struct cluster_config *cfg, struct findings *out)
 		finding_add(out, SEVERITY_WARNING, id, "%s: no other node can take over",
 			    drbd_fence_text(constraint));
 		finding_remedy(out,
-			       "wait, because DRBD removes the constraint after the resync. If "
+			       "let the nodes connect, and wait: DRBD removes the constraint after "
+			       "the resync. If "
 			       "\"drbdadm status\" shows UpToDate on all nodes and the "
 			       "constraint still exists, check DRBD's unfence-peer handler and "
 			       "run: cibadmin --delete --xml-text %s",
