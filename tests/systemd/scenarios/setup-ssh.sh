@@ -61,7 +61,8 @@ close_connections() { on "$1" sh -c 'for socket in /run/qarbctl-ssh-*; do ssh -O
 end_connection() {
 	local pid
 	pid=$(logged node2 ssh 'Accepted publickey for admin' | sed -n '$s/.*sshd[a-z-]*\[\([0-9]*\)\].*/\1/p')
-	on node2 sh -c "kill \$(pgrep -P $pid) $pid" && echo "the connection was cut"
+	# A child may end by itself meanwhile.
+	on node2 sh -c "children=\$(pgrep -P $pid); kill $pid && { kill \$children; true; }" && echo "the connection was cut"
 }
 
 # cut_in STEP ARGUMENT...: node2 ends the connection when the command on node1 begins that step.
