@@ -110,7 +110,7 @@ scenario()
 		"fencing-delay warning fourth-priority lab-delay"
 	)
 	finds "with fencing" "${planted[@]}" \
-		"fence-qarb-alone warning 1 poison second-node1" \
+		"node-unfenced error 1 second-node1" \
 		"node-unfenced error 2 second-node2"
 	lab_configure_live node1 "$(property lab-stonith stonith-enabled false)"
 	finds "without fencing" "${planted[@]}" "stonith-disabled error lab-stonith"
