@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_PACEMAKER=no
 LAB_FENCING=no
+lab_short_lease # two of three nodes would keep the vote for that long
 LAB_REPAIR=yes
 
 corruption_is_shown()
