@@ -25,6 +25,9 @@ scenario()
 		  <nvpair id="slow-stop" name="stopdelay" value="3"/>
 		  <nvpair id="slow-monitor" name="mondelay" value="0"/>
 		 </instance_attributes>
+		 <meta_attributes id="slow-m">
+		  <nvpair id="slow-stick" name="resource-stickiness" value="100"/>
+		 </meta_attributes>
 		</primitive></resources><constraints>
 		<rsc_location id="slow-on" rsc="slow" node="node1" score="10"/>'"$bound</constraints>"
 	lab_require 40 "the slow resource runs on node1" slow_runs node1
