@@ -45,7 +45,7 @@ fi
 work=$DISTROS_APART
 tap_begin "$work/results"
 build=$(realpath "${BUILD:-build}")
-unset MAKEFLAGS MFLAGS MAKELEVEL BUILD
+unset MAKEFLAGS MFLAGS MAKELEVEL BUILD QARB_SCHEMAS
 export LC_ALL=C.UTF-8
 . tests/deps/fresh-tree
 
