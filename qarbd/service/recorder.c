@@ -60,7 +60,8 @@ static int recorder_copy(const char *live, bool flush)
 		return errno == ENOENT ? 0 : errno;
 	(void)snprintf(path, sizeof(path), "%s/%s", tracefile_saved_dir, basename(live));
 	to = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0640);
-	n = at = to >= 0 ? lseek(to, 0, SEEK_END) : -1;
+	at = to >= 0 ? lseek(to, 0, SEEK_END) : -1;
+	n = at >= 0 ? 0 : -1;
 	while (n >= 0 && (n = sendfile(to, from, &at, RECORDER_SIZE_MAX)) > 0)
 		continue;
 	/* Only start the flush: the process could not exit while this thread waited for it. */
