@@ -405,8 +405,11 @@ scene_witnesses_forget_heartbeats()
 		ids+=,$(lab_id_of "$w")
 	done
 	scene_both_vote
+	since=$(lab_now_ns)
 	lab_cut node1 node2
-	lab_require 30 "node1 is alone and has the vote" scene_alone_with_vote node1
+	# Until the decision, the new ring still shows the old vote.
+	lab_require 30 "node1 has won" lab_was_logged node1 "$since" ' granted .*slots=0x1 '
+	lab_require 10 "node1 is alone and has the vote" scene_alone_with_vote node1
 	lab_split "1$ids" 2
 	sleep $((2 * LAB_DEAD_MS / 1000))
 	lab_require 1 "node1 still has the vote" lab_votes node1
