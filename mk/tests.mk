@@ -116,7 +116,7 @@ check: host-free
 # The tiers of a release, roughly from quick to slow. The stores of the buckets are installed before the outcomes need them.
 RELEASE_TIERS := tap deps audits stalls benches qarb-cts judges admin \
 	lint $(if $(PACEMAKER_HEADERS),headers) test unit crm templates vqsim pairsim sim fuzz msan model \
-	container firewalld bucket-scenarios cts two-faults outcomes cts-lab distros machines systemd pairs sim-witness sim-long
+	container firewalld bucket-scenarios cts two-faults outcomes cts-lab distros install machines systemd pairs sim-witness sim-long
 check-release check-long: host-free
 	@$(run-release) $(RELEASE_TIERS)
 check-long: deps
@@ -209,6 +209,10 @@ check-systemd check-pcs: host-free deps
 check-machines:
 	@tests/deps/deps.sh build pacemaker headers machines
 	@$(counted) tests/machines/run
+check-install:
+	@tests/deps/deps.sh build pacemaker headers witness install
+	@DEB_BUILD_OPTIONS=nocheck $(MAKE) -s deb
+	@$(counted) tests/deps/install-check.sh $(BUILD)/deb
 check-cts-lab: host-free
 	@tests/deps/deps.sh cts-lab
 	@$(counted) tests/cts/pacemaker/run
@@ -253,5 +257,5 @@ bench-sim: $(BUILD)/fast/sim
 .PHONY: deps host-free quick check test fuzz fuzz-report demo demo-witness $(BENCHMARKS) bench-bucket bench-rest bench-upload bench-witness bench-sim \
 	$(addsuffix -build,quick unit sim sim-long fuzz demo lab check) quick-unit quick-sim $(addprefix check-,long \
 	release test tap audits stalls benches \
-	unit sim pairsim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros container firewalld \
+	unit sim pairsim sim-long sim-witness vqsim crm templates deps model fuzz msan cts-short cts pairs systemd pcs machines distros install container firewalld \
 	qarb-cts cts-lab two-faults outcomes outcomes-short judges admin bucket bucket-scenarios bucket-setup)
