@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is in maintenance, and then its service is unmanaged: qarbctl health, status and the metrics all say that it would not fail over"
+SCENARIO_TEXT="The serving node is in maintenance, then its service is unmanaged, and then banned from the other node: qarbctl health, status and the metrics all say that it would not fail over"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
@@ -22,4 +22,14 @@ scenario()
 	lab_demand 15 reported "the metrics have the same verdict" status_has prometheus 'qarb_health 2'
 	lab_in node1 crm_resource --resource service --meta --delete-parameter is-managed >/dev/null
 	scene_health ': HEALTHY' node1 node2
+	lab_in node1 crm_resource --ban --resource service --node node2 >/dev/null
+	scene_health 'UNPROTECTED.* problem: a move or ban keeps service .*not survive: the loss of node1 ' node2
+	lab_in node2 crm_resource --clear --resource service >/dev/null
+	scene_health ': HEALTHY' node2
+	# DRBD's handler writes such a rule.
+	lab_configure_live node1 '<constraints><rsc_location id="drbd-fence-by-handler-r0-service" rsc="service">
+		<rule id="drbd-fence-by-handler-r0-rule-service" score="-INFINITY">
+		<expression id="drbd-fence-by-handler-r0-expr" attribute="#uname" operation="ne" value="node1"/>
+		</rule></rsc_location></constraints>'
+	scene_health 'UNPROTECTED.* problem: DRBD lets only node1 promote .*not survive: the loss of node1 ' node2
 }
