@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="After a power cut only one node starts, and the BMC of the other one stays dark: qarbctl health names the confirmation, and that starts the service"
-# Pacemaker tries the BMC for about two minutes.
+# Each attempt on the BMC takes a minute, and Pacemaker awaits the one that runs during the confirmation.
 SCENARIO_SECONDS=360
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
@@ -18,5 +18,5 @@ scenario()
 	lab_require 60 "node1 has the vote" lab_votes node1
 	lab_demand 200 reported "health names the confirmation" lab_health_says node1 'do: .*stonith_admin --confirm node2'
 	lab_in node1 stonith_admin --confirm node2
-	lab_require 60 "node1 serves" lab_service_runs node1
+	lab_require 120 "node1 serves" lab_service_runs node1
 }
