@@ -51,12 +51,9 @@ static bool is_the_only_writer(const struct health *h)
 
 static bool a_member_has_other_settings(const struct health *h)
 {
-	FOR_EACH_SLOT (i, h->members & ~h->self) {
-		const struct peer_status *p = h->node[i].peer;
-
-		if (p->live && p->config_hash != 0 && p->config_hash != h->s->arb.policy.hash)
+	FOR_EACH_SLOT (i, h->members & ~h->self)
+		if (status_has_other_settings(h->s, h->node[i].peer))
 			return true;
-	}
 	return false;
 }
 

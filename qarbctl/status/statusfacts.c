@@ -187,7 +187,7 @@ static void check_peers(const struct scope *w)
 			    p->score_max != 0
 				    ? status_text(": score %u of %u", p->score, p->score_max)
 				    : "");
-		if (p->live && p->config_hash != 0 && p->config_hash != w->s->arb.policy.hash)
+		if (status_has_other_settings(w->s, p))
 			ADD(w, CONFIG_DIFFERS, p->node_id, p->node_id, name);
 	}
 }

@@ -186,6 +186,11 @@ const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
 	return "-";
 }
 
+bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p)
+{
+	return p->live && p->config_hash != 0 && p->config_hash != s->arb.policy.hash;
+}
+
 uint64_t status_left(const struct ipc_status *s, uint64_t until_ms)
 {
 	return until_ms > s->arb.now_ms ? until_ms - s->arb.now_ms : 0;

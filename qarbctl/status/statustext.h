@@ -124,5 +124,7 @@ uint64_t why_fit_votes(const struct decision_status *n, const struct decision_vi
 const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
 /* returns: why a node cannot run resources, or "" if it can. */
 const char *why_unable(enum unable unable);
+/* Whether a live node runs with other settings of quorum.device than this one. */
+bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p);
 
 #endif
