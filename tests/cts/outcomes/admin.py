@@ -237,6 +237,9 @@ class Admin:
         host = self.c.arbiter(k)
         if not self.can_log_in(k):
             return self.repair("arbiter-off", "arbiter-path", "cable")
+        if "if both work for a minute" in health.advice and self.changes_within(60, health):
+            self.idle = ""
+            return False
         if "start qarb-witness" in health.advice:
             self.c.lab("lab_signal", host, "TERM", "qarb-witness")
             self.c.lab("lab_wait", "20", "lab_not_running", host, "qarb-witness")
