@@ -24,6 +24,7 @@ USUAL_NOTICE_SECONDS = 10
 SLOW_EVENTS = ("hang", "arbiter-off", "arbiter-path", "slow", "restore-arbiter", "partial", *SERVER_FAULTS)
 SYNC_SECONDS = 35  # a little more than the sync_timeout of corosync-qdevice
 FENCING_SECONDS = 15
+DEMOTION_SECONDS = 70  # PostgreSQL waits up to wal_sender_timeout (60 s) for a standby that is cut off
 RECOVERY_SECONDS = 35
 
 clusters: set[Cluster] = set()  # those that exist, for the end of the program
@@ -149,12 +150,20 @@ class Play:
             wait(SYNC_SECONDS, lambda: not any(map(is_waiting, self.story.nodes)), 1)
             self.sleep(self.now() + USUAL_NOTICE_SECONDS + watchdog_seconds(self.c))
 
+    def pacemaker_shows(self, *texts: str) -> bool:
+        """Whether the state that some node reports has all these texts."""
+        states = (self.c.execute([*self.c.inside(node), "crm_mon", "-1", "--output-as=xml"], timeout=10)[1]
+                  for node in self.story.nodes)
+        return any(all(text in state for text in texts) for state in states)
+
+    def await_demotion(self) -> None:
+        """While Pacemaker waits for a demotion, it is not known whether the service will stay down."""
+        wait(DEMOTION_SECONDS, lambda: self.users.serving() or not self.pacemaker_shows(' pending="Demoting"'), 2)
+
     def await_fencing(self) -> None:
         """On a busy machine, Pacemaker may not have done yet what it has decided."""
-        def is_due(node: int) -> bool:
-            state = self.c.execute([*self.c.inside(node), "crm_mon", "-1", "--output-as=xml"], timeout=10)[1]
-            return 'with_quorum="true"' in state and 'unclean="true"' in state
-        wait(FENCING_SECONDS + watchdog_seconds(self.c), lambda: not any(map(is_due, self.story.nodes)), 2)
+        wait(FENCING_SECONDS + watchdog_seconds(self.c),
+             lambda: not self.pacemaker_shows('with_quorum="true"', 'unclean="true"'), 2)
 
     def await_service(self, seconds: float) -> bool:
         end = self.now() + seconds
@@ -175,6 +184,7 @@ class Play:
         self.origin = time.monotonic()
         self.tell()
         self.await_synchronisation()
+        self.await_demotion()
         self.await_fencing()
         outcome.serves = self.await_service(RECOVERY_SECONDS)
         outcome.end = self.now()
