@@ -116,7 +116,7 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 	d->loses = members_contain(&d->hit, s->arb.node_id);
 	(void)printf(
 		"Drill: cut %s off from the rest of the cluster.\n%s%s%s, after about %.1f s.\n",
-		status_node_name(s, d->node_id),
+		status_node_called(s, d->node_id),
 		r.winner == 0 ? "It should win" : "The rest should win",
 		r.step == RANK_ONLY ? "" : " by ", r.step == RANK_ONLY ? "" : status_rank(r.step),
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
@@ -163,7 +163,7 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 	if (!p->evict || !fencing_works(&s->arb.evict))
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
 	(void)printf("Drill: make qarbd on %s hang.\nIt should be evicted after about %.1f s.\n",
-		     status_node_name(s, d->node_id), (double)after_ms / 1000);
+		     status_node_called(s, d->node_id), (double)after_ms / 1000);
 	expect(d, SIGN_DOWN, after_ms + DRILL_FENCING_MS);
 }
 
@@ -188,7 +188,7 @@ static void print_fencing(const struct evict_status *e, const char *name)
 static void print_plan(struct drill *d, const struct ipc_status *s)
 {
 	(void)snprintf(d->name, sizeof(d->name), "%s",
-		       d->hit.count > 1 ? "the rest" : status_node_name(s, d->hit.node_id[0]));
+		       d->hit.count > 1 ? "the rest" : status_node_called(s, d->hit.node_id[0]));
 	for (uint32_t i = 0; i < d->count; i++)
 		(void)printf("  by %5.1f s  %s %s\n", (double)d->expected[i].by_ms / 1000, d->name,
 			     sign_texts[d->expected[i].sign]);

@@ -43,7 +43,7 @@ static const char *foresee_sparing(const struct health *h)
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
 			return status_text("%s is not fenced while no other node can run resources",
-					   status_node_name(h->s, t->node_id));
+					   status_node_called(h->s, t->node_id));
 	return "";
 }
 

@@ -68,11 +68,10 @@ static void survey_node(struct health_node *n, uint32_t i)
 {
 	static const struct peer_status without_slot = { .fit = true, .silent_ms = UINT64_MAX };
 	const struct arb_status *a = &h->s->arb;
-	const char *name = h->s->node[i].name;
 	uint32_t all = (1U << a->arbiter_count) - 1;
 
 	*n = (struct health_node){ .node_id = h->s->node[i].node_id, .peer = &without_slot };
-	(void)snprintf(n->name, NAME_SIZE, "%s", *name ? name : status_text("node %u", n->node_id));
+	(void)snprintf(n->name, NAME_SIZE, "%s", status_node_called(h->s, n->node_id));
 	for (uint32_t k = 0; k < a->arbiter_count; k++)
 		survey_arbiter(n, k);
 	if (n->node_id == a->node_id) {

@@ -178,12 +178,22 @@ const char *status_rank(enum rank_step step)
 	return COMMAND_WORD(words, step);
 }
 
-const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
+static const char *name_or(const struct ipc_status *s, uint32_t node_id, const char *otherwise)
 {
 	for (uint32_t i = 0; i < s->node_count; i++)
 		if (s->node[i].node_id == node_id && s->node[i].name[0] != 0)
 			return s->node[i].name;
-	return "-";
+	return otherwise;
+}
+
+const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
+{
+	return name_or(s, node_id, "-");
+}
+
+const char *status_node_called(const struct ipc_status *s, uint32_t node_id)
+{
+	return name_or(s, node_id, status_text("node %u", node_id));
 }
 
 bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p)

@@ -45,12 +45,25 @@ static void a_release_frees_only_the_texts_after_its_mark(void **state)
 	assert_string_equal(kept, "kept");
 }
 
+static void a_node_without_a_name_is_called_by_its_id(void **state)
+{
+	static const struct ipc_status s = {
+		.node_count = 2, .node = { { .node_id = 4, .name = "alpha" }, { .node_id = 7 } }
+	};
+
+	(void)state;
+	assert_string_equal(status_node_called(&s, 4), "alpha");
+	assert_string_equal(status_node_called(&s, 7), "node 7");
+	assert_string_equal(status_node_name(&s, 7), "-");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_text_outlasts_any_number_of_later_ones),
 		cmocka_unit_test(a_long_text_is_not_cut),
 		cmocka_unit_test(a_release_frees_only_the_texts_after_its_mark),
+		cmocka_unit_test(a_node_without_a_name_is_called_by_its_id),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
