@@ -35,8 +35,7 @@ static void check_fencing(struct health *h, const struct failed_fencing *f)
 			PROBLEM_RAISE(h, FENCING_FAILED, .node = &h->node[i]);
 		/* The next fencing may fail too, so nothing is promised that needs it. */
 		if ((h->members & slot_bit(i)) != 0) {
-			h->fatal_nodes |= slot_bit(i);
-			h->survives_split = false;
+			health_depends_on(slot_bit(i));
 			h->exposed = true;
 		}
 	}

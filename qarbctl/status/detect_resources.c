@@ -78,8 +78,7 @@ static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *servi
 
 		if (!holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
 			continue;
-		h->fatal_nodes |= slot_bit(i);
-		h->survives_split = false;
+		health_depends_on(slot_bit(i));
 		if ((in_maintenance & slot_bit(i)) != 0)
 			continue;
 		if (holds(x, service, "@failed='true' and @blocked='true'"))
@@ -121,8 +120,7 @@ static void check_ban(struct health *h, xmlXPathContext *x, const struct ban *ba
 			allowed &= ~slot_bit(i);
 	if (allowed == h->members || __builtin_popcountll(allowed) != 1)
 		return;
-	h->fatal_nodes |= allowed;
-	h->survives_split = false;
+	health_depends_on(allowed);
 	h->exposed = true;
 	problem_raise(h, ban->problem,
 		      &(struct problem_facts){ .node = &h->node[slot_first(allowed)],

@@ -198,6 +198,12 @@ void health_count_without(uint64_t nodes)
 	h->survives_split = false;
 }
 
+void health_depends_on(uint64_t nodes)
+{
+	h->fatal_nodes |= nodes;
+	h->survives_split = false;
+}
+
 /* Derive the verdict from the problems, and withdraw the promises that they void. */
 static const struct health *conclude(void)
 {
