@@ -68,7 +68,7 @@ static uint32_t checker_start_check(struct checker *c, uint32_t i, uint64_t now_
 		o = (struct check_outcome){
 			.result = CHECK_LATE,
 			.took_ms = c->now.check[i].timeout_ms,
-			.output = "the previous run was killed and still hangs in the kernel"
+			.output = "the previous run was killed, but has not ended yet"
 		};
 		checker_record(c, i, &o, now_ms);
 	} else if (!checkrun_start(&c->now.check[i], NULL, &c->run[i])) {

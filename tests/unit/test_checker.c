@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The process that runs checks when they are due (qarbd/checks/checker.h). */
+#include <fcntl.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -153,6 +154,23 @@ static void a_check_that_is_late_is_killed_with_all_that_it_started(void **state
 	wait_killed(2);
 }
 
+/* On a busy machine that happens to a check which was only slow. */
+static void a_killed_run_that_has_not_ended_counts_as_a_failure(void **state)
+{
+	int ends[2];
+
+	(void)state;
+	assert_int_equal(pipe2(ends, O_NONBLOCK | O_CLOEXEC), 0);
+	add("slow", "true", 100);
+	checker_take(&c, &h, 1000);
+	c.run[0] = (struct checkrun){ .pid = getpid(), .fd = ends[0], .outcome_taken = true };
+	checker_round(&c, 1000);
+	assert_int_equal(c.states.check[0].last.result, CHECK_LATE);
+	assert_string_equal(c.states.check[0].last.output,
+			    "the previous run was killed, but has not ended yet");
+	(void)close(ends[1]);
+}
+
 static void ten_checks_that_hang_hold_up_nothing(void **state)
 {
 	uint32_t slow_rounds = 0;
@@ -228,6 +246,8 @@ int main(void)
 			checks_run_at_their_interval_and_publish_their_score, start, end),
 		cmocka_unit_test_setup_teardown(
 			a_check_that_is_late_is_killed_with_all_that_it_started, start, end),
+		cmocka_unit_test_setup_teardown(a_killed_run_that_has_not_ended_counts_as_a_failure,
+						start, end),
 		cmocka_unit_test_setup_teardown(ten_checks_that_hang_hold_up_nothing, start, end),
 		cmocka_unit_test_setup_teardown(a_reload_goes_on_with_what_is_the_same, start, end),
 		cmocka_unit_test_setup_teardown(without_checks_a_node_is_fit_again, start, end),
