@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The commands of doc/drbd.md: a failover without loss of data, a return without a restart, a split, and a failback.
+# The commands of doc/drbd.md: a failover without loss of data, a return, a split, a failback, and a cut of replication.
 
 typed() { follow doc/drbd.md "$@"; }
 write_resource() {
@@ -12,6 +12,11 @@ is_idle() { on "$1" crm_resource --wait --timeout=60s; }
 is_unfenced() { on "$1" cibadmin --query --scope constraints >"$lab/constraints" && ! grep drbd-fence "$lab/constraints"; }
 last_stored() { sed -n 's/.*: stored \([0-9]*\)\..*/\1/p' "${shared:?}/$1.log" | tail -n 1; }
 stores_more_than() { [ "$(last_stored "$1")" -gt "$2" ]; }
+is_fenced() { on "$1" cibadmin --query --scope constraints | grep drbd-fence; }
+# replication_cut add|del
+replication_cut() { on node1 sh -c "ip rule $1 ipproto tcp dport 7788 blackhole && ip rule $1 ipproto tcp sport 7788 blackhole"; }
+# Under emulation, Pacemaker's tools can be slower than `health` allows.
+health_has_doubts() { health_has node1 "DRBD lets only node1 promote" || health_has node1 "as far as it was checked"; }
 
 # returns NODE SERVING-NODE
 returns() {
@@ -71,6 +76,14 @@ step "it runs when that command ends" serves node1
 undisturbed "app stops on node2" "app starts on node1"
 
 step "a new record of quorum begins" both forget_quorum
+step "DRBD's link breaks" replication_cut add
+step "DRBD adds its constraint" within 90 is_fenced node1
+step "the service goes on" within 60 stores_more_than node1 "$(($(last_stored node1) + 2))"
+step "health no longer promises a failover without reserve" within 30 health_has_doubts
+step "the link is repaired" replication_cut del
+step "DRBD removes its constraint" within 120 is_unfenced node1
+steady
+
 step "the witness dies" power_off arbiter
 step "health reports that" within 30 health_has node1 "does not answer"
 steady "arbiter goes down"
