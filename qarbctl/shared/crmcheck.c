@@ -103,7 +103,7 @@ char *crmcheck_state(uint32_t timeout_ms)
 					    "-1",
 					    "--output-as=xml",
 					    "--exclude=all",
-					    "--include=nodes,resources,bans",
+					    "--include=nodes,resources,bans,attributes",
 					    NULL };
 	const struct child_options options = { .prepare = extend_path,
 					       .drop_stderr = true,

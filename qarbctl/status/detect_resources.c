@@ -14,6 +14,7 @@
 #define SERVICES                                                                                   \
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
 	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
+#define DRBD_PRIMARIES SERVICES "[contains(@resource_agent, ':linbit:drbd')]"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
 
 /* The bans that are meant to end, by how their ids begin. */
@@ -108,6 +109,19 @@ static bool is_banned(xmlXPathContext *x, const struct ban *ban, const char *res
 				 ban->id, resource, n->node_id));
 }
 
+/* in: allowed, the members on which a resource may serve. */
+static void check_allowed(struct health *h, uint64_t allowed, enum problem_id problem,
+			  const char *name)
+{
+	if (allowed == h->members || __builtin_popcountll(allowed) != 1)
+		return;
+	health_depends_on(allowed);
+	h->exposed = true;
+	problem_raise(h, problem,
+		      &(struct problem_facts){ .node = &h->node[slot_first(allowed)],
+					       .what = name });
+}
+
 /* in: resource, a running service, or its group or clone. */
 static void check_ban(struct health *h, xmlXPathContext *x, const struct ban *ban,
 		      xmlNode *resource)
@@ -118,13 +132,7 @@ static void check_ban(struct health *h, xmlXPathContext *x, const struct ban *ba
 	FOR_EACH_SLOT (i, h->members)
 		if (is_banned(x, ban, name, &h->node[i]))
 			allowed &= ~slot_bit(i);
-	if (allowed == h->members || __builtin_popcountll(allowed) != 1)
-		return;
-	health_depends_on(allowed);
-	h->exposed = true;
-	problem_raise(h, ban->problem,
-		      &(struct problem_facts){ .node = &h->node[slot_first(allowed)],
-					       .what = name });
+	check_allowed(h, allowed, ban->problem, name);
 }
 
 static void check_bans(struct health *h, xmlXPathContext *x)
@@ -136,6 +144,47 @@ static void check_bans(struct health *h, xmlXPathContext *x)
 	for (int i = 0; i < count; i++)
 		for (const struct ban *ban = bans; ban < bans + ARRAY_SIZE(bans); ban++)
 			check_ban(h, x, ban, found->nodesetval->nodeTab[i]);
+	xmlXPathFreeObject(found);
+}
+
+/* returns: an expression for the promotion score of a resource on the node with this ID. */
+static const char *score_of(const char *resource, const char *node_id)
+{
+	return status_text("sum(/*/node_attributes/node[@name=/*/nodes/node[@id='%s']/@name]"
+			   "/attribute[@name='master-%s']/@value)",
+			   node_id, resource);
+}
+
+/* DRBD adds no ban for a copy that was stopped cleanly. But its agent scores the primary with
+ * 10000, a current copy with at least 1000, and any other with at most 10. Users may scale these
+ * numbers. */
+static void check_copies(struct health *h, xmlXPathContext *x, xmlNode *primary)
+{
+	const char *id = text_of(x, primary, "@id");
+	const char *best = score_of(id, text_of(x, primary, "node/@id"));
+	uint64_t current = 0;
+
+	/* If no other copy runs, the cause is not replication. */
+	if (!holds(x, primary, "count(../resource[node]) > 1"))
+		return;
+	FOR_EACH_SLOT (i, h->members)
+		if (holds(x, primary,
+			  status_text("10 * %s >= %s",
+				      score_of(id, status_text("%u", h->node[i].node_id)), best)))
+			current |= slot_bit(i);
+	/* A ban has shown the same. */
+	if (health_has(h, PROBLEM_REPLICA_OUTDATED) && (h->fatal_nodes & current) != 0)
+		return;
+	check_allowed(h, current, PROBLEM_REPLICA_OUTDATED, text_of(x, primary, "../@id"));
+}
+
+static void check_replication(struct health *h, xmlXPathContext *x)
+{
+	int count;
+	xmlXPathObject *found = select_all(x, DRBD_PRIMARIES, &count);
+
+	for (int i = 0; i < count; i++)
+		check_copies(h, x, found->nodesetval->nodeTab[i]);
 	xmlXPathFreeObject(found);
 }
 
@@ -155,6 +204,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 		h->exposed = true;
 	xmlXPathFreeObject(found);
 	check_bans(h, x);
+	check_replication(h, x);
 }
 
 /* returns: the state of the cluster, or NULL. It is kept for the next calls. */

@@ -23,6 +23,17 @@
 	"<result><nodes>" NAMED("1") NAMED("2") NAMED("3") "</nodes><resources>" resources         \
 							   "</resources><bans>" bans               \
 							   "</bans></result>"
+#define COPY(agent, role, node) RESOURCE("data", agent, "managed='true' role='" role "'", node)
+#define COPIES(agent) COPY(agent, "Promoted", "2") COPY(agent, "Unpromoted", "1")
+#define DRBD "ocf:linbit:drbd"
+#define SCORE(node, value)                                                                         \
+	"<node name='node" node "'><attribute name='master-data' value='" value "'/></node>"
+#define SCORED_AND(copies, scores, bans)                                                           \
+	"<result><nodes>" NAMED("1") NAMED("2")                                                    \
+		NAMED("3") "</nodes><resources><clone id='clone'>" copies                          \
+			   "</clone></resources><node_attributes>" scores                          \
+			   "</node_attributes><bans>" bans "</bans></result>"
+#define SCORED(copies, scores) SCORED_AND(copies, scores, "")
 #define NODE1_IN_MAINTENANCE "<node id='1' maintenance='true'/><node id='2' maintenance='false'/>"
 
 static const char *crm_mon;
@@ -109,6 +120,26 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		{ 3, HEALTH_HEALTHY, 0, "", BANNED(PROMOTED("2"), BY_DRBD("1")) },
 		{ 3, HEALTH_UNPROTECTED, 2, "replica-outdated",
 		  BANNED(PROMOTED("2"), BY_DRBD("1") BY_DRBD("3")) },
+		/* After a clean stop of a copy, DRBD calls no handler. Only the scores show its
+		   resync. */
+		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10")) },
+		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  SCORED(COPIES("ocf::linbit:drbd"), SCORE("2", "10000")) },
+		{ 3, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10")) },
+		{ 3, HEALTH_HEALTHY, 0, "",
+		  SCORED(COPIES(DRBD) COPY(DRBD, "Unpromoted", "3"),
+			 SCORE("2", "10000") SCORE("1", "10") SCORE("3", "1000")) },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10000")) },
+		{ 2, HEALTH_HEALTHY, 0, "", SCORED(COPIES(DRBD), "") },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  SCORED(COPY(DRBD, "Promoted", "2"), SCORE("2", "10000")) },
+		{ 2, HEALTH_HEALTHY, 0, "",
+		  SCORED(COPIES("ocf:a:b"), SCORE("2", "10000") SCORE("1", "10")) },
+		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
+		  SCORED_AND(COPIES(DRBD), SCORE("2", "10000"), BY_DRBD("1")) },
 		{ 2, HEALTH_UNPROTECTED, 1, "resource-banned",
 		  BANNED(MANAGED("db", "1"), BAN("cli-ban-db-on-node2", "db", "2", "-1000000")) },
 		{ 2, HEALTH_HEALTHY, 0, "",

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The commands of doc/drbd.md: a failover without loss of data, a return, a split, a failback, and a cut of replication.
+# The commands of doc/drbd.md: a failover without loss of data, a return, a split, a failback, and outdated copies.
 
 typed() { follow doc/drbd.md "$@"; }
 write_resource() {
@@ -14,9 +14,10 @@ last_stored() { sed -n 's/.*: stored \([0-9]*\)\..*/\1/p' "${shared:?}/$1.log" |
 stores_more_than() { [ "$(last_stored "$1")" -gt "$2" ]; }
 is_fenced() { on "$1" cibadmin --query --scope constraints | grep drbd-fence; }
 # replication_cut add|del
-replication_cut() { on node1 sh -c "ip rule $1 ipproto tcp dport 7788 blackhole && ip rule $1 ipproto tcp sport 7788 blackhole"; }
+replication_cut() { on node1 sh -c "for port in dport sport; do ip rule $1 ipproto tcp \$port 7788 blackhole || exit; done"; }
 # Under emulation, Pacemaker's tools can be slower than `health` allows.
 health_has_doubts() { health_has node1 "DRBD lets only node1 promote" || health_has node1 "as far as it was checked"; }
+has_score() { on node1 crm_attribute --node "$1" --lifetime reboot --name master-data --query --quiet | grep -x "$2"; }
 
 # returns NODE SERVING-NODE
 returns() {
@@ -47,7 +48,7 @@ step "it is loaded" typed node1 '^crm configure load '
 step "the service starts" within 120 eval 'serves node1 || serves node2'
 step "Pacemaker is idle" is_idle node1
 step "qarb-crm finds nothing" typed node1 '^qarb-crm check'
-step "the cluster is healthy" health_has node1 HEALTHY
+step "the cluster is healthy" within 60 health_has node1 HEALTHY
 # node2 loses a tie, so only its workload can make it win the split.
 if serves node2; then
 	step "the service moves to node1" typed node1 '^qarb-crm failback '
@@ -82,6 +83,16 @@ step "the service goes on" within 60 stores_more_than node1 "$(($(last_stored no
 step "health no longer promises a failover without reserve" within 30 health_has_doubts
 step "the link is repaired" replication_cut del
 step "DRBD removes its constraint" within 120 is_unfenced node1
+step "a current copy has the score of the primary" within 60 eval 'has_score node1 10000 && has_score node2 10000'
+
+step "node2 goes into standby" on node1 crm_standby --node node2 --update on
+step "Pacemaker is idle" is_idle node1
+step "its next resync will be slow" on node2 sed -i 's/disk { /&c-max-rate 250k; /' /etc/drbd.d/r0.res
+step "it misses some data" on node1 dd if=/dev/urandom of=/srv/app/more bs=1M count=24 conv=fsync
+step "it comes back" on node1 crm_standby --node node2 --delete
+step "its score shows the resync" within 90 has_score node2 10
+step "no constraint does" is_unfenced node1
+step "health no longer promises a failover without reserve" health_has_doubts
 steady
 
 step "the witness dies" power_off arbiter
