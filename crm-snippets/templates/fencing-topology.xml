@@ -1,15 +1,9 @@
 <!--
   Fence with an external device (IPMI) first, and with fence_qarb only if that fails.
-  The same service has the priority and the workload agent, so priority-fencing-delay favours the node
-  that the arbiter prefers. With an arbiter only one half fences; the delay is a second safeguard.
+  The workload agent gives the node with the service its weight, so that node wins a split.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>
-  <crm_config>
-    <cluster_property_set id="cib-bootstrap-options">
-      <nvpair name="priority-fencing-delay" value="5s" id="cib-bootstrap-options-priority-fencing-delay" />
-    </cluster_property_set>
-  </crm_config>
   <resources>
     <primitive id="ipmi1" class="stonith" type="fence_ipmilan">
       <instance_attributes id="ipmi1-instance_attributes">
