@@ -35,6 +35,7 @@ step "Pacemaker is idle" is_idle node1
 add_third_machine
 step "the witness gets its command" typed arbiter '^qarb-witness add '
 step "a node gets its command" typed node1 '^qarbctl setup ' --yes
+step "the nodes have no router, so the switch is their gateway" on node1 qarbctl set gateway=10.77.3.254 --yes
 step "DRBD is configured" both write_resource
 for node in node1 node2; do
 	step "DRBD starts on $node" typed $node '^drbdadm create-md '
