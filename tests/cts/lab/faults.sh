@@ -73,10 +73,10 @@ lab_field()
 lab_flags()
 {
 	local line t now
+	now=$(lab_now_ns)
 	line=$(lab_last_line "$1" I)
 	[[ -n $line ]] || return 1
 	read -r _ t _ <<<"$line"
-	now=$(lab_now_ns)
 	((now - t < 500000000)) || return 1
 	lab_field "$line" flags
 }
