@@ -24,7 +24,8 @@ scenario()
 	waited=$(((yes - opened) / 1000000))
 	echo "  node2 had the vote $waited ms after it had opened the disk; X of node1 was $x ms" \
 		>"$LAB_DIR/timeline"
-	((waited >= x && waited <= x + 5000)) ||
+	# A line can reach the log a moment late, so the wait may look that much shorter.
+	((waited >= x - 100 && waited <= x + 5000)) ||
 		lab_blame wait "node2 waited $waited ms for the extended lease of node1, whose X was $x ms"
 	lab_require 60 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
