@@ -158,7 +158,7 @@ class Play:
 
     def await_demotion(self) -> None:
         """While Pacemaker waits for a demotion, it is not known whether the service will stay down."""
-        wait(DEMOTION_SECONDS, lambda: self.users.serving() or not self.pacemaker_shows(' pending="Demoting"'), 2)
+        wait(DEMOTION_SECONDS, lambda: self.users.serving() or not self.pacemaker_shows(' role="Demoting"'), 2)
 
     def await_fencing(self) -> None:
         """On a busy machine, Pacemaker may not have done yet what it has decided."""
