@@ -192,6 +192,11 @@ static bool awaits_return(const struct arb *a)
 	       RULE(a_shared_lease_outlasts_a_narrowing);
 }
 
+bool cast_is_left_out(const struct arb *a)
+{
+	return a->cast.active && awaits_return(a) && !names_this_node(a, register_highest(a));
+}
+
 void cast_round(struct arb *a)
 {
 	if (!a->cast.view_visible && a->round.written.view.incarnation == a->incarnation &&

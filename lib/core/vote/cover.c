@@ -45,6 +45,9 @@ uint32_t cover_lacking_ms(const struct arb *a)
 	bool wanted = a->published.cover.state == EXTENSION_WANTED;
 	bool in_force = round_times_in_force(a).counted_ms >= counted_ms;
 
+	/* Nobody waits for the cover of a node that was left out. */
+	if (cast_is_left_out(a) && RULE(a_node_left_out_has_no_cover))
+		return NO_LEASE_COVERS_MS;
 	if ((wanted && in_force) || !RULE(a_queued_yes_is_waited_for))
 		return 0;
 	if (lease_may_be_shared(a) && RULE(a_shared_lease_is_no_cover))

@@ -80,6 +80,8 @@ uint32_t cover_lacking_ms(const struct arb *a);
 bool cover_doubts(const struct arb *a, const struct event_poll *p);
 
 /* --- cast.c: does the accepted grant let this node vote? */
+/* Does this node use up a shared lease, although the highest value no longer names it? */
+bool cast_is_left_out(const struct arb *a);
 void cast_round(struct arb *a);
 void cast_stop(struct arb *a);
 void cast_view_changed(struct arb *a);

@@ -55,6 +55,7 @@ static const struct mutant_rule {
 	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
 	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
 	{ "a_shared_lease_is_no_cover", 0, 0, "shared-old-yes" },
+	{ "a_node_left_out_has_no_cover", 0, 0, "shared-old-yes-left-out" },
 	/* ending the wait for consensus */
 	{ "a_working_ring_is_left_alone", 0, 0, "patient-disk-lost" },
 	{ "a_plain_cut_is_waited_for", 0, 0, "patient-cut" },
