@@ -19,20 +19,18 @@
 	"<ban id='" id "' resource='" resource "' node='node" node "' weight='" weight "'/>"
 #define BY_DRBD(node) BAN("drbd-fence-by-handler-r0-rule-clone", "clone", node, "-1000000")
 #define NAMED(id) "<node id='" id "' name='node" id "'/>"
-#define BANNED(resources, bans)                                                                    \
+#define NAMED_STATE(resources, more)                                                               \
 	"<result><nodes>" NAMED("1") NAMED("2") NAMED("3") "</nodes><resources>" resources         \
-							   "</resources><bans>" bans               \
-							   "</bans></result>"
+							   "</resources>" more "</result>"
+#define BANNED(resources, bans) NAMED_STATE(resources, "<bans>" bans "</bans>")
 #define COPY(agent, role, node) RESOURCE("data", agent, "managed='true' role='" role "'", node)
 #define COPIES(agent) COPY(agent, "Promoted", "2") COPY(agent, "Unpromoted", "1")
 #define DRBD "ocf:linbit:drbd"
 #define SCORE(node, value)                                                                         \
 	"<node name='node" node "'><attribute name='master-data' value='" value "'/></node>"
 #define SCORED_AND(copies, scores, bans)                                                           \
-	"<result><nodes>" NAMED("1") NAMED("2")                                                    \
-		NAMED("3") "</nodes><resources><clone id='clone'>" copies                          \
-			   "</clone></resources><node_attributes>" scores                          \
-			   "</node_attributes><bans>" bans "</bans></result>"
+	NAMED_STATE("<clone id='clone'>" copies "</clone>",                                        \
+		    "<node_attributes>" scores "</node_attributes><bans>" bans "</bans>")
 #define SCORED(copies, scores) SCORED_AND(copies, scores, "")
 #define NODE1_IN_MAINTENANCE "<node id='1' maintenance='true'/><node id='2' maintenance='false'/>"
 
