@@ -75,7 +75,7 @@ step "the administrator moves the service back" typed node2 '^qarb-crm failback 
 step "it runs when that command ends" serves node1
 undisturbed "app stops on node2" "app starts on node1"
 
-# `health` tells an outdated copy by the constraint or by the scores. Emulated, Pacemaker's tools are too slow for it.
+# `health` finds an outdated copy by the constraint or by the scores. Under emulation it is too slow to be tested.
 step "a new record of quorum begins" both forget_quorum
 step "DRBD's link breaks" replication_cut add
 step "DRBD adds its constraint" within 90 is_fenced node1
