@@ -411,8 +411,10 @@ lab_destroy()
 	: >"$LAB_DIR/closing"
 	for n in "$LAB_DIR"/node*/ "$LAB_DIR"/qnetd/ "$LAB_DIR"/bucket/ "$LAB_DIR"/witness*/; do
 		[[ -d $n ]] || continue
-		n=${n%/}
-		lab_kill_node "${n##*/}"
+		n=$(basename "$n")
+		# A boot that has begun must end first. Otherwise it would go on waiting for the dead node.
+		[[ ! -e $LAB_DIR/state/$n.lock ]] || flock -w 5 "$LAB_DIR/state/$n.lock" true || :
+		lab_kill_node "$n"
 	done
 	lab_disk_release
 	while read -r pid; do
