@@ -13,7 +13,7 @@ scenario()
 	scene_health ': HEALTHY.*node1 wins.* node1 yes yes ok node2 yes yes ok' node2
 	lab_expect service
 	scene_qnetd_split node1 node2
-	lab_require 20 "node2 has power again" lab_has_power node2
+	lab_require 20 "node2 has booted" lab_booted node2
 	lab_cluster_start node2
 	scene_health 'problem: node1 runs, but is split from this node do: repair the cluster network' node2
 }
