@@ -31,10 +31,19 @@ cut_off()
 	done
 }
 
+# A cut comes only after the node's shared lease has ended. During the lease, the audit would depend on which side
+# notices the cut first. The scenario SharedCutLate tests that case.
+lose_witness()
+{
+	lab_in "$1" ip route add blackhole "$LAB_WITNESS_HOSTS"
+	sleep 8
+	[[ $LAB_SECOND == death ]] || lab_require 40 "the shared lease of $1 ends" lab_votes_not "$1"
+}
+
 first_fault()
 {
 	case $LAB_FIRST in
-	witness) lab_in "$1" ip route add blackhole "$LAB_WITNESS_HOSTS" && sleep 8 ;;
+	witness) lose_witness "$1" ;;
 	qarbd) lab_device_stop "$1" && sleep 8 ;;
 	death) lab_power_off "$1" && sleep 2.5 ;;
 	cut) cut_off "$1" && sleep 2.5 ;;
