@@ -69,6 +69,13 @@ lab_node_pid()
 
 lab_has_power() { [[ -n $(lab_node_pid "$1") ]]; }
 
+# Has a node that was fenced booted since? Its BMC may get an order to switch it off while it boots.
+lab_booted()
+{
+	[[ $(grep -E "^[0-9]+ $1 (bmc|power) " "$LAB_DIR/events" | grep -v " bmc power 1" | tail -n 1) == \
+		*" $1 power on"* ]]
+}
+
 # Run a command in a node and wait for it: lab_in NODE COMMAND...
 # A caller that starts something for one boot of a node sets LAB_BOOT_PID to the pid of that boot, and ends with
 # it.

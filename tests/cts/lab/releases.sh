@@ -104,13 +104,6 @@ lab_unreadable()
 		"$LAB_DISK_NODE" | jq -c '.slots[] | select(.copies | unique != ["ok"]) | [.slot, .copies]'
 }
 
-# Has a node that was fenced booted since? Its BMC may get an order to switch it off while it boots.
-lab_booted()
-{
-	[[ $(grep -E "^[0-9]+ $1 (bmc|power) " "$LAB_DIR/events" | grep -v " bmc power 1" | tail -n 1) == \
-		*" $1 power on"* ]]
-}
-
 # A node was fenced. When it has booted, install these programs on it and start the cluster:
 # lab_return NODE earlier|today
 lab_return()
