@@ -10,6 +10,7 @@ scenario()
 	scene_patient_start
 	lab_expect steady node1
 	lab_fault_signal node2 KILL corosync
-	lab_demand 8 fast "node1 is alone and has the vote" scene_alone_with_vote node1
+	# After about 6 s the wait would end anyway, as after any second fault.
+	lab_demand 5 fast "node1 is alone and has the vote" scene_alone_with_vote node1
 	lab_expect voting node1
 }
