@@ -58,7 +58,7 @@ class Admin:
             (r"repair the (network|storage) path", self.repair_path),
             (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
             (r"'qarbctl heuristics'", lambda h: self.repair("cable", "switch")),
-            (r"boot node\d, and then run", self.boot_and_type),
+            (r"boot node\d, run .*, and then start the cluster", self.boot_type_and_start),
             (r"^make sure that the power of node\d", self.power_off_and_type),
             (r"^on a node that took part in the change", self.type_elsewhere),
             (r"start qarbd on the nodes that 'qarbctl status' names", self.start_qarbd_without_slot),
@@ -285,11 +285,14 @@ class Admin:
         self.desk = node
         return False
 
-    def boot_and_type(self, health: Health) -> bool:
+    def boot_type_and_start(self, health: Health) -> bool:
         node = self.named_nodes(health.advice)[0]
         self.c.lab("lab_power_on", node)
         wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
-        return self.type_commands(health)
+        self.type_commands(health)
+        if not self.refusal:
+            self.world.start(node)
+        return True
 
     def power_off_and_type(self, health: Health) -> bool:
         self.world.power_off(self.named_nodes(health.advice))
@@ -340,7 +343,7 @@ class Admin:
         return self.start(health) or node == self.story.standby
 
     def type_commands(self, health: Health) -> bool:
-        where = re.search(r"\bon node(\d)\b", health.advice)
+        where = None if "' on this node" in health.advice else re.search(r"\bon node(\d)\b", health.advice)
         nodes = [int(where[1]) if where else self.desk]
         if "on each node" in health.advice:
             nodes = [n for n in self.story.nodes if self.c.pid(n)]
