@@ -14,7 +14,7 @@ enum ipc_connect_result {
 	IPC_CONNECT_DONE,
 	IPC_CONNECT_FORBIDDEN, /* the daemon refuses this user */
 	IPC_CONNECT_UNTRUSTED, /* another user has bound the name; nothing was sent */
-	IPC_CONNECT_TIMEOUT,   /* the daemon accepted the connection but does not answer */
+	IPC_CONNECT_TIMEOUT,   /* the daemon listens but does not answer */
 	IPC_CONNECT_NO_DAEMON, /* the daemon is not running, or the connection failed */
 };
 

@@ -12,11 +12,15 @@
 
 #include "client/peer.h"
 
+/* EAGAIN: the daemon has hung for so long that its queue of connections is full. Or, with an old
+ * libqb, the timer has ended the wait. */
 static enum ipc_connect_result ipc_connect_why(int error)
 {
 	if (error == EACCES || error == EPERM)
 		return IPC_CONNECT_FORBIDDEN;
-	return error == ETIMEDOUT ? IPC_CONNECT_TIMEOUT : IPC_CONNECT_NO_DAEMON;
+	if (error == ETIMEDOUT || error == EAGAIN)
+		return IPC_CONNECT_TIMEOUT;
+	return IPC_CONNECT_NO_DAEMON;
 }
 
 #if QB_VER_MAJOR * 10000 + QB_VER_MINOR * 100 + QB_VER_MICRO >= 20005
@@ -77,6 +81,8 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 	int error;
 
 	*c = NULL;
+	if (rc == RC_AGAIN)
+		return IPC_CONNECT_TIMEOUT;
 	if (rc != RC_OK)
 		return rc == RC_REFUSED ? IPC_CONNECT_UNTRUSTED : IPC_CONNECT_NO_DAEMON;
 	(void)sigaction(SIGALRM, &(struct sigaction){ .sa_handler = ipc_connect_interrupt }, NULL);
@@ -85,7 +91,7 @@ enum ipc_connect_result ipc_connect(size_t size, int wait_ms, struct qb_ipcc_con
 	(void)sigprocmask(SIG_UNBLOCK, &alarm, NULL);
 	(void)setitimer(ITIMER_REAL, &limit, NULL);
 	*c = qb_ipcc_connect("qarb", size);
-	error = errno == EAGAIN ? ETIMEDOUT : errno;
+	error = errno;
 	(void)setitimer(ITIMER_REAL, &(struct itimerval){ 0 }, NULL);
 	if (*c == NULL)
 		return ipc_connect_why(error);

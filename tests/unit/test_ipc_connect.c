@@ -14,6 +14,7 @@
 #include "tests/unit/fixture_mock_server.h"
 
 enum { SIZE = 4096, WAIT_MS = 500 };
+enum { TRIES = 40 }; /* more than mock_server_stand_still() queues */
 
 static enum ipc_connect_result ipc_connect_and_leave(int wait_ms)
 {
@@ -74,6 +75,19 @@ static void who_takes_a_connection_and_is_silent_is_waited_for_so_long(void **st
 	assert_true(now_ms() - began >= WAIT_MS);
 }
 
+/* The kernel keeps each abandoned connection until the queue of the listener is full. */
+static void a_silent_daemon_is_never_taken_for_an_absent_one(void **state)
+{
+	pid_t pid = mock_server_start(mock_server_stand_still);
+	uint32_t timeouts = 0;
+
+	(void)state;
+	for (uint32_t i = 0; i < TRIES; i++)
+		timeouts += ipc_connect_and_leave(1) == IPC_CONNECT_TIMEOUT;
+	mock_server_end(pid);
+	assert_int_equal(timeouts, TRIES);
+}
+
 static void a_refusal_is_not_taken_for_an_absence(void **state)
 {
 	(void)state;
@@ -86,6 +100,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_another_user_runs_under_the_name_is_not_the_daemon),
 		cmocka_unit_test(who_takes_a_connection_and_is_silent_is_waited_for_so_long),
+		cmocka_unit_test(a_silent_daemon_is_never_taken_for_an_absent_one),
 		cmocka_unit_test(a_refusal_is_not_taken_for_an_absence),
 	};
 
