@@ -350,7 +350,11 @@ class Admin:
         for command, node in itertools.product(re.findall(r"run '([^']+)'", health.advice), nodes):
             if re.fullmatch(r"systemctl start .*(pacemaker|corosync)", command):
                 self.world.make_ready(node)
+            boot = self.c.pid(node)
             code, said = self.c.run(node, *shlex.split(command), timeout=180, data=b"y\n")
+            if self.c.pid(node) != boot:
+                self.note(f"node{node} goes down during '{command}'")
+                break
             if code != 0:
                 self.refusal = " ".join(said.splitlines()[-2:]) or f"exit code {code}"
                 break
