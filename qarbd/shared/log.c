@@ -43,7 +43,7 @@ __attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, 
 	queue_put(&log_shm->log_lines[source].queue, &r,
 		  (uint32_t)(offsetof(struct log_record, text) + (size_t)n + 1));
 	shm_wake(log_shm, PROC_SERVICE);
-	while (MUTANT(logging_blocks) && source != PROC_SERVICE &&
+	while (MUTANT(logging_blocks) && source != PROC_SERVICE && source != PROC_SUPERVISOR &&
 	       queue_waiting(&log_shm->log_lines[source].queue) != 0)
 		clock_sleep_ms(1);
 }
