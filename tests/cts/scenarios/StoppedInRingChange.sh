@@ -17,8 +17,13 @@ scenario()
 	scene_cut_until node1 600
 	lab_disk_stall node1
 	lab_fault_signal node1 TERM qarbd
+	lab_require 5 "node1 has given up the vote" lab_votes_not node1
+	# A voter that runs would poll in the next ring, and so end its synchronisation before the stop goes on.
+	lab_fault_signal node1 STOP qarbd-voter
 	lab_corosync_await node1 'Members left' 0
 	lab_disk_repair node1
+	sleep 0.3
+	lab_signal node1 CONT qarbd-voter
 	lab_require 30 "qarbd on node1 ends" lab_not_running node1 qarbd
 	lab_device_stop node2
 	lab_device_start node1
