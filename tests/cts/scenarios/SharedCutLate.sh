@@ -8,12 +8,15 @@ LAB_DISK=witness
 LAB_WITNESS_HOSTS=10.78.0.98
 LAB_PACEMAKER=no
 LAB_FENCING=no
+LATE_TOKEN=3000
+# Node2 has its next ring after its token and its consensus of 1.2 tokens. Node1 has none before its own token has run out.
+OVERLAP_MS_MAX=$((LATE_TOKEN * 22 / 10 - LAB_TOKEN))
 
 scenario()
 {
 	scene_both_vote
 	lab_expect steady node1
-	lab_in node2 corosync-cmapctl -s totem.token u32 $((LAB_TOKEN * 3))
+	lab_in node2 corosync-cmapctl -s totem.token u32 "$LATE_TOKEN"
 	sleep 3
 	lab_in node2 ip route add blackhole "$LAB_WITNESS_HOSTS"
 	sleep 8
@@ -28,9 +31,11 @@ scenario()
 
 scenario_audit()
 {
-	local said limit='^FAIL overlap: node1 and node2 counted the vote '
+	local said overlap limit='^FAIL overlap: node1 and node2 counted the vote '
 	said=$("$LAB_BIN/labaudit" "$LAB_DIR" 2>&1)
 	grep '^overlap_ms' <<<"$said"
+	overlap=$(sed -n 's/^overlap_ms=\([0-9]*\).*/\1/p' <<<"$said")
+	((overlap <= OVERLAP_MS_MAX)) || said+=$'\n'"FAIL limit: the overlap of $overlap ms is longer than $OVERLAP_MS_MAX ms"
 	grep -q "$limit" <<<"$said" || said+=$'\nFAIL limit: node2 did not count the vote in its old ring'
 	! grep -v "$limit" <<<"$said" | grep '^FAIL '
 }
