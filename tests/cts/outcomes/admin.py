@@ -289,7 +289,7 @@ class Admin:
         node = self.named_nodes(health.advice)[0]
         self.c.lab("lab_power_on", node)
         wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
-        self.type_commands(health)
+        self.type_on([self.desk], health)
         if not self.refusal:
             self.world.start(node)
         return True
@@ -343,10 +343,14 @@ class Admin:
         return self.start(health) or node == self.story.standby
 
     def type_commands(self, health: Health) -> bool:
-        where = None if "' on this node" in health.advice else re.search(r"\bon node(\d)\b", health.advice)
+        where = re.search(r"\bon node(\d)\b", health.advice)
         nodes = [int(where[1]) if where else self.desk]
         if "on each node" in health.advice:
             nodes = [n for n in self.story.nodes if self.c.pid(n)]
+        self.type_on(nodes, health)
+        return True
+
+    def type_on(self, nodes: list[int], health: Health) -> None:
         for command, node in itertools.product(re.findall(r"run '([^']+)'", health.advice), nodes):
             if re.fullmatch(r"systemctl start .*(pacemaker|corosync)", command):
                 self.world.make_ready(node)
@@ -358,4 +362,3 @@ class Admin:
             if code != 0:
                 self.refusal = " ".join(said.splitlines()[-2:]) or f"exit code {code}"
                 break
-        return True
