@@ -281,6 +281,7 @@
 	X(MEMBER, 26, 10, bool, unshared) /* its hello is why this arbiter is not shared */ \
 	X(MEMBER, 27, 10, bool, rejoined) /* it joined the ring after its last block was read */ \
 	X(MEMBER, 28, 10, bool, fenced) /* since its last hello; only with a qnetd */ \
+	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \

@@ -7,7 +7,10 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 {
 	const struct policy *p = &h->s->arb.policy;
 	const struct evict_status *e = &h->s->arb.evict;
-	uint64_t after_ms = max_u64(status_evict_after_ms(h->r), n->peer->takeover_ms);
+	/* Earlier releases have no shared lease, and do not report this time. */
+	uint64_t takeover_ms = n->peer->evict_takeover_ms != 0 ? n->peer->evict_takeover_ms
+							       : n->peer->takeover_ms;
+	uint64_t after_ms = max_u64(status_evict_after_ms(h->r), takeover_ms);
 	uint32_t tolerated = p->evict_cut_off == CUT_OFF_AUTO ? p->witnesses : 0;
 
 	if ((n->cut_off && (p->evict_cut_off == CUT_OFF_OFF || (n->lost & ~tolerated) == 0)) ||

@@ -149,6 +149,24 @@ static void both_nodes_count_down_to_the_eviction(void **state)
 	free(l);
 }
 
+static void the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .line = true });
+	unsigned seconds;
+
+	(void)state;
+	lab_run(l, 10000);
+	l->node[1].up = false; /* its qarbd hangs, so it stays in the ring */
+	lab_run(l, 8000);
+	health_of(l, 0, 0);
+	seconds = countdown();
+	lab_run(l, 1000 * (uint64_t)seconds - 100);
+	assert_int_equal(l->node[0].orders, 0);
+	lab_run(l, 1500);
+	assert_int_equal(l->node[0].orders, 1);
+	free(l);
+}
+
 static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -442,6 +460,7 @@ int main(void)
 		cmocka_unit_test(a_node_is_fenced),
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
+		cmocka_unit_test(the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
 		cmocka_unit_test(more_votes_on_the_node_that_does_not_serve_get_an_advice),
 		cmocka_unit_test(the_first_line_admits_what_was_not_checked),

@@ -41,6 +41,8 @@ struct target {
 
 /* Is the order still in progress for this daemon? */
 bool eviction_is_open(const struct eviction *e);
+/* The takeover time that an eviction of the node in slot i waits for. */
+uint64_t gate_takeover_ms(const struct arb *a, uint8_t i);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);

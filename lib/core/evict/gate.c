@@ -115,7 +115,7 @@ static void add_reason(struct target *t, enum evict_why why, uint64_t due_ms)
 }
 
 /* The shared lease of a whole cluster protects no quorum, so an eviction does not wait for it. */
-static uint64_t evict_takeover_ms(const struct arb *a, uint8_t i)
+uint64_t gate_takeover_ms(const struct arb *a, uint8_t i)
 {
 	const struct slot *s = &a->peer[i].slot;
 
@@ -129,7 +129,7 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 {
 	const struct policy *policy = &a->policy;
 	const struct peer *p = &a->peer[i];
-	uint64_t takeover_ms = evict_takeover_ms(a, i);
+	uint64_t takeover_ms = gate_takeover_ms(a, i);
 	uint64_t need_ms = max_u64(policy->evict_after_ms, takeover_ms);
 	uint64_t silent_ms = p->heard_ms;
 
