@@ -439,6 +439,7 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 			continue;
 		o->maintenance = f->maintenance;
 		o->shutting_down = f->shutting_down || f->controller_left;
+		o->no_successor = f->no_successor;
 	}
 }
 

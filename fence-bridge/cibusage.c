@@ -317,10 +317,9 @@ static const char *cibusage_score_in(const xmlNode *owner, const char *id)
 	return NULL;
 }
 
-/* Does the node have a promotion score that is not negative? A transient attribute overrides a
+/* returns: the promotion score of a node, or -1 if it has none. A transient attribute overrides a
  * permanent one. */
-static bool cibusage_has_score(const struct cibusage_cluster *c, const xmlNode *state,
-			       const char *id)
+static int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
 {
 	const xmlNode *node = cibusage_child_with(cibxml_child(c->configuration, "nodes"), "node",
 						  "id", cibxml_id(state));
@@ -328,17 +327,17 @@ static bool cibusage_has_score(const struct cibusage_cluster *c, const xmlNode *
 
 	if (score == NULL)
 		score = cibusage_score_in(node, id);
-	return score != NULL && cibvalue_score(score) >= 0;
+	return score != NULL ? cibvalue_score(score) : -1;
 }
 
 /* May the primitive be promoted on this cluster node, or on one of its remote or guest nodes? */
 static bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state,
 				 const char *id)
 {
-	if (cibusage_has_score(c, state, id))
+	if (cibusage_score(c, state, id) >= 0)
 		return true;
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
-		if (cibusage_has_score(c, cibusage_attached(c, history), id))
+		if (cibusage_score(c, cibusage_attached(c, history), id) >= 0)
 			return true;
 	return false;
 }
@@ -357,6 +356,98 @@ static bool cibusage_is_irreplaceable(const struct cibusage_cluster *c, const xm
 							   cibxml_id(node));
 
 		if (!cibxml_has(node, "type", "remote") && !cibusage_may_promote(c, state, id))
+			return true;
+	}
+	return false;
+}
+
+/* ---- successors ---- */
+
+static bool cibusage_names_node(const xmlNode *constraint, const xmlNode *state)
+{
+	for (const xmlNode *n = constraint; n != NULL; n = cibxml_walk(constraint, n))
+		if (cibxml_has(n, "value", cibxml_attribute(state, "uname")))
+			return true;
+	return false;
+}
+
+static const xmlNode *cibusage_clone_of(const xmlNode *rsc)
+{
+	return cibxml_is(rsc->parent, "group") ? rsc->parent->parent : rsc->parent;
+}
+
+static bool cibusage_agent_is(const struct cibusage_cluster *c, const xmlNode *rsc,
+			      const char *type)
+{
+	const xmlNode *template = cibxml_template(c->ids, rsc);
+
+	return cibxml_has(template != NULL ? template : rsc, "type", type);
+}
+
+/* DRBD's handler adds a constraint that names the nodes with current data. */
+static bool cibusage_drbd_bans(const struct cibusage_cluster *c, const xmlNode *rsc,
+			       const xmlNode *state)
+{
+	static const char prefix[] = "drbd-fence-by-handler";
+
+	for (CIBXML_EACH(n, cibxml_child(c->configuration, "constraints"), "rsc_location"))
+		if (cibxml_id(n) != NULL && strncmp(cibxml_id(n), prefix, strlen(prefix)) == 0 &&
+		    cibxml_has(n, "rsc", cibxml_id(cibusage_clone_of(rsc))) &&
+		    !cibusage_names_node(n, state))
+			return true;
+	return false;
+}
+
+/* Does a copy get its score only when the promoted one is gone? */
+static bool cibusage_scores_late(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	const char *drbd_drops_score = cibxml_setting(c->ids, rsc, "instance_attributes",
+						      "remove_master_score_if_peer_primary", NULL);
+
+	return cibvalue_truth(drbd_drops_score) == 1 || cibusage_agent_is(c, rsc, "mariadb") ||
+	       cibvalue_number(cibusage_meta(c, cibusage_clone_of(rsc), "clone-max"), 0) == 1;
+}
+
+/* in: rsc, a primitive that is promoted on another node, with this score. */
+static bool cibusage_may_succeed(const struct cibusage_cluster *c, const xmlNode *state,
+				 const xmlNode *rsc, int promoted_score)
+{
+	if (!cibvalue_online(cibxml_attribute(state, "crmd")) || cibusage_drbd_bans(c, rsc, state))
+		return false;
+	if (cibusage_scores_late(c, rsc))
+		return true;
+	/* DRBD's agent scores the primary with 10000, a current copy with at least 1000, and any
+	 * other with at most 10. Users may scale these numbers. */
+	if (cibusage_agent_is(c, rsc, "drbd"))
+		return 10 * cibusage_score(c, state, cibxml_id(rsc)) >= promoted_score;
+	return cibusage_may_promote(c, state, cibxml_id(rsc));
+}
+
+/* in: rsc, a primitive that is promoted on the node of `host`. */
+static bool cibusage_has_successor(const struct cibusage_cluster *c, const xmlNode *host,
+				   const xmlNode *rsc)
+{
+	int score = cibusage_score(c, host, cibxml_id(rsc));
+
+	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
+	if (score < 0)
+		return true;
+	for (CIBXML_EACH(state, c->status, "node_state"))
+		if (state != host && cibusage_may_succeed(c, state, rsc, score))
+			return true;
+	return false;
+}
+
+bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state)
+{
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
+		char guest[CIBUSAGE_ID_SIZE];
+		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
+		bool failed = false;
+
+		if (cibxml_is(rsc, "primitive") &&
+		    cibusage_role(c, rsc, history, &failed) == ROLE_PROMOTED &&
+		    !cibusage_has_successor(c, state, rsc))
 			return true;
 	}
 	return false;

@@ -32,6 +32,7 @@ struct cibnode {
 	bool controller_left; /* its controller is offline, and is not expected to be online */
 	/* If it is no member, Pacemaker fences it before it recovers anything. */
 	bool fenced_if_missing;
+	bool no_successor; /* it has a promoted role that no other node may take over now */
 	struct node_serving serving;
 };
 
@@ -88,6 +89,9 @@ void cibusage_close(struct cibusage_cluster *c);
 int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
 /* in: state, the node's <node_state>, or NULL. */
 struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
+/* Does the node have a promoted role that no other node may take over now? Remote and guest nodes
+ * are not asked for theirs. in: state, the node's <node_state>. */
+bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state);
 
 /* serving.c: tracks whether this node can run resources, and the weight of those that it runs. The
  * CIB does not always show that: resources keep running during an election, a restart of a

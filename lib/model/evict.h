@@ -142,6 +142,7 @@ struct node_facts {
 	bool known;	    /* Pacemaker has a node with the name from corosync's nodelist */
 	bool maintenance;   /* node attribute */
 	bool shutting_down; /* transient attribute "shutdown", or its controller has left */
+	bool no_successor;  /* it has a promoted role that no other node may take over now */
 };
 
 /* The Pacemaker state that protects nodes from eviction, and whether this node can run

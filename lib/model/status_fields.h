@@ -282,6 +282,7 @@
 	X(MEMBER, 27, 10, bool, rejoined) /* it joined the ring after its last block was read */ \
 	X(MEMBER, 28, 10, bool, fenced) /* since its last hello; only with a qnetd */ \
 	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
+	X(MEMBER, 30, 10, bool, no_successor) /* as in struct node_facts */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \

@@ -17,6 +17,8 @@ static void walk_facts(struct codec *l, struct bridge_facts *f)
 		codec_bool(l, &f->node[i].known);
 		codec_bool(l, &f->node[i].maintenance);
 		codec_bool(l, &f->node[i].shutting_down);
+		if (l->version == EVICTWIRE_VERSION)
+			codec_bool(l, &f->node[i].no_successor);
 	}
 }
 

@@ -23,7 +23,7 @@
 enum {
 	EVICTWIRE_OLDEST = 2,	    /* release 0.1.0 */
 	EVICTWIRE_SERVING = 3,	    /* the sync has `unable` and `weight` */
-	EVICTWIRE_VERSION = 4,	    /* the sync has `pacemaker`, the answer `follow_action` */
+	EVICTWIRE_VERSION = 4,	    /* with `pacemaker`, `no_successor` and `follow_action` */
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
 	/* The id in libqb's request and response headers. */

@@ -242,3 +242,18 @@ void detect_resources(struct health *h)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "crm_mon has failed");
 	xmlXPathFreeContext(x);
 }
+
+/* The fence bridge knows this even if crm_mon is slow, or was not asked. But it names no resource,
+ * so a finding of detect_resources() comes first. */
+void detect_successors(struct health *h)
+{
+	FOR_EACH_SLOT (i, h->members) {
+		/* Without another able member, the cause is not replication. */
+		if (!h->node[i].peer->no_successor || (h->able & ~slot_bit(i)) == 0)
+			continue;
+		health_depends_on(slot_bit(i));
+		h->exposed = true;
+		if (!health_has(h, PROBLEM_REPLICA_OUTDATED))
+			PROBLEM_RAISE(h, NO_SUCCESSOR, .node = &h->node[i]);
+	}
+}

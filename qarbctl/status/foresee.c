@@ -15,7 +15,8 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 
 	if ((n->cut_off && (p->evict_cut_off == CUT_OFF_OFF || (n->lost & ~tolerated) == 0)) ||
 	    !p->evict || !e->known || !e->fencing_enabled || h->voters == 0 ||
-	    (h->voters & h->able) == 0 || (e->maintenance && !p->evict_in_maintenance))
+	    (h->voters & h->able) == 0 || n->peer->no_successor ||
+	    (e->maintenance && !p->evict_in_maintenance))
 		after_ms = UINT64_MAX;
 	if (n->peer->watchdog_armed)
 		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
@@ -39,14 +40,25 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 			   n->name);
 }
 
+static bool lacks_successor(const struct health *h, uint32_t node_id)
+{
+	FOR_EACH_SLOT (i, h->members)
+		if (h->node[i].node_id == node_id)
+			return h->node[i].peer->no_successor;
+	return false;
+}
+
 static const char *foresee_sparing(const struct health *h)
 {
 	const struct evict_status *e = &h->s->arb.evict;
 
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
-			return status_text("%s is not fenced while no other node can run resources",
-					   status_node_called(h->s, t->node_id));
+			return status_text("%s is not fenced while no other node %s",
+					   status_node_called(h->s, t->node_id),
+					   lacks_successor(h, t->node_id)
+						   ? "may take over its promoted role"
+						   : "can run resources");
 	return "";
 }
 

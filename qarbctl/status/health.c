@@ -13,10 +13,10 @@ static void (*const detectors[])(struct health *) = {
 	detect_fencing, detect_pacemaker, detect_waits,	 detect_settings,
 	detect_facts,	detect_slow_line, detect_rest,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_local,    detect_taker,
-							   detect_paths,    detect_votequorum,
-							   detect_links,    detect_cib,
-							   detect_resources };
+static void (*const slow_detectors[])(struct health *) = { detect_local,     detect_taker,
+							   detect_paths,     detect_votequorum,
+							   detect_links,     detect_cib,
+							   detect_resources, detect_successors };
 
 static struct health health, *const h = &health;
 

@@ -167,6 +167,71 @@ static void on_loss_of_the_last_able_node_waits_while_it_has_quorum(void **state
 	free(l);
 }
 
+/* The bridge of node index i reports that no node could take over from node 2. */
+static void set_no_successor(struct lab *l, uint32_t i, bool no_successor)
+{
+	struct bridge_facts f = good_facts(l);
+
+	f.node[1].no_successor = no_successor;
+	send_facts(l, i, &f);
+	lab_run(l, 500);
+}
+
+static void the_only_node_with_current_data_is_not_evicted(void **state)
+{
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	set_no_successor(l, 0, true);
+	lose_disk(l, 1);
+	wait_evict(l);
+	wait_evict(l);
+	assert_int_equal(l->node[0].orders, 0);
+	assert_int_equal(l->node[0].arb.round.own.poison_count, 0);
+	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_LAST_ABLE);
+	set_no_successor(l, 0, false);
+	assert_int_not_equal(order_for(&l->node[0], 2)->id, 0);
+	free(l);
+}
+
+static void the_administrator_may_evict_a_node_without_a_successor(void **state)
+{
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	set_no_successor(l, 0, true);
+	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_OPEN);
+	free(l);
+}
+
+static void on_loss_of_an_unfit_node_waits_for_a_successor(void **state)
+{
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	configure(l, false, SELF_REBOOT);
+	set_no_successor(l, 1, true);
+	set_unfit(l, 1);
+	assert_on_loss_waits(l);
+	set_no_successor(l, 1, false);
+	assert_int_equal(l->node[1].self, SELF_REBOOT);
+	free(l);
+}
+
+static void on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum(void **state)
+{
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	configure(l, false, SELF_REBOOT);
+	set_no_successor(l, 1, true);
+	lose_disk(l, 1);
+	assert_on_loss_waits(l);
+	send_quorate(l, 1, false);
+	assert_int_equal(l->node[1].self, SELF_REBOOT);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -179,6 +244,10 @@ int main(void)
 		cmocka_unit_test(an_order_is_withdrawn_if_no_able_node_remains),
 		cmocka_unit_test(on_loss_of_an_unfit_node_waits_for_an_able_one),
 		cmocka_unit_test(on_loss_of_the_last_able_node_waits_while_it_has_quorum),
+		cmocka_unit_test(the_only_node_with_current_data_is_not_evicted),
+		cmocka_unit_test(the_administrator_may_evict_a_node_without_a_successor),
+		cmocka_unit_test(on_loss_of_an_unfit_node_waits_for_a_successor),
+		cmocka_unit_test(on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -404,9 +404,13 @@ static void an_administrator_passes_the_same_gates(void **state)
 static void a_disobedient_node_is_evicted_and_one_that_stops_is_not(void **state)
 {
 	struct lab *l = lab_of(3);
+	struct bridge_facts f = good_facts(l);
 	const struct evict_order *o;
 
 	(void)state;
+	/* Its vote is a danger, so even the only current copy does not protect it. */
+	f.node[2].no_successor = true;
+	send_facts(l, 0, &f);
 	/* Node 3 goes on casting the first grant while the others agree on one without it. */
 	lab_view(l, 0, 6, all, 2);
 	lab_view(l, 1, 6, all, 2);

@@ -5,7 +5,7 @@
 
 #define RESOURCE(id, agent, more, node)                                                            \
 	"<resource id='" id "' resource_agent='" agent "' " more "><node id='" node "'/></"        \
-										    "resource>"
+	"resource>"
 #define MANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='true'", node)
 #define UNMANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='false'", node)
 #define INSTANCE(role, node)                                                                       \
@@ -181,11 +181,73 @@ static void an_idle_node_in_maintenance_is_reported_once(void **state)
 	free(l);
 }
 
+/* Both bridges report that no node could take over from node2. */
+static struct lab *cluster_without_successor(void)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	struct event e = { .type = EVENT_BRIDGE, .u.bridge = l->node[0].arb.evictor.facts };
+
+	e.u.bridge.node[e.u.bridge.count++] = (struct node_facts){ .node_id = 2,
+								   .known = true,
+								   .no_successor = true };
+	lab_step(l, &l->node[0], &e);
+	lab_step(l, &l->node[1], &e);
+	lab_run(l, 1000);
+	return l;
+}
+
+static void a_missing_successor_is_reported_once_and_without_crm_mon(void **state)
+{
+	static const struct {
+		const char *codes, *state;
+	} cases[] = {
+		{ "no-successor", STATE("", PROMOTED("2")) },
+		{ "no-successor cib-unchecked", NULL },
+		{ "replica-outdated", BANNED(PROMOTED("2"), BY_DRBD("1")) },
+	};
+	struct lab *l = cluster_without_successor();
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const struct health *h;
+
+		crm_mon = cases[i].state;
+		h = health_examine(&shown);
+		assert_string_equal(codes_of(h), cases[i].codes);
+		assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+		assert_int_equal(h->fatal_nodes, 2);
+	}
+	free(l);
+}
+
+static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
+{
+	struct lab *l = cluster_without_successor();
+	const struct health *h;
+
+	(void)state;
+	l->node[1].up = false; /* its qarbd hangs, so it stays in the ring */
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	h = health_examine(&shown);
+	assert_string_equal(h->next, "");
+	assert_int_equal(h->fatal_nodes, 3);
+	lab_run(l, 30000);
+	cluster_ask(l, 0, 0);
+	assert_string_equal(
+		health_examine(&shown)->next,
+		"node2 is not fenced while no other node may take over its promoted role");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_verdict_depends_on_what_would_still_fail_over),
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
+		cmocka_unit_test(a_missing_successor_is_reported_once_and_without_crm_mon),
+		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -33,6 +33,13 @@ static bool any_can_take_over(const struct arb *a, uint64_t slots, bool must_be_
 	return false;
 }
 
+bool able_lacks_successor(const struct arb *a, uint32_t node_id)
+{
+	const struct node_facts *n = gate_facts(a, node_id);
+
+	return n != NULL && n->no_successor;
+}
+
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why)
 {
 	uint8_t k = slot_map_find(&a->map, node_id);
@@ -40,6 +47,9 @@ bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why wh
 
 	if (why == EVICT_ADMIN || k == SLOT_NONE || !RULE(an_able_node_remains))
 		return false;
+	/* A disobedient node may give a second partition quorum, which is worse than an outage. */
+	if (why != EVICT_DISOBEDIENT && able_lacks_successor(a, node_id))
+		return true;
 	target = &a->peer[k].slot;
 	/* The last block of a silent node is old. The node may have left standby since then. */
 	if (why != EVICT_DEAD && !is_able(target))
@@ -50,8 +60,10 @@ bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why wh
 
 bool able_spares_unfit_self(const struct arb *a)
 {
+	uint64_t others = slot_map_used(&a->map) & ~slot_bit(a->own_slot);
+
 	return is_able(&a->round.own) && RULE(the_last_able_node_stays) &&
-	       !any_can_take_over(a, slot_map_used(&a->map) & ~slot_bit(a->own_slot), true);
+	       (able_lacks_successor(a, a->node_id) || !any_can_take_over(a, others, true));
 }
 
 /* Without its arbiters this node knows only the last blocks of the other members. If a member has
@@ -63,6 +75,8 @@ bool able_spares_voteless_self(const struct arb *a)
 	/* Without quorum this node cannot serve either. */
 	if (!a->quorate || a->evictor.facts.unable != UNABLE_NO || m->count < 2)
 		return false;
+	if (able_lacks_successor(a, a->node_id))
+		return true;
 	for (uint32_t i = 0; i < m->count; i++) {
 		uint8_t k = slot_map_find(&a->map, m->node_id[i]);
 

@@ -14,6 +14,8 @@ void poison_expire(struct arb *a);
 void poison_status(const struct arb *a, struct evict_status *s);
 
 /* --- able.c: a node that can run resources must remain */
+/* Has the node a promoted role that no other node may take over, by the fence bridge's report? */
+bool able_lacks_successor(const struct arb *a, uint32_t node_id);
 /* Must the eviction wait, because no other member could run the resources? */
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why);
 /* Must on_loss wait for the same reason, if this node is unfit, or if it has lost the vote? */

@@ -19,6 +19,7 @@ CALM_SECONDS = 4  # an advice counts when it has been the same for this long
 PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
 START_SECONDS = 15  # for a node that was started to be noticed
 LASTING_SECONDS = 10  # what "if this lasts" means
+COPY_SECONDS = 60  # for a standby to start, catch up and get its score
 MOST_STEPS = 7
 CAUTION = r"^first repair any fault of the cluster network, .*?; then "
 DOUBT = r"^if the arbiters were changed while this node was off, .*?; otherwise "
@@ -44,6 +45,7 @@ class Admin:
         # something to do.
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
             (r"^wait for \d", self.wait_out),
+            (r"until another copy has caught up", self.await_copy),
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
             (r"boot the host of|start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
@@ -188,6 +190,10 @@ class Admin:
         self.changes_within(int(number) * (1 if unit == "s" else 60), health)
         self.idle = ""
         return False
+
+    def await_copy(self, health: Health) -> bool:
+        """Waiting is not a step. A cut is the only fault of a story that breaks the replication."""
+        return not self.changes_within(COPY_SECONDS, health) and self.repair(*CUTS)
 
     def act_if_it_lasts(self, health: Health) -> bool:
         if self.changes_within(LASTING_SECONDS, health):
