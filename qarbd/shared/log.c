@@ -22,6 +22,12 @@ void log_init_thread(uint32_t source)
 	log_source = source;
 }
 
+/* The service empties the queues, and the supervisor logs before the service exists. */
+static bool can_wait_for_service(uint32_t source)
+{
+	return source != PROC_SERVICE && source != PROC_SUPERVISOR;
+}
+
 __attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, bool failed_start,
 							  const char *format, va_list ap)
 {
@@ -43,7 +49,7 @@ __attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, 
 	queue_put(&log_shm->log_lines[source].queue, &r,
 		  (uint32_t)(offsetof(struct log_record, text) + (size_t)n + 1));
 	shm_wake(log_shm, PROC_SERVICE);
-	while (MUTANT(logging_blocks) && source != PROC_SERVICE && source != PROC_SUPERVISOR &&
+	while (MUTANT(logging_blocks) && can_wait_for_service(source) &&
 	       queue_waiting(&log_shm->log_lines[source].queue) != 0)
 		clock_sleep_ms(1);
 }
