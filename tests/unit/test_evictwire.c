@@ -139,12 +139,15 @@ static void the_newest_version_is_used_only_if_the_bridge_can_follow(void **stat
 		fullest_sync(&sync_sent);
 		sync_sent.can_follow = can;
 		sync_sent.pacemaker = (struct pacemaker_report){ true, 5, NODES_MAX, { { 7, 8 } } };
+		sync_sent.facts.node[1].no_successor = true;
 		size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
 		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 3);
 		assert_int_equal(evictwire_decode_sync(message, size, &sync_got), RC_OK);
 		assert_int_equal(sync_got.can_follow, can);
 		assert_int_equal(sync_got.pacemaker.quorum_ignored, can);
 		assert_int_equal(sync_got.pacemaker.failed[0].at_ms, can ? 8 : 0);
+		assert_false(sync_got.facts.node[0].no_successor);
+		assert_int_equal(sync_got.facts.node[1].no_successor, can);
 		fullest_answer(&answer_sent);
 		answer_sent.has_follow = can;
 		answer_sent.follow_action = true;

@@ -141,6 +141,7 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 				e.u.bridge.node[i].known = i % 2 != 0;
 				e.u.bridge.node[i].maintenance = i % 3 != 0;
 				e.u.bridge.node[i].shutting_down = i % 5 != 0;
+				e.u.bridge.node[i].no_successor = i != 1;
 			}
 			break;
 		case EVENT_EVICT_REPORT:
