@@ -23,6 +23,9 @@ skip() {
 	exit 77
 }
 
+# The next scenario gets a new cluster, because this one cannot be made as it was.
+spend_cluster() { : >"$lab/spent"; }
+
 # within SECONDS COMMAND...: the command succeeds by then.
 within() {
 	local end=$((SECONDS + $1))

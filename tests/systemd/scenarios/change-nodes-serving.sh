@@ -18,6 +18,8 @@ steady
 step "its cluster stops" on node3 sh -c 'systemctl stop pacemaker && systemctl stop qarbd qarb-fence-bridge corosync'
 step "one command removes it" typed doc/procedures.md '^qarbctl node remove '
 step "Pacemaker forgets it" follow doc/procedures.md node1 '^crm_node --remove '
+# crm_node disconnects without waiting for the controller. If that misses the request, the next DC adds node3 again.
+spend_cluster
 step "nothing of the change is left over" is_finished
 step "the cluster is healthy" told on node1 qarbctl health --wait=60
 step "node3 is switched off" power_off node3
