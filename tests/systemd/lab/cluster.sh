@@ -25,6 +25,7 @@ skip() {
 
 # The next scenario gets a new cluster, because this one cannot be made as it was.
 spend_cluster() { : >"$lab/spent"; }
+is_spent() { [ -e "$lab/spent" ]; }
 
 # within SECONDS COMMAND...: the command succeeds by then.
 within() {

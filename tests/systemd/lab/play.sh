@@ -88,16 +88,20 @@ make_shared_cluster() {
 play() {
 	began=$EPOCHSECONDS tool=pcs
 	[ "${kind:?}" != crmsh ] || tool=crmsh
-	[ "$kind" = own ] || [ -e "$shared/corosync.conf" ] || make_shared_cluster
+	if [ "$kind" = own ]; then
+		spend_cluster
+	elif [ ! -e "$shared/corosync.conf" ]; then
+		make_shared_cluster
+	fi
 	[ "$kind" != qarb ] || step "a new record of quorum begins" both forget_quorum
 	# shellcheck source=/dev/null
 	. "$1"
-	case $kind in
-	own) ;;
-	qarb)
+	if is_spent; then
+		return 0
+	elif [ "$kind" = qarb ]; then
 		step "corosync.conf is as before" restore_conf node1
 		recovers
-		;;
-	*) start_over ;;
-	esac
+	else
+		start_over
+	fi
 }
