@@ -192,8 +192,11 @@ class Admin:
         return False
 
     def await_copy(self, health: Health) -> bool:
-        """Waiting is not a step. A cut is the only fault of a story that breaks the replication."""
-        return not self.changes_within(COPY_SECONDS, health) and self.repair(*CUTS)
+        """Waiting is not a step. The replication fails because of a cut, or because the replica is broken."""
+        if self.changes_within(COPY_SECONDS, health):
+            return False
+        repaired = self.repair(*CUTS)
+        return self.world.repair_replica() or repaired
 
     def act_if_it_lasts(self, health: Health) -> bool:
         if self.changes_within(LASTING_SECONDS, health):

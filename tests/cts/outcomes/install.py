@@ -15,6 +15,8 @@ from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine,
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
+POSTGRES_PORT = 5432
+CLOSED_PORT = 1  # where a broken replica looks for its primary
 WITNESS_STATE = "/var/lib/qarb-witness"
 ROUTER = "10.77.0.250"
 PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
@@ -76,15 +78,23 @@ def put_database(c: Cluster, node: int, archive: bytes) -> tuple[int, str]:
         install -o postgres /dev/null {DATA}/standby.signal""", data=archive)
 
 
+def configure_replica(c: Cluster, node: int, port: int) -> None:
+    hosts = ",".join(f"10.77.0.{n}" for n in c.story.nodes if n != node)
+    c.path(node, "/var/lib/postgresql/node.conf").write_text(
+        f"cluster_name = 'node{node}'\nprimary_conninfo = 'host={hosts} port={port} application_name=node{node} "
+        "connect_timeout=2 target_session_attrs=primary'\n")
+
+
+def mend_replica(c: Cluster, node: int) -> None:
+    configure_replica(c, node, POSTGRES_PORT)
+    c.run(node, *AS_POSTGRES, str(postgres_programs() / "pg_ctl"), "-D", DATA, "reload")
+
+
 def install_database(c: Cluster, node: int, archive: bytes) -> None:
     code, said = put_database(c, node, archive)
     if code != 0:
         raise Broken(f"no database on node{node}: {said}")
-    hosts = ",".join(f"10.77.0.{n}" for n in c.story.nodes if n != node)
-    port = 1 if node == c.story.broken else 5432
-    c.path(node, "/var/lib/postgresql/node.conf").write_text(
-        f"cluster_name = 'node{node}'\nprimary_conninfo = 'host={hosts} port={port} application_name=node{node} "
-        "connect_timeout=2 target_session_attrs=primary'\n")
+    configure_replica(c, node, CLOSED_PORT if node == c.story.broken else POSTGRES_PORT)
     with open(c.path(node, f"{DATA}/postgresql.conf"), "a", encoding="utf-8") as file:
         file.write(POSTGRES_SETTINGS)
     with open(c.path(node, f"{DATA}/pg_hba.conf"), "a", encoding="utf-8") as file:

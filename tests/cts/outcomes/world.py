@@ -11,7 +11,7 @@ from typing import Callable, Iterable
 
 from client import Users
 from cluster import BRIDGE, CLIENTS, SECOND, Cluster, Cut, hosts_among, id_of
-from install import WITNESS_STATE, copy_database, recover_database, start_arbiter, take_snapshot
+from install import WITNESS_STATE, copy_database, mend_replica, recover_database, start_arbiter, take_snapshot
 from story import SERVER_FAULTS, Event
 
 NODE_STATE = ("/var/lib/qarb", "/var/lib/corosync")
@@ -30,6 +30,7 @@ class World:
         self.cuts: set[Cut] = set()
         self.failed_paths: set[str] = set()
         self.discarded: list[str] = []  # arbiters that were broken when they were replaced
+        self.broken_replica = self.story.broken
         self.links = [CLIENTS, SECOND] if self.story.networks == "two-links" else [CLIENTS]
         # When the story ended the cluster on a node (True), or started it (False).
         self.downs: list[tuple[float, int, bool]] = []
@@ -175,6 +176,14 @@ class World:
             else:
                 recover_database(self.c, node)
         self.downs.append((time.monotonic(), node, False))
+
+    def repair_replica(self) -> bool:
+        """Returns whether a running node had a broken one."""
+        if not self.broken_replica or not self.c.pid(self.broken_replica):
+            return False
+        mend_replica(self.c, self.broken_replica)
+        self.broken_replica = 0
+        return True
 
     def start(self, *nodes: int) -> None:
         def start_one(node: int) -> None:
