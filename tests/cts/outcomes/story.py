@@ -446,8 +446,8 @@ def choose_people(seed: int, story: Story) -> Story:
         # `remove` would take back what was set, and the other commands are about slots.
         again = not story.by_package and not story.workload and Dice(f"commands {seed}").chance(50)
         return put_first(story, Event("setup-again"), 12) if again else story
-    # Two faults and `alone` need three steps of repair. A property or a standby would need a fourth.
-    may_go_alone = not story.setting and not story.standby
+    # Two faults and `alone` need three steps of repair. A property, a standby or a broken replica would need a fourth.
+    may_go_alone = not story.setting and not story.standby and not story.broken
     if may_need_last_resort(story) and may_go_alone and Dice(f"repair {seed}").chance(40):
         return replace(story, beyond_repair=True)
     dice = Dice(f"commands {seed}")
