@@ -31,6 +31,12 @@ static void on_router(const char *commands)
 	shell(line);
 }
 
+/*
+ * The kernel starts the queue of an interface some time after its cable is up. Until then it drops
+ * the answer to an ARP request, and that is repeated only after the check has given up.
+ */
+#define AWAIT_CABLE "timeout 30 sh -c \"until ip link show eth0 | grep -qw state.UP; do :; done\""
+
 /* The router has 192.0.2.1, 192.0.2.2, 2001:db8::1 and fe80::1. Nothing has an address with 9. */
 static void make_router(void)
 {
@@ -55,6 +61,8 @@ static void make_router(void)
 	on_router("ip addr add 192.0.2.1/24 dev eth0; ip addr add 192.0.2.2/24 dev eth0;"
 		  "ip link set eth0 up");
 	shell("ip link set lo up && ip addr add 192.0.2.100/24 dev eth0 && ip link set eth0 up");
+	shell(AWAIT_CABLE);
+	on_router(AWAIT_CABLE);
 }
 
 #define NEED_NETWORK()                                                                             \
