@@ -30,9 +30,9 @@ def skip(name: str, reason: str) -> None:
 
 
 def again(name: str) -> bool:
-    """If a run that was stopped has the result "NAME (SECONDS s)", report that again."""
+    """If a run that was stopped has the result "NAME" or "NAME (SECONDS s)", report that again."""
     earlier = Path(os.environ.get("TAP_EARLIER") or os.devnull).read_text(errors="replace").splitlines()
-    found = [line for line in earlier if line.startswith((f"ok - {name} (", f"not ok - {name} ("))]
+    found = [line for line in earlier if f"{line} (".startswith((f"ok - {name} (", f"not ok - {name} ("))]
     if found:
         _report(found[-1])
     return bool(found)

@@ -45,15 +45,15 @@ tap_result() {
 	fi
 }
 
-# tap_find FILE TEXT: print the last result that begins with this text.
+# tap_find FILE TEXT: print the last result that begins with this text. "NAME (" also finds a name without a time.
 tap_find() {
 	tap_text=$2 awk '
 		BEGIN { text = ENVIRON["tap_text"] }
-		index($0, "ok - " text) == 1 || index($0, "not ok - " text) == 1 { found = $0 }
+		index($0 " (", "ok - " text) == 1 || index($0 " (", "not ok - " text) == 1 { found = $0 }
 		END { if (found == "") exit 1; print found }' "$1"
 }
 
-# tap_again NAME: if a run that was stopped has the result "NAME (SECONDS s)", report that again. Fails otherwise.
+# tap_again NAME: if a run that was stopped has the result "NAME" or "NAME (SECONDS s)", report that again, or fail.
 tap_again() {
 	[ -n "${TAP_EARLIER:-}" ] && tap_found=$(tap_find "$TAP_EARLIER" "$1 (") &&
 		printf '%s\n' "$tap_found" | tee -a "$tap_file"
