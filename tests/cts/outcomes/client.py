@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Callable, Optional
 
 ADDRESS = "10.77.0.50"
+POSTGRES_PORT = 5432
 CLONE_NEWNET = 0x40000000
 
 
@@ -25,7 +26,7 @@ class Session:
         self.input = self.socket.makefile("rb")
         self.socket.settimeout(timeout)
         try:
-            self.socket.connect(address if local else (address, 5432))
+            self.socket.connect(address if local else (address, POSTGRES_PORT))
             self.exchange(b"", struct.pack("!I", 3 << 16) + b"user\0postgres\0\0")
         except OSError:
             self.close()

@@ -10,12 +10,11 @@ import xml.etree.ElementTree as ET
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from client import ADDRESS, Users
+from client import ADDRESS, POSTGRES_PORT, Users
 from cluster import BUILD, CLIENTS, HERE, SECOND, TOP, Broken, Cluster, Machine, hosts_among, id_of, wait
 from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
-POSTGRES_PORT = 5432
 CLOSED_PORT = 1  # where a broken replica looks for its primary
 WITNESS_STATE = "/var/lib/qarb-witness"
 ROUTER = "10.77.0.250"

@@ -9,7 +9,7 @@ from concurrent import futures
 from pathlib import Path
 
 from admin import Admin, DeadEnd
-from client import Commit, Users
+from client import POSTGRES_PORT, Commit, Users
 from cluster import CLIENTS, Broken, Cluster, wait
 from commands import type_command
 from install import install, rest_state, watchdog_seconds
@@ -246,7 +246,7 @@ def play(story: Story, programs: Path, control: bool) -> Outcome:
     try:
         cluster.await_machines()
         users = Users(f"/proc/{cluster.holder_of(CLIENTS)}/ns/net", story.nodes,
-                      lambda node: str(cluster.path(node, "/run/postgresql/.s.PGSQL.5432")))
+                      lambda node: str(cluster.path(node, f"/run/postgresql/.s.PGSQL.{POSTGRES_PORT}")))
         try:
             outcome = Play(cluster, users).run()
         except Broken as error:
