@@ -16,6 +16,7 @@ from story import PROPERTIES
 
 DATA = "/var/lib/postgresql/data"
 CLOSED_PORT = 1  # where a broken replica looks for its primary
+PG_CTL_STOPPED = 3  # an exit code of `pg_ctl status`
 WITNESS_STATE = "/var/lib/qarb-witness"
 ROUTER = "10.77.0.250"
 PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
@@ -85,8 +86,11 @@ def configure_replica(c: Cluster, node: int, port: int) -> None:
 
 
 def mend_replica(c: Cluster, node: int) -> None:
+    """A database that is stopped reads the setting when it starts."""
+    pg_ctl = (*AS_POSTGRES, str(postgres_programs() / "pg_ctl"), "-D", DATA)
     configure_replica(c, node, POSTGRES_PORT)
-    c.run(node, *AS_POSTGRES, str(postgres_programs() / "pg_ctl"), "-D", DATA, "reload")
+    if c.run(node, *pg_ctl, "status")[0] != PG_CTL_STOPPED:
+        c.must(node, *pg_ctl, "reload")
 
 
 def install_database(c: Cluster, node: int, archive: bytes) -> None:
