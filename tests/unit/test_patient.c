@@ -7,6 +7,7 @@
 #include <sys/mount.h>
 
 #include "fixture_check.h"
+#include "fixture_skip.h"
 #include "qarbctl/timing/timing.h"
 #include "sys/child.h"
 
@@ -56,7 +57,7 @@ static int make_network(void **state)
 static void write_patient(const char *arbiters, const char *nodes)
 {
 	if (!has_network)
-		skip();
+		skip_because("needs root, the program ip, and virtual cables");
 	write_sections("token: 1000\n consensus: 20000", "timeout: 750\n sync_timeout: 1500",
 		       status_text("dead_ms: 1500\n end_consensus: on\n%s", arbiters), nodes);
 }
