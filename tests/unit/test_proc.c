@@ -112,8 +112,9 @@ static void only_the_libraries_that_are_called_are_locked(void **state)
 #endif
 	/* This also makes the test depend on libnbd and its libraries. */
 	nbd_close(nbd_create());
+	/* ENOMEM means that the user's limit for locked memory is too low. */
 	if (mlockall(MCL_CURRENT | MCL_ONFAULT) != 0)
-		skip_without("the right to lock memory", errno);
+		skip_without("the right to lock memory", errno == ENOMEM ? EPERM : errno);
 	proc_lock_mappings(false);
 	assert_int_equal(locked("/libxml2.", &others), 0);
 	assert_int_equal(munlockall(), 0);

@@ -155,9 +155,8 @@ static void a_connection_that_answers_no_probe_is_given_up(void **state)
 	(void)state;
 	rest_for(LONGEST_REST_S);
 	clock_sleep_ms(300);
-	assert_int_equal(setsockopt(nbd_aio_get_fd(node), SOL_SOCKET, SO_ATTACH_FILTER, &all,
-				    sizeof(all)),
-			 0);
+	if (setsockopt(nbd_aio_get_fd(node), SOL_SOCKET, SO_ATTACH_FILTER, &all, sizeof(all)) != 0)
+		skip_without("the right to filter a TCP socket", errno);
 	assert_int_equal(outcome(newcomer, ask_for_slot(newcomer), 9000), 1);
 }
 
