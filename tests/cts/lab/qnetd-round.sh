@@ -168,6 +168,29 @@ event_client_killed()
 	event_end 90 serves_alone "$peer" "$serving"
 }
 
+end_is_recorded() { [[ $(tail -n 1 "$LAB_DIR/samples/$1") == "L "* ]]; }
+
+# The serving node is stopped last, and stays off.
+event_lone_start()
+{
+	await_boots
+	lab_cluster_stop "$peer"
+	lab_cluster_stop "$serving"
+	lab_require 10 "the end of corosync on $serving is recorded" end_is_recorded "$serving"
+	event_begin lone-start
+	start_peer
+	event_end 90 serves "$peer"
+}
+
+event_blind_stop()
+{
+	make_whole
+	lab_cut "$serving" qnetd
+	event_begin blind-stop
+	lab_cluster_stop "$peer"
+	event_end 60 scene_service_stopped "$serving"
+}
+
 scenario()
 {
 	local event
