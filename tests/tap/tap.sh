@@ -60,10 +60,13 @@ tap_again() {
 		printf '%s\n' "$tap_found" | tee -a "$tap_file"
 }
 
+tap_was_skipped() {
+	tap_text="ok - $1 # SKIP" awk 'index($0, ENVIRON["tap_text"]) == 1 { found = 1 } END { exit !found }' "$tap_file"
+}
+
 # tap_require NAME: a test that ran in another process fails if it has left no result.
 tap_require() {
-	tap_find "$tap_file" "$1" >/dev/null || grep -qF "ok - $1 # SKIP" "$tap_file" ||
-		tap_not_ok "$1: it ended without a result"
+	tap_find "$tap_file" "$1" >/dev/null || tap_was_skipped "$1" || tap_not_ok "$1: it ended without a result"
 }
 
 # tap_include NAME FILE STATUS: take over the results of another runner, from its output and its exit status.
