@@ -409,6 +409,7 @@ lab_destroy()
 	local pid n
 	[[ -n ${LAB_DIR:-} && -d $LAB_DIR ]] || return 0
 	: >"$LAB_DIR/closing"
+	lab_witness_thaw
 	for n in "$LAB_DIR"/node*/ "$LAB_DIR"/qnetd/ "$LAB_DIR"/bucket/ "$LAB_DIR"/witness*/; do
 		[[ -d $n ]] || continue
 		n=$(basename "$n")

@@ -344,13 +344,14 @@ lab_witness_freeze()
 	fsfreeze -f "/proc/self/fd/$directory" || lab_fail "the filesystem of the witness cannot be frozen"
 	exec {LAB_THAW}> >(
 		trap '' INT TERM HUP
-		read -r -t 90
+		read -r -t 90 || :
 		fsfreeze -u "/proc/self/fd/$directory"
 	)
 	exec {directory}<&-
 }
 
-lab_witness_thaw() { echo >&"$LAB_THAW"; }
+# It is no error if nothing is frozen, or no longer.
+lab_witness_thaw() { [[ -z ${LAB_THAW:-} ]] || (echo >&"$LAB_THAW") 2>/dev/null || :; }
 
 # The storage has just failed, and everybody says so within a minute:
 # scene_witness_storage_failed WORDS-OF-THE-NODES WORDS-OF-THE-WITNESS
