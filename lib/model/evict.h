@@ -150,6 +150,9 @@ struct node_facts {
 struct bridge_facts {
 	bool connected; /* a bridge is connected; set by the daemon, not part of the message */
 	bool fencer;	/* connected to pacemaker-fenced */
+	/* Pacemaker would fence an absent node before it starts or promotes anything. This is valid
+	 * even while no bridge is connected. */
+	bool fences_first;
 	bool known;	/* the cluster's state was read: the fields below are valid */
 	bool fencing_enabled; /* stonith-enabled, or fencing-enabled since Pacemaker 3.0.2 */
 	bool maintenance;     /* maintenance-mode of the cluster */
