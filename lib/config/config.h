@@ -132,6 +132,10 @@ bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problem
  * a few seconds for each.  in: path, as for sbdfile_warn().
  * out: problems, with the reason as the only line if the result is false. */
 bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems);
+/* The longest sync_timeout that sbd safely allows on this node. If sbd's timeout is not known, its
+ * default is assumed. This reads the disks as sbdfile_allows() does.  in: path, as there.
+ * returns: UINT32_MAX without sbd. The result may be 0, or below the configured sync_timeout. */
+uint32_t sbdfile_sync_limit_ms(const char *path);
 
 /* The timeout with which qarbd arms the watchdog. A reload does not change it. */
 uint32_t config_watchdog_ms(const struct config *c);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/bytes.h"
+#include "base/util.h"
 #include "config/config_parser.h"
 #include "config/duration.h"
 #include "model/timing.h"
@@ -27,6 +28,8 @@
 enum {
 	SBDFILE_LINE_SIZE = 400,
 	SBDFILE_DISK_WAIT_MS = 1000,
+	/* sbd's watchers report once a second, and sbd feeds the watchdog once a second. */
+	SBDFILE_MARGIN_MS = 2000,
 	SBDFILE_HEADER_SIZE = 4096, /* a multiple of every sector size */
 	/* Where the header of a disk has its times, as big-endian seconds. */
 	SBDFILE_WATCHDOG_AT = 16,
@@ -41,6 +44,7 @@ struct sbdfile {
 	const char *timeout_key; /* where the timeout is set */
 	bool has_lines;
 	bool has_disk;
+	bool has_disk_option; /* SBD_OPTS names a disk, which is not in `devices` */
 };
 
 /* Copy the value without its quotes, if the line sets the variable.  in: name, with its `=`. */
@@ -136,6 +140,8 @@ static void sbdfile_take_options(struct sbdfile *s)
 	     word = strtok_r(NULL, " \t", &rest)) {
 		const char *value = word + 2;
 
+		if (strncmp(word, "-d", 2) == 0)
+			s->has_disk_option = true;
 		if (strncmp(word, "-1", 2) != 0)
 			continue;
 		if (value[0] == 0)
@@ -209,17 +215,24 @@ bool sbdfile_spares(const char *path, const struct policy *y, struct config_prob
 	return !sbdfile_warn_of_timeout(&s, y, problems);
 }
 
-bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems)
+/* Was the file edited after the running sbd had read it? */
+static bool sbdfile_was_edited(const struct sbdfile *s)
 {
 	struct stat started, edited;
+
+	return stat(SBDFILE_PID, &started) == 0 && stat(s->path, &edited) == 0 &&
+	       edited.st_mtime > started.st_mtime;
+}
+
+bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems)
+{
 	struct sbdfile s;
 	uint64_t default_ms = 0;
 
 	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
 	if (y->sync_timeout_ms < default_ms || !sbdfile_find(NULL, &s) || s.has_disk)
 		return true;
-	if (stat(SBDFILE_PID, &started) != 0 || stat(s.path, &edited) != 0 ||
-	    edited.st_mtime <= started.st_mtime)
+	if (!sbdfile_was_edited(&s))
 		return true;
 	problems->count = 0;
 	config_problem(problems,
@@ -323,4 +336,48 @@ bool sbdfile_allows(const char *path, const struct policy *y, struct config_prob
 		     "node could still run when Pacemaker assumes that it was reset",
 		s.path);
 	return false;
+}
+
+/* A node that has lost its disks feeds the watchdog until corosync's wait ends. So that wait and
+ * the watchdog's timeout together must fit into msgwait.
+ * out: limit_ms, unchanged if no disk can be read. */
+static void sbdfile_limit_of_disks(char *devices, uint64_t *limit_ms)
+{
+	uint64_t shortest_s = UINT64_MAX;
+	char *rest = NULL;
+
+	for (const char *device = strtok_r(devices, "; \t", &rest); device != NULL;
+	     device = strtok_r(NULL, "; \t", &rest)) {
+		uint64_t watchdog_s, msgwait_s;
+
+		if (!sbdfile_read_header(device, &watchdog_s, &msgwait_s))
+			continue;
+		shortest_s = min_u64(shortest_s, watchdog_s);
+		shortest_s = min_u64(shortest_s, msgwait_s - min_u64(msgwait_s, watchdog_s));
+	}
+	if (shortest_s != UINT64_MAX)
+		*limit_ms = shortest_s * 1000;
+}
+
+uint32_t sbdfile_sync_limit_ms(const char *path)
+{
+	uint64_t default_ms = 0, limit_ms;
+	struct sbdfile s;
+
+	if (path == NULL && !sbd_is_in_use())
+		return UINT32_MAX;
+	if (sbdfile_read(path, &s) == RC_OK && path != NULL && !s.has_lines)
+		return UINT32_MAX;
+	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
+	limit_ms = default_ms;
+	if (s.has_disk)
+		sbdfile_limit_of_disks(s.devices, &limit_ms);
+	else
+		(void)duration_read(s.timeout, &limit_ms);
+	/* In these cases the running sbd may have another timeout. */
+	if (s.has_disk_option || (path == NULL && sbdfile_was_edited(&s)))
+		limit_ms = min_u64(limit_ms, default_ms);
+	/* sbd counts whole seconds. */
+	limit_ms = min_u64(limit_ms, UINT32_MAX) / 1000 * 1000;
+	return (uint32_t)(limit_ms - min_u64(limit_ms, SBDFILE_MARGIN_MS));
 }

@@ -137,6 +137,56 @@ static void a_given_file_that_is_not_there_is_reported(void **state)
 	assert_int_equal(warnings.count, 0);
 }
 
+static uint32_t limit_of(const char *text)
+{
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, text, strlen(text), 0));
+	return sbdfile_sync_limit_ms(path);
+}
+
+static void sync_timeout_is_limited_by_the_watchdog(void **state)
+{
+	static const struct {
+		const char *text;
+		uint32_t limit_ms;
+	} table[] = {
+		{ "SBD_WATCHDOG_TIMEOUT=${X}\n", 3000 },
+		{ "SBD_DEVICE=/nonexistent\nSBD_WATCHDOG_TIMEOUT=60\n", 3000 },
+		{ "SBD_OPTS=-d /nonexistent\nSBD_WATCHDOG_TIMEOUT=60\n", 3000 },
+		{ "# nothing\n", 3000 },
+		{ "", UINT32_MAX },
+		{ "SBD_WATCHDOG_TIMEOUT=1\n", 0 },
+		{ "SBD_WATCHDOG_TIMEOUT=10900ms\n", 8000 },
+		{ "SBD_OPTS=-1 20\nSBD_WATCHDOG_TIMEOUT=60\n", 18000 },
+	};
+
+	(void)state;
+	assert_int_equal(sbdfile_sync_limit_ms("/nonexistent/sbd"), 3000);
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
+		assert_int_equal(limit_of(table[i].text), table[i].limit_ms);
+}
+
+static void sync_timeout_is_limited_by_the_header_of_a_disk(void **state)
+{
+	static const struct {
+		uint8_t watchdog_s, msgwait_s;
+		uint32_t limit_ms;
+	} table[] = { { 15, 30, 13000 }, { 15, 90, 13000 }, { 15, 21, 4000 }, { 15, 10, 0 } };
+	char disk[BLKDEV_PATH_SIZE], text[2 * BLKDEV_PATH_SIZE];
+	uint8_t header[32] = "SBD_SBD_";
+
+	(void)state;
+	assert_true(fixture_file("sbd", 4096, disk));
+	(void)snprintf(text, sizeof(text), "SBD_DEVICE=/nonexistent;%s\n", disk);
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		header[19] = table[i].watchdog_s;
+		header[31] = table[i].msgwait_s;
+		assert_true(fixture_put(disk, header, sizeof(header), 0));
+		assert_int_equal(limit_of(text), table[i].limit_ms);
+	}
+	assert_int_equal(unlink(disk), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -146,6 +196,8 @@ int main(void)
 		cmocka_unit_test(what_is_no_file_is_reported),
 		cmocka_unit_test(the_line_comes_behind_those_that_are_there),
 		cmocka_unit_test(a_given_file_that_is_not_there_is_reported),
+		cmocka_unit_test(sync_timeout_is_limited_by_the_watchdog),
+		cmocka_unit_test(sync_timeout_is_limited_by_the_header_of_a_disk),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
