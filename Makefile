@@ -32,7 +32,7 @@ all:
 # Static libraries: one for each directory of lib/, and one for the sources of each program except main.c.
 # The pure libraries make no system calls (doc/architecture.md).
 SHARED := $(notdir $(wildcard lib/*))
-PURE   := $(filter-out cli client config disk sys,$(SHARED))
+PURE   := $(filter-out cib cli client config disk sys,$(SHARED))
 
 DIR.daemon  := qarbd
 DIR.tool    := qarbctl
@@ -47,12 +47,13 @@ LIBRARIES   := $(SHARED) daemon tool witness bridge agent crm check
 LIBS.qarbd             := daemon $(SHARED)
 LIBS.qarbctl           := tool $(SHARED)
 LIBS.qarb-check        := check cli sys model base
-LIBS.qarb-fence-bridge := bridge client cli sys wire model base
+LIBS.qarb-fence-bridge := bridge cib client cli sys wire model base
 LIBS.fence_qarb        := agent client cli sys wire model base
-LIBS.qarb-crm          := crm bridge config cli sys wire model base
+LIBS.qarb-crm          := crm bridge cib config cli sys wire model base
 LIBS.qarb-witness      := witness cli sys wire model base
 
 # The pkg-config packages that a directory and its subdirectories need.
+PKGS.lib/cib      := libxml-2.0
 PKGS.lib/client   := libqb libcmap
 PKGS.lib/disk     := libnbd gnutls
 PKGS.lib/sys      := gnutls

@@ -6,7 +6,7 @@
 
 #include <glib.h>
 
-#include "fence-bridge/cibxml.h"
+#include "cib/cibxml.h"
 
 /* returns: zeroed memory. qarb-crm aborts if there is none. */
 void *memory_keep(size_t size);

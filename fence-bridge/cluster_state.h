@@ -4,7 +4,7 @@
 #define QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 
 #include "model/node.h"
-#include "fence-bridge/cibxml.h"
+#include "cib/cibxml.h"
 
 /* How much the CIB knows about what runs on a node. */
 enum cibnode_phase {

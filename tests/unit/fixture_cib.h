@@ -15,7 +15,7 @@
 #include <libxml/xpath.h>
 
 #include "fence-bridge/cluster_state.h"
-#include "fence-bridge/cibxml.h"
+#include "cib/cibxml.h"
 
 #define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
 #define META(pairs) "<meta_attributes>" pairs "</meta_attributes>"

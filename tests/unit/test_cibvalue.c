@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/cibxml.h"
+#include "cib/cibxml.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 

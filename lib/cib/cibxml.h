@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds elements and values in the XML of a CIB, for the fence bridge and qarb-crm. Any element
- * argument may be NULL. Results point into the document, and are NULL if nothing is found.
+ * Finds elements and values in the XML of a CIB. Any element argument may be NULL. Results point
+ * into the document, and are NULL if nothing is found.
  */
-#ifndef QARB_FENCE_BRIDGE_CIBXML_H
-#define QARB_FENCE_BRIDGE_CIBXML_H
+#ifndef QARB_CIB_CIBXML_H
+#define QARB_CIB_CIBXML_H
 
 #include <limits.h>
 #include <stdbool.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cibxml.h"
+#include "cib/cibxml.h"
 
 #include <unistd.h>
 
