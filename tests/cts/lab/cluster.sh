@@ -403,6 +403,7 @@ lab_start_under_dc()
 		[[ $n == "$LAB_DC" ]] || lab_pacemaker_start "$n"
 	done
 	lab_require 30 "all nodes are online" lab_peers_online "$LAB_DC"
+	lab_in "$LAB_DC" crm_attribute --name startup-fencing --update true
 	lab_in "$LAB_DC" crm_resource --resource service --meta --set-parameter target-role \
 		--parameter-value Started >/dev/null
 }
