@@ -90,8 +90,7 @@ const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc)
 	return cibxml_find(ids, cibxml_attribute(rsc, "template"));
 }
 
-/* returns: the nvpair for a name in one set, or NULL. */
-static const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name)
+const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name)
 {
 	for (CIBXML_EACH(n, set, "nvpair")) {
 		const xmlNode *pair = cibxml_resolve(ids, n);

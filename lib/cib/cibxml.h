@@ -44,6 +44,8 @@ const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n);
 /* The template that a resource is based on. */
 const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc);
 
+/* The nvpair that gives a name its value in one set. */
+const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name);
 /* The value that takes effect for a name. Sets with a rule are skipped, and id-ref is followed.
  * in: owner, the parent of the sets, whose template also counts; kind, the sets' element name.
  * out: xml_id (optional), the id of its nvpair. */

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the fence devices of a CIB would do to a node. */
+#ifndef QARB_CIB_CIBDEVICE_H
+#define QARB_CIB_CIBDEVICE_H
+
+#include "cib/cibxml.h"
+
+/* In ascending order: a level of several devices has the highest of their effects. */
+enum cibdevice_effect {
+	CIBDEVICE_FAILS = 0,
+	CIBDEVICE_LEAVES_RUNNING, /* it can succeed while the node still runs its services */
+	CIBDEVICE_CONFIRMS,	  /* it succeeds only if the node is dead, but cannot force that */
+	CIBDEVICE_STOPS,
+};
+
+/* in: rsc, any element. */
+bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc);
+/* The effect of all devices or levels that Pacemaker may try. If any of them leaves the node
+ * running, that is the result.  in: node, an element of <nodes> with a uname. */
+enum cibdevice_effect cibdevice_effect_on(xmlHashTable *ids, const xmlNode *configuration,
+					  const xmlNode *node);
+
+#endif

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Decides whether Pacemaker fences first (doc/pacemaker.md#pacemaker-fences-first). */
+#ifndef QARB_CIB_CIBFENCE_H
+#define QARB_CIB_CIBFENCE_H
+
+#include <stdbool.h>
+
+enum { CIBFENCE_REASON_SIZE = 160 };
+
+struct cibfence {
+	bool known; /* a CIB was read */
+	bool fences_first;
+	char reason[CIBFENCE_REASON_SIZE]; /* why not, for people; otherwise empty */
+};
+
+/* Only the configuration counts, so all nodes with the same CIB get the same result.
+ * in: path, of a file with a CIB. */
+struct cibfence cibfence_decide(const char *path);
+
+#endif

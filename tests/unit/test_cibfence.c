@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Whether Pacemaker fences first, for a cluster of the nodes n1 and n2. */
+#include "fixture_tool.h"
+#include "base/util.h"
+#include "cib/cibfence.h"
+
+/* clang-format off */
+#define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
+#define IN(element, content) "<" element ">" content "</" element ">"
+#define META(name, value) IN("meta_attributes", PAIR(name, value))
+#define PARAM(name, value) IN("instance_attributes", PAIR(name, value))
+#define PROPERTIES(content) IN("crm_config", IN("cluster_property_set", content))
+#define PROPERTY(name, value) PROPERTIES(PAIR(name, value))
+#define DEVICE(id, content) \
+	"<primitive id='" id "' class='stonith' type='fence_" id "'>" content "</primitive>"
+#define POWER DEVICE("apc", "")
+#define SCSI DEVICE("scsi", "")
+#define WEB(content) "<primitive id='web' class='ocf'>" content "</primitive>"
+#define LEVELS(content) IN("fencing-topology", content)
+#define LEVEL_FOR(target, devices) "<fencing-level " target " devices='" devices "'/>"
+#define LEVEL(devices) LEVEL_FOR("target-pattern='^n[12]+'", devices)
+#define BAN(node) IN("constraints", "<rsc_location rsc='apc' node='" node "' score='-INFINITY'/>")
+#define NODES "<node uname='n1'/><node uname='n2'>" PARAM("rack", "b") "</node>" \
+	"<node uname='far' type='remote'/>"
+
+static const struct {
+	const char *resources, *sections;
+	const char *reason; /* a part of it; NULL: Pacemaker fences first */
+} table[] = {
+	{ POWER WEB(""), "", NULL },
+	{ POWER, PROPERTY("stonith-enabled", "No"), "stonith-enabled is false" },
+	{ POWER, PROPERTY("fencing-enabled", "0"), "fencing-enabled is false" },
+	{ POWER, PROPERTY("startup-fencing", "off"), "startup-fencing is false" },
+	{ POWER, PROPERTIES("<rule/>" PAIR("startup-fencing", "off")), "startup-fencing" },
+	{ POWER, PROPERTY("startup-fencing", "true"), NULL },
+	{ POWER, PROPERTY("maintenance-mode", "true"), NULL },
+	{ POWER, PROPERTY("no-quorum-policy", "ignore"), NULL },
+	/* sbd */
+	{ "", PROPERTY("have-watchdog", "true"), "force n1 off" },
+	{ "", PROPERTY("stonith-watchdog-timeout", "10s"), "loss of quorum" },
+	{ POWER, PROPERTY("stonith-watchdog-timeout", "-1"), "loss of quorum" },
+	{ DEVICE("sbd", ""), PROPERTY("fencing-watchdog-timeout", "10"), "loss of quorum" },
+	{ DEVICE("sbd", ""), PROPERTY("stonith-watchdog-timeout", "0s"), NULL },
+	/* Which nodes a device can fence */
+	{ WEB(""), "", "force n1 off" },
+	{ DEVICE("apc", PARAM("pcmk_host_list", "N1, n2")), "", NULL },
+	{ DEVICE("apc", PARAM("pcmk_host_list", "n1 n22 n")), "", "force n2 off" },
+	{ DEVICE("apc", PARAM("pcmk_host_map", "n1:1,2;n2=3")), "", NULL },
+	{ DEVICE("apc", PARAM("pcmk_host_map", "n1:n2,n2")), "", "force n2 off" },
+	{ DEVICE("apc", PARAM("pcmk_host_check", "static-list")), "", "force n1 off" },
+	{ DEVICE("apc", PARAM("pcmk_host_check", "none") PARAM("pcmk_host_list", "x")), "", NULL },
+	{ DEVICE("apc", META("target-role", "stopped")), "", "force n1 off" },
+	{ IN("clone", META("target-role", "Stopped") POWER), "", "force n1 off" },
+	{ POWER, BAN("n1"), "force n2 off" },
+	{ POWER DEVICE("ilo", PARAM("pcmk_host_list", "n2")), BAN("n1"), NULL },
+	{ "<template id='t' class='stonith'/>", "", "force n1 off" },
+	{ "<template id='t' class='stonith'/><primitive id='p' template='t'/>", "", NULL },
+	/* What it does to them */
+	{ SCSI, "", "leave n1 running" },
+	{ POWER DEVICE("mpath", ""), "", "leave n1 running" },
+	{ DEVICE("san", META("provides", "unfencing")), "", "leave n1 running" },
+	{ DEVICE("kdump", ""), "", "force n1 off" },
+	{ DEVICE("qarb", ""), "", "force n1 off" },
+	{ POWER DEVICE("qarb", PARAM("unsafe_silence", "1")), "", "leave n1 running" },
+	/* Levels */
+	{ POWER DEVICE("qarb", ""), LEVELS(LEVEL("apc") LEVEL("qarb")), NULL },
+	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL("kdump") LEVEL("apc")), NULL },
+	{ POWER DEVICE("kdump", ""), LEVELS(LEVEL_FOR("target='n2'", "kdump")), "force n2 off" },
+	{ POWER SCSI, LEVELS(LEVEL("scsi,apc")), NULL },
+	{ POWER SCSI, LEVELS(LEVEL("apc") LEVEL("scsi")), "leave n1 running" },
+	{ POWER, LEVELS(LEVEL("apc,gone")), "force n1 off" },
+	{ POWER, LEVELS(LEVEL_FOR("target-attribute='rack' target-value='b'", "x")), "n2 off" },
+	{ POWER, LEVELS(LEVEL_FOR("target-pattern='('", "x")), NULL },
+	/* requires */
+	{ POWER WEB(META("requires", "quorum")), "", "resource web" },
+	{ POWER WEB(META("requires", "unfencing")), "", NULL },
+	{ POWER IN("group", META("requires", "nothing") WEB("")), "", "resource web" },
+	{ POWER "<bundle id='b'>" META("requires", "quorum") "</bundle>", "", "resource b" },
+	{ POWER "<template id='t'>" META("requires", "quorum") "</template>"
+	  "<primitive id='p' template='t'/>", "", "resource p" },
+	{ POWER WEB(""), IN("rsc_defaults", META("requires", "quorum")), "resource web" },
+	{ POWER WEB(META("requires", "fencing")), IN("rsc_defaults", META("requires", "quorum")),
+	  NULL },
+};
+/* clang-format on */
+
+static struct cibfence decide(const char *text)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, text, strlen(text), 0));
+	return cibfence_decide(path);
+}
+
+static void without_a_cib_nothing_is_known(void **state)
+{
+	static const char *const texts[] = { "", "<cib><configuration>", "<cib/>",
+					     "<x><configuration/></x>" };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++) {
+		struct cibfence f = decide(texts[i]);
+
+		assert_false(f.known || f.fences_first);
+		assert_non_null(strstr(f.reason, "no CIB can be read"));
+	}
+	assert_false(cibfence_decide("/nonexistent").known);
+	assert_false(decide(IN("cib", IN("configuration", IN("resources", POWER)))).fences_first);
+}
+
+static void the_configuration_decides(void **state)
+{
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		const char *reason = table[i].reason;
+		struct cibfence f;
+		char text[2048];
+
+		(void)snprintf(text, sizeof(text),
+			       IN("cib", IN("configuration", "%s<resources>%s</resources>%s")),
+			       IN("nodes", NODES), table[i].resources, table[i].sections);
+		f = decide(text);
+		if (!f.known || f.fences_first != (reason == NULL) ||
+		    (reason != NULL && strstr(f.reason, reason) == NULL))
+			fail_msg("%s: '%s'", text, f.reason);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(without_a_cib_nothing_is_known),
+		cmocka_unit_test(the_configuration_decides),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
