@@ -41,7 +41,7 @@ struct bridge_record {
 };
 
 /* Zero it and set `emit` and `user` for each new core. Call feed_config() first, then
- * feed_start(), then the others in any order. */
+ * feed_start(), then the others in any order. feed_bridge() may also precede feed_start(). */
 struct feed {
 	/* Must fill in the time and the entropy of e, and step the core. */
 	void (*emit)(void *user, struct event *e);

@@ -128,6 +128,11 @@
 	X(MEMBER, 13, 9, uint32_t, device_votes) /* 0: the default of the algorithm */ \
 	X(TEXT, 14, 9, watchdog_failure, IPCWIRE_TEXT_SIZE) /* why it is not armed, or empty */ \
 	X(NESTED, 17, 10, struct pacemaker_report pacemaker, pacemakerwire_walk(l, &r->pacemaker)) \
+	X(FIELD, 18, 11, bool, fences_first, \
+	  "Whether qarbd knows that Pacemaker fences an absent node before it starts anything.") \
+	X(TEXT, 19, 11, fences_first_reason, IPCWIRE_TEXT_SIZE) \
+	X(OUTPUT, "fences_first_reason", r->fences_first_reason, \
+	  "Why fences_first is false, as free text. Empty if it is true, or qarbd is too old.") \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))

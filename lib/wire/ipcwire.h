@@ -28,7 +28,8 @@ enum ipcwire_version {
 	IPCWIRE_0_2 = 8,
 	IPCWIRE_0_3 = 9,
 	IPCWIRE_0_4 = 10,
-	IPCWIRE_VERSION = IPCWIRE_0_4,
+	IPCWIRE_0_5 = 11,
+	IPCWIRE_VERSION = IPCWIRE_0_5,
 };
 
 enum {

@@ -211,6 +211,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 		f->unable = walk_enum(l, "unable", NAMES(unable_words), f->unable);
 		line_codec_u32(l, "weight", &f->weight);
 	}
+	f->fences_first = line_codec_option(l, " fences_first", f->fences_first);
 }
 
 /* The text of the report affects no decision, so it is not recorded. */

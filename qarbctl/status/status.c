@@ -159,6 +159,15 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 			     d->decision.by_node_id, status_rank(d->decision.step));
 }
 
+/* A qarbd of an earlier release reports neither the fact nor a reason. */
+static void print_fences_first(const struct ipc_status *s)
+{
+	if (s->fences_first)
+		(void)printf("Pacemaker fences first: yes\n");
+	else if (s->fences_first_reason[0] != 0)
+		(void)printf("Pacemaker fences first: no, %s\n", s->fences_first_reason);
+}
+
 static void print_evictions(const struct ipc_response *r)
 {
 	const struct ipc_status *s = &r->status;
@@ -264,6 +273,7 @@ void status_print(const struct health *h)
 		print_decision(s, &s->arb.disk[i]);
 	if (s->fitness.count != 0)
 		print_fitness(s);
+	print_fences_first(s);
 	print_evictions(r);
 	(void)printf("timings: dead %u ms, interval %u, hold %u, poll %u, settle %u, timeout %u, "
 		     "sync_timeout %u, takeover %" PRIu64 ", detection of a dead node %" PRIu64

@@ -249,6 +249,15 @@ static void decider_feed_weights(struct decider *d)
 	feed_weight(&d->feed, weight_table_sum(&d->weights, now_ms));
 }
 
+/* The service adds fences_first to the bridge's facts, so it is valid without a bridge.
+ * in: changed, whether anything else in d->bridge is new. */
+static void decider_feed_bridge(struct decider *d, bool changed)
+{
+	d->bridge.facts.fences_first = atomic_load(&d->m->fences_first);
+	if (changed || d->bridge.facts.fences_first != d->feed.bridge.facts.fences_first)
+		feed_bridge(&d->feed, &d->bridge);
+}
+
 static void decider_feed_service(struct decider *d)
 {
 	struct hello_record hello;
@@ -267,8 +276,7 @@ static void decider_feed_service(struct decider *d)
 		feed_fitness(&d->feed, &fitness);
 	if (halting)
 		d->bridge.facts.unable = UNABLE_HALTED;
-	if (changed || halting)
-		feed_bridge(&d->feed, &d->bridge);
+	decider_feed_bridge(d, changed || halting);
 	if (leaving)
 		feed_leave(&d->feed);
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
@@ -406,6 +414,8 @@ static void decider_start(struct decider *d)
 	d->feed.user = d;
 	d->feed.node_id = me.node_id;
 	decider_feed_config(d);
+	/* A vote that the previous decider has left may depend on fences_first. */
+	decider_feed_bridge(d, false);
 	d->voter_count = LATEST_GET(&d->m->voter, &d->voter);
 	(void)LATEST_GET(&d->m->publication, &left);
 	for (uint32_t i = 0; i < d->diskio_count && left.poll_ms != 0; i++)

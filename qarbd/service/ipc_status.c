@@ -74,7 +74,11 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 {
 	struct voter_report voter;
 	struct shm_trouble watchdog;
+	struct cibfence fence = { .reason = "the saved CIB has not been read yet" };
 
+	(void)LATEST_GET(&m->cibfence, &fence);
+	s->fences_first = fence.fences_first;
+	(void)snprintf(s->fences_first_reason, sizeof(s->fences_first_reason), "%s", fence.reason);
 	if (LATEST_GET(&m->watchdog, &watchdog) != 0)
 		memcpy(s->watchdog_failure, watchdog.failure, sizeof(s->watchdog_failure));
 	if (LATEST_GET(&m->voter, &voter) != 0) {

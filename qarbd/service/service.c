@@ -194,6 +194,12 @@ static bool service_start(struct service *s)
 		return false;
 	}
 	recorder_open(m);
+	if (cibwatch_start(m) != RC_OK) {
+		log_failed_start(
+			"cannot start qarbd-service: cannot create the thread for the CIB (out of "
+			"memory, or too many processes)");
+		return false;
+	}
 	if (cluster_start(m) != RC_OK) {
 		log_failed_start(
 			"cannot start qarbd-service: cannot create the thread for corosync (out of "

@@ -18,6 +18,11 @@ void service_run(struct shm *m);
  * returns: RC_OK | RC_AGAIN: the thread could not be created. */
 RC_MUST_CHECK enum rc cluster_start(struct shm *m);
 
+/* Start the thread that publishes whether Pacemaker fences first. At qarbd's start this waits a
+ * moment for the first result. Call it before cluster_start(), so that the decider begins with that
+ * result.  returns: as cluster_start(). */
+RC_MUST_CHECK enum rc cibwatch_start(struct shm *m);
+
 /* confmap.c: reads the configuration of the running corosync from cmap, over one connection. The
  * calls may block, so only the thread of cluster.c uses them. */
 

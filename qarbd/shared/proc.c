@@ -140,10 +140,10 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
  * No process with locked memory calls these. They come with libxml2 and libsystemd. */
 #define PROC_UNUSED "icu*|stdc++|m|gcrypt|gpg-error|cap|lz4|lzma|zstd"
 /* Only the worker of a witness calls these, or searches them for a symbol of the loader. */
-#define PROC_WITNESS "xml2|systemd|ffi|idn2|unistring|tasn1|nettle|hogweed|gmp|z"
+#define PROC_WITNESS "systemd|ffi|idn2|unistring|tasn1|nettle|hogweed|gmp|z"
 /* The same, but the pages that were used to load these stay locked. Those have the hash tables that
  * are searched before that of the C library, and the handlers that run after a fork. */
-#define PROC_LOADED "nbd|gnutls|p11-kit"
+#define PROC_LOADED "nbd|gnutls|p11-kit|xml2"
 
 /* in: names, a pattern for the part after "lib". */
 static bool proc_maps_library(const char *line, const char *names)

@@ -18,6 +18,7 @@
 #include "model/log_event.h"
 #include "model/sight.h"
 #include "model/status.h"
+#include "cib/cibfence.h"
 #include "config/config.h"
 #include "pair/hello.h"
 #include "qarbd/worker/latency.h"
@@ -167,6 +168,8 @@ struct shm {
 	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
 	LATEST_OF(struct bridge_record, bridge);
 	LATEST_OF(struct pacemaker_report, pacemaker); /* for the status */
+	_Atomic bool fences_first;		       /* for the decider */
+	LATEST_OF(struct cibfence, cibfence); /* the same with its reason, for the status */
 	struct shm_logged logged;
 	_Atomic bool wake_wanted; /* a rest shall end; the decider resets it */
 	QUEUE_OF(1 << 12, asks);  /* struct evict_request, to the decider */

@@ -39,6 +39,8 @@ static inline void fullest_status(struct ipc_response *r)
 	fill_text(s->cluster_name, sizeof(s->cluster_name), 'c');
 	fill_text(s->other_device, sizeof(s->other_device), 'o');
 	s->config_refused = true;
+	s->fences_first = true;
+	fill_text(s->fences_first_reason, sizeof(s->fences_first_reason), 'r');
 	s->wait_for_all = IPC_WFA_WAITING;
 	s->quorum_votes = 44;
 	s->expected_votes = 599;

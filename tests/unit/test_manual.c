@@ -36,6 +36,7 @@ static void complete(struct ipc_status *s)
 	(void)snprintf(s->node[1].name, NAME_SIZE, "node2");
 	(void)snprintf(s->disk[0].name, NAME_SIZE, "disk");
 	(void)snprintf(s->disk[0].device, sizeof(s->disk[0].device), "/dev/dm-3");
+	s->fences_first = true;
 	s->arb.quorate = true;
 	s->arb.evict.bridge = s->arb.evict.known = s->arb.evict.fencer = true;
 	s->arb.evict.fencing_enabled = true;

@@ -116,13 +116,16 @@ static void only_the_libraries_that_are_called_are_locked(void **state)
 	if (mlockall(MCL_CURRENT | MCL_ONFAULT) != 0)
 		skip_without("the right to lock memory", errno == ENOMEM ? EPERM : errno);
 	proc_lock_mappings(false);
-	assert_int_equal(locked("/libxml2.", &others), 0);
+	assert_int_equal(locked("/libtasn1.", &others), 0);
+	/* qarbd links libxml2, so its hash table is searched before that of the C library. */
+	assert_int_not_equal(locked("/libxml2.", &others), 0);
 	assert_int_equal(munlockall(), 0);
 	proc_lock_mappings(false);
 	expect_locked("/test_proc", true);
 	expect_locked("/libcmocka.", true);
 	expect_locked("/libnbd.", false);
 	expect_locked("/libgnutls.", false);
+	expect_locked("/libxml2.", false);
 	proc_lock_mappings(true);
 	expect_locked("/libnbd.", true);
 	expect_locked("/libgnutls.", true);

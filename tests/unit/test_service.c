@@ -29,6 +29,7 @@ enum { LOG_SIZE = 16384 };
 
 static const char *failing; /* the function that fails */
 
+enum rc __wrap_cibwatch_start(struct shm *shm);
 enum rc __wrap_cluster_start(struct shm *shm);
 enum rc __wrap_ipc_server_open(struct shm *shm, void *loop);
 qb_loop_t *__real_qb_loop_create(void);
@@ -44,6 +45,12 @@ void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *di
 static bool fails(const char *what)
 {
 	return failing != NULL && strcmp(failing, what) == 0;
+}
+
+enum rc __wrap_cibwatch_start(struct shm *shm)
+{
+	(void)shm;
+	return RC_OK;
 }
 
 enum rc __wrap_cluster_start(struct shm *shm)
