@@ -80,58 +80,16 @@ static uint32_t timing_dead_default(const struct policy *p)
 	return dead_ms;
 }
 
-static void timing_set_qnetd(struct policy *p, uint32_t dead_ms, uint32_t least_heartbeat_ms)
-{
-	p->dead_ms = dead_ms;
-	p->timeout_ms = dead_ms / 2;
-	p->sync_timeout_ms = dead_ms;
-	timing_derive_others(p);
-	p->qnetd_heartbeat_ms = max_u32(p->hold_ms * 2 / 3, least_heartbeat_ms);
-}
-
-/* A qnetd takes its time to drop a dead node, whatever the token is. So the default of dead_ms is
- * lowered until the takeover ends in time. The first goal that can be met applies. */
-static const struct qnetd_goal {
-	uint64_t (*limit_ms)(const struct policy *p); /* for the takeover */
-	uint32_t least_percent;			      /* of the usual dead_ms */
-	uint32_t least_heartbeat_ms;
-} qnetd_goals[] = {
-	/* Corosync need not wait for the vote. That is not worth a much shorter lease. */
-	{ timing_ring_ms, 90, QNETD_HEARTBEAT_MIN_MS },
-	/* The survivor keeps its quorum. */
-	{ timing_quorum_kept_ms, 0, QNETD_HEARTBEAT_MIN_MS },
-	/* The same, with a heartbeat that only a tuned server allows. */
-	{ timing_quorum_kept_ms, 0, QNETD_HEARTBEAT_TUNED_MS },
-};
-
-/* returns: false, with p unchanged, if no allowed dead_ms meets the goal. */
-static bool timing_meet_goal(struct policy *p, uint32_t usual_ms, const struct qnetd_goal *goal)
-{
-	uint32_t least_ms = max_u32(usual_ms * goal->least_percent / 100, DEAD_MS_LEAST);
-
-	if (p->dead_ms != 0)
-		least_ms = p->dead_ms;
-	for (uint32_t dead_ms = usual_ms; dead_ms >= least_ms; dead_ms -= 10) {
-		struct policy tried = *p;
-
-		timing_set_qnetd(&tried, dead_ms, goal->least_heartbeat_ms);
-		if (timing_qnetd_takeover_ms(&tried) <= goal->limit_ms(&tried)) {
-			*p = tried;
-			return true;
-		}
-	}
-	return false;
-}
-
+/* The server drops a dead node just before totem forms the next ring. */
 static void timing_derive_qnetd(struct policy *p)
 {
-	uint32_t usual_ms = p->dead_ms != 0 ? p->dead_ms : timing_dead_ms(p->token_ms);
+	uint64_t heartbeat_ms = min_u64(timing_ring_ms(p) * 2 / 3, QNETD_HEARTBEAT_STOCK_MS);
 
-	for (size_t i = 0; i < ARRAY_SIZE(qnetd_goals); i++) {
-		if (timing_meet_goal(p, usual_ms, &qnetd_goals[i]))
-			return;
-	}
-	timing_set_qnetd(p, usual_ms, QNETD_HEARTBEAT_MIN_MS);
+	if (p->dead_ms == 0)
+		p->dead_ms = timing_dead_ms(p->token_ms);
+	p->timeout_ms = max_u32(p->timeout_ms, max_u32(p->dead_ms / 2, QNETD_TIMEOUT_MS));
+	p->sync_timeout_ms = timing_qnetd_answer_ms(p);
+	p->qnetd_heartbeat_ms = max_u32((uint32_t)heartbeat_ms, QNETD_HEARTBEAT_TUNED_MS);
 }
 
 void timing_derive(struct policy *p)
@@ -224,9 +182,22 @@ uint64_t timing_own_takeover_ms(const struct policy *p)
 
 uint64_t timing_qnetd_takeover_ms(const struct policy *p)
 {
-	struct timings t = timing_of(p);
+	return (uint64_t)p->qnetd_heartbeat_ms * 3 / 2;
+}
 
-	return (uint64_t)p->qnetd_heartbeat_ms * 3 / 2 + timing_takeover_ms(&t) - t.interval_ms;
+uint32_t timing_qnetd_lease_ms(const struct policy *p)
+{
+	return max_u32(p->outage_ms, p->hold_ms);
+}
+
+uint32_t timing_qnetd_counted_ms(const struct policy *p)
+{
+	return p->poll_ms + max_u32(p->timeout_ms, QNETD_TIMEOUT_MS);
+}
+
+uint32_t timing_qnetd_answer_ms(const struct policy *p)
+{
+	return max_u32(p->dead_ms, QNETD_SHORT_SYNC_MS);
 }
 
 uint32_t timing_watchdog_ms(const struct policy *p, uint32_t timeout_ms)
@@ -306,7 +277,7 @@ enum timing_problem timing_check(const struct policy *p)
 		return TIMING_UP_BEATS_RANGE;
 	if (p->late_ms < p->hold_ms)
 		return TIMING_LATE_RANGE;
-	if (p->evict_after_ms < timing_own_takeover_ms(p))
+	if (p->evict_after_ms < timing_own_takeover_ms(p) && !p->qnetd)
 		return TIMING_EVICT_RANGE;
 	return TIMING_OK;
 }

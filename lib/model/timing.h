@@ -23,6 +23,15 @@ enum {
 	STRETCH_MS = 30000,	       /* the longest; corosync-qdevice has such a sync_timeout */
 	QNETD_HEARTBEAT_MIN_MS = 1000, /* unless the server was started with another limit */
 	QNETD_HEARTBEAT_TUNED_MS = 400,
+	/* The defaults of corosync-qdevice. */
+	QNETD_HEARTBEAT_STOCK_MS = 8000,
+	QNETD_TIMEOUT_MS = 10000,
+	QNETD_LONG_SYNC_MS = 30000,
+	/* Enough for the server to drop a dead node, however short the token is. */
+	QNETD_SHORT_SYNC_MS = 2000,
+	/* After an outage, a node needs up to a second to find the server's hardware address. Then
+	 * it has to connect. */
+	QNETD_HEAD_START_MS = 2000,
 };
 
 /* The recommended dead_ms, which is three quarters of the token. With timeout = dead_ms / 2 and
@@ -32,9 +41,9 @@ uint32_t timing_dead_ms(uint32_t token_ms);
 
 /* Fill in every field of p that is 0 and can be derived. dead_ms follows from the token and from
  * the configured times. The result is not checked.
- * With a qnetd, timeout and sync_timeout are always derived, because those of the file were chosen
- * for corosync-qdevice. qarbd puts them into cmap, where they stay until the next reload. So reload
- * corosync before corosync-qdevice is started again. */
+ * With a qnetd, sync_timeout is always derived and timeout may be raised, because the file's times
+ * were chosen for corosync-qdevice. qarbd puts them into cmap (qarbd/service/pairmap.c), where they
+ * stay until the next reload. So reload corosync before corosync-qdevice is started again. */
 void timing_derive(struct policy *p);
 
 /* Fill in the times that depend on the kind of the arbiters: how far the times follow a slow line,
@@ -73,8 +82,14 @@ uint64_t timing_normal_takeover_ms(const struct timings *t);
 uint64_t timing_own_takeover_ms(const struct policy *p);
 
 /* From the death of a node until the other one may take the vote from a qnetd. The server drops the
- * node after one and a half heartbeats, and only then does the wait for its vote begin. */
+ * node after one and a half heartbeats. */
 uint64_t timing_qnetd_takeover_ms(const struct policy *p);
+/* How long the last node of a pair keeps the vote without its qnetd. */
+uint32_t timing_qnetd_lease_ms(const struct policy *p);
+/* How long votequorum may count its last yes, if its daemon dies. */
+uint32_t timing_qnetd_counted_ms(const struct policy *p);
+/* How long a node waits for a qnetd's answer in a new ring, unless Pacemaker fences first. */
+uint32_t timing_qnetd_answer_ms(const struct policy *p);
 
 /* A node feeds its watchdog while its last complete round is younger than a lease. So a node
  * whose watchdog has this timeout is dead when its slot was silent for 1.021 (timeout +

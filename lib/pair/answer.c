@@ -17,9 +17,6 @@ void answer_poll_done(struct pair *p, const struct event_poll *poll, struct pair
 	if (!poll->ok)
 		return;
 	p->polled_ms = max_u64(p->polled_ms, poll->end_ms);
-	/* Each poll starts votequorum's timer again, with the present times. */
-	if (poll->start_ms > p->configured_ms)
-		p->counted_ms = p->policy.poll_ms + timing_of(&p->policy).counted_ms;
 	if (proves_stop(p, poll))
 		p->stopped = true;
 }
@@ -36,8 +33,9 @@ static enum vote_reason why_no_vote(const struct pair *p)
 		return REASON_NO_ARBITER;
 	if (l->nacks != 0)
 		return REASON_NOT_GRANTED;
-	return l->acked_ms != 0 && p->lease.vote_until_ms > l->acked_ms ? REASON_HOLD_PASSED
-									: REASON_UNDECIDED;
+	if (l->acked_ms != 0 && p->lease.vote_until_ms > l->acked_ms)
+		return REASON_HOLD_PASSED;
+	return REASON_UNDECIDED;
 }
 
 static void log_answer(const struct pair *p, struct pair_output *out)
@@ -66,7 +64,7 @@ void answer_run(struct pair *p, struct pair_output *out)
 	struct publication *pub = &p->publication;
 	enum answer answer = ANSWER_NO;
 	uint64_t until_ms = 0;
-	uint32_t repeat_ms = p->policy.timeout_ms / 3;
+	uint32_t repeat_ms = min_u32(p->policy.timeout_ms / 3, PAIR_POLL_MS);
 	bool changed, same_times;
 
 	p->reason = why_no_vote(p);
@@ -76,11 +74,10 @@ void answer_run(struct pair *p, struct pair_output *out)
 		p->reason = REASON_GRANTED;
 		p->no_generation = 0;
 		p->stopped = false;
-	} else if (!is_due(p, claim_silent_until_ms(p))) {
+		p->voted_alone = is_alone(p);
+	} else if (is_silent(p)) {
 		answer = ANSWER_SILENT;
-		until_ms = claim_silent_until_ms(p);
-	} else {
-		p->silent_until_ms = 0;
+		until_ms = p->silent_until_ms;
 	}
 	changed = needs_new_generation(p, answer);
 	same_times = until_ms == pub->until_ms && repeat_ms == pub->repeat_ms &&

@@ -6,10 +6,10 @@
 #include "model/node.h"
 
 struct pair_times {
-	uint32_t short_ms;   /* the normal lease */
-	uint32_t long_ms;    /* the lease of a lone holder whose peer is old */
+	uint32_t short_ms;   /* only release 0.4.0 has a lease that differs from long_ms */
+	uint32_t long_ms;    /* the lease of a lone holder */
 	uint32_t counted_ms; /* how long votequorum may count a yes after the lease */
-	uint32_t young_ms;
+	uint32_t young_ms;   /* 0, except in release 0.4.0 */
 };
 
 struct pair_hello {
@@ -30,14 +30,18 @@ struct pair_hello {
 	bool connected; /* to the server */
 	bool votes;
 	bool goodbye; /* the sender's vote has ended, and it is about to exit */
+	bool asks;    /* it wants a hello in return; release 0.4.0 lacks this field */
 };
+
+static inline bool hello_is_older(const struct pair_hello *h)
+{
+	return h->times.young_ms != 0;
+}
 
 /* A hello of either node, as it was delivered. */
 struct pair_heard {
 	struct pair_hello hello;
 	bool peer_listens; /* a qarbd of another node is in the CPG group */
-	bool peer_polls;   /* votequorum shows the quorum device of another node as alive */
-	bool peer_votes;   /* and as voting; only for the status */
 };
 
 #endif

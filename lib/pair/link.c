@@ -4,17 +4,21 @@
 #include "pair/rules.h"
 
 enum {
-	HEARTBEAT_MAX_MS = 120000, /* the server's limit, unless it was started with another */
-	STOCK_HEARTBEAT_MS = 8000, /* the default of corosync-qdevice */
-	/* TCP repeats a lost SYN ever more slowly, so a holder starts again sooner. */
-	HOLDER_CONNECT_MS = 3000,
-	RETRY_MS = 500,
+	/* How long the server may be silent. */
+	OPEN_PATIENCE_MS = 120000, /* the worker gives up first, after net.connect_timeout */
+	LONG_PATIENCE_MS = 8000,
+	SHORT_PATIENCE_MS = 3000,
+	/* The pauses before the next connection. */
 	SOON_MS = 100,
+	RETRY_MS = 250,
 	REFUSED_RETRY_MS = 2000,
+	/* A node without an ACK repeats its list. The first repeats follow quickly, because they
+	 * show the winner that this node lives. */
 	ASK_MS = 1000,
-	/* The server can lose the ACK that a knock causes, so the first ones follow quickly. */
-	QUICK_KNOCKS = 4,
-	KNOCK_MS = 30,
+	QUICK_ASKS = 4,
+	QUICK_ASK_MS = 30,
+	LONE_ECHO_MS = 1000,
+	ECHO_SLACK_MS = 2000, /* an echo may be so late before the server drops this node */
 };
 
 static struct qnet_order *add_order(const struct pair *p, enum qnet_order_type type,
@@ -36,51 +40,19 @@ static struct qnet_request *add_request(const struct pair *p, enum qnet_request_
 	return r;
 }
 
-uint32_t link_heartbeat_ms(const struct pair *p)
-{
-	uint32_t wanted_ms = p->policy.qnetd_heartbeat_ms;
-
-	if (wanted_ms > p->refused_heartbeat_ms)
-		return wanted_ms;
-	if (QNETD_HEARTBEAT_MIN_MS > p->refused_heartbeat_ms)
-		return QNETD_HEARTBEAT_MIN_MS;
-	return max_u32(wanted_ms, STOCK_HEARTBEAT_MS);
-}
-
-/* The rules need ffsplit. Only a stock client gets the algorithm of the file, because the server
- * refuses a second one. The server drops a node after one and a half heartbeats. */
-static struct pair_login wanted_login(const struct pair *p)
-{
-	bool lms = beside_stock(p) && p->policy.algorithm == ALGORITHM_LMS &&
-		   RULE(a_stock_client_gets_its_algorithm);
-	uint32_t heartbeat_ms = link_heartbeat_ms(p);
-
-	if (p->peer.client != CLIENT_QARBD)
-		heartbeat_ms = max_u32(heartbeat_ms, STOCK_HEARTBEAT_MS);
-	return (struct pair_login){
-		.algorithm = lms ? QNET_LMS : QNET_FFSPLIT,
-		.heartbeat_ms = min_u32(heartbeat_ms, HEARTBEAT_MAX_MS),
-		.tie_breaker = p->policy.tie_breaker,
-		.tie_node_id = p->policy.tie_node_id,
-		.keep_active = stance_keeps_active(p),
-	};
-}
-
-/* The other settings can change within a connection. */
-static bool login_is_outdated(const struct pair *p)
-{
-	const struct pair_login *used = &p->link.login;
-	struct pair_login wanted = wanted_login(p);
-
-	return used->algorithm != wanted.algorithm || used->tie_breaker != wanted.tie_breaker ||
-	       used->tie_node_id != wanted.tie_node_id;
-}
-
 static void forget_link(struct pair *p, uint32_t retry_ms)
 {
 	claim_link_ends(p);
+	lease_link_ends(p);
 	p->link = (struct pair_link){ .phase = LINK_CLOSED };
 	p->retry_ms = p->now_ms + retry_ms;
+}
+
+void link_new_ring(struct pair *p)
+{
+	p->link.ring_acked = false;
+	p->link.echo_is_due = true;
+	p->link.nacks = min_u32(p->link.nacks, 1);
 }
 
 void link_close(struct pair *p, struct pair_output *out)
@@ -93,84 +65,112 @@ void link_close(struct pair *p, struct pair_output *out)
 
 static void log_lost(struct pair *p, struct pair_output *out)
 {
-	if (p->link.phase != LINK_UP)
+	if (p->link.phase != LINK_UP) {
 		p->refusal = FAILURE_NONE;
-	else if (!p->lost_logged)
+	} else if (!p->lost_logged) {
 		pair_log(out, LOG_DISK_LOST, p->now_ms - p->link.heard_ms, 0);
-	p->lost_logged = p->lost_logged || p->link.phase == LINK_UP;
+		p->lost_logged = true;
+	}
 }
 
 /* ---- what the server sends ---- */
 
-static void take_refusal(struct pair *p, enum arbiter_failure refusal, struct pair_output *out)
+/* These end when the server has dropped another connection, or with another heartbeat. */
+static bool refusal_ends_soon(const struct pair *p, const struct qnet_reply *r)
 {
-	p->refusal = refusal;
+	if (r->error == QNET_ERROR_HEARTBEAT)
+		return p->link.login.heartbeat_ms != QNETD_HEARTBEAT_STOCK_MS;
+	return p->refusal == FAILURE_SAME_NODE || p->refusal == FAILURE_SETTINGS_DIFFER;
+}
+
+static void take_refusal(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
+{
+	uint32_t pause_ms;
+
+	p->refusal = qnetlink_refusal(r);
+	pause_ms = refusal_ends_soon(p, r) ? RETRY_MS : REFUSED_RETRY_MS;
+	if (r->error == QNET_ERROR_HEARTBEAT)
+		login_heartbeat_refused(p);
+	/* A stock client with lms is logged in, and has not waited for this node. */
+	if (r->error == QNET_ERROR_OTHER_ALGORITHM)
+		lease_suspend(p);
 	link_close(p, out);
-	/* The first two end as soon as the server has dropped another connection. */
-	if (refusal == FAILURE_SAME_NODE)
-		p->retry_ms += 2 * SOON_MS;
-	else
-		p->retry_ms += refusal == FAILURE_SETTINGS_DIFFER ? RETRY_MS : REFUSED_RETRY_MS;
+	p->retry_ms = p->now_ms + pause_ms;
 }
 
 static void take_login(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	enum arbiter_failure refusal = qnetlink_refusal(r);
-
-	if (refusal != FAILURE_NONE) {
-		take_refusal(p, refusal, out);
-	} else {
-		p->link.phase = LINK_UP;
-		p->refusal = FAILURE_NONE;
-		pair_log(out, p->lost_logged ? LOG_DISK_BACK : LOG_DISK_OPENED,
-			 p->lost_logged ? p->now_ms - p->beat_ms : 0, 0);
-		p->lost_logged = false;
+	if (qnetlink_refusal(r) != FAILURE_NONE) {
+		take_refusal(p, r, out);
+		return;
 	}
+	p->link.phase = LINK_UP;
+	p->link.round_trip_ms = (uint32_t)(p->now_ms - p->link.heard_ms);
+	p->refusal = FAILURE_NONE;
+	if (p->lost_logged)
+		pair_log(out, LOG_DISK_BACK, p->now_ms - p->beat_ms, 0);
+	else
+		pair_log(out, LOG_DISK_OPENED, 0, 0);
+	p->lost_logged = false;
+}
+
+static bool is_for_lone_ring(const struct pair *p, const struct qnet_reply *r)
+{
+	return is_alone(p) && ring_same(&r->ring, &p->view.ring);
+}
+
+static void take_ack(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
+{
+	if (is_for_lone_ring(p, r))
+		verdict_note(p, true);
+	claim_ack(p, &r->ring, out);
+	p->link.nacks = 0;
+}
+
+static void take_nack(struct pair *p, const struct qnet_reply *r)
+{
+	if (is_for_lone_ring(p, r)) {
+		verdict_note(p, false);
+		stance_lose(p);
+	}
+	silence_nack(p);
+	claim_nack(p);
+	lease_drop(p);
+	p->link.nacks++;
 }
 
 static void take_vote(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	bool decides = r->vote == QNET_ACK || r->vote == QNET_NACK;
-
-	if (decides && is_alone(p) && ring_same(&r->ring, &p->view.ring)) {
-		verdict_note(p, r->vote == QNET_ACK);
-		if (r->vote == QNET_NACK)
-			stance_lose(p);
-	}
-	if (r->vote == QNET_ACK) {
-		if (ring_same(&r->ring, &p->reported_ring))
-			p->farewell_ms = 0;
-		claim_ack(p, &r->ring, out);
-		p->link.nacks = 0;
-	} else if (r->vote == QNET_NACK) {
-		claim_nack(p);
-		p->link.nacks++;
-	}
+	if (r->vote == QNET_ACK)
+		take_ack(p, r, out);
+	else if (r->vote == QNET_NACK)
+		take_nack(p, r);
 	if (r->type != QNET_VOTE)
 		return;
-	if (r->vote != QNET_NACK) {
-		/* The server expects only the confirmation of its last vote. */
-		p->link.owed_ms = 0;
-		(void)add_request(p, QNET_VOTE_SEEN, r->number, out);
-		return;
-	}
+	/* The server expects only the confirmation of its last vote. */
+	p->link.owes_confirmation = r->vote == QNET_NACK;
 	p->link.owed_number = r->number;
-	if (p->link.owed_ms == 0)
-		p->link.owed_ms = p->now_ms;
+	if (!p->link.owes_confirmation)
+		(void)add_request(p, QNET_VOTE_SEEN, r->number, out);
 }
 
 /* The number of an echo is the low half of the time at which it was sent. */
 static void take_echo(struct pair *p, uint32_t number)
 {
+	struct pair_link *l = &p->link;
 	uint32_t age_ms = (uint32_t)p->now_ms - number;
+	uint32_t heartbeat_ms = l->login.heartbeat_ms;
 
 	if (age_ms > p->now_ms)
 		return;
 	p->beats++;
 	p->beat_ms = p->now_ms - age_ms;
-	/* The server may have answered an older echo with the old heartbeat. */
-	if (p->beat_ms > p->link.options_ms)
-		claim_echo(p, RULE(a_lease_begins_with_its_echo) ? p->beat_ms : p->now_ms);
+	l->round_trip_ms = age_ms;
+	l->unanswered_ms = p->beat_ms < l->echo_ms ? p->now_ms : 0;
+	/* The server may have answered before it had the present heartbeat. */
+	if (p->beat_ms <= l->options_ms)
+		heartbeat_ms = login_usual_heartbeat_ms(p);
+	lease_take_echo(p, p->beat_ms, heartbeat_ms);
 }
 
 /* With lms, the reply to a list has the vote. */
@@ -183,10 +183,8 @@ static bool carries_vote(const struct pair *p, const struct qnet_reply *r)
 
 static void take_reply(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	if (r->error == QNET_ERROR_HEARTBEAT)
-		p->refused_heartbeat_ms = p->link.login.heartbeat_ms;
 	if (r->type == QNET_SERVER_ERROR)
-		take_refusal(p, qnetlink_refusal(r), out);
+		take_refusal(p, r, out);
 	else if (r->type == QNET_INIT_REPLY && p->link.phase == LINK_LOGIN)
 		take_login(p, r, out);
 	if (p->link.phase != LINK_UP)
@@ -209,7 +207,7 @@ static void send_login(struct pair *p, struct pair_output *out)
 	r->init.heartbeat_ms = p->link.login.heartbeat_ms;
 	r->init.tie_breaker = p->link.login.tie_breaker;
 	r->init.tie_node_id = p->link.login.tie_node_id;
-	r->init.ring = p->reported_ring;
+	r->init.ring = p->view.ring;
 }
 
 void link_news(struct pair *p, const struct qnet_news *news, struct pair_output *out)
@@ -221,89 +219,78 @@ void link_news(struct pair *p, const struct qnet_news *news, struct pair_output 
 		forget_link(p, p->link.phase == LINK_UP ? SOON_MS : RETRY_MS);
 		return;
 	}
-	p->link.heard_ms = p->now_ms;
 	if (news->type == QNET_RECEIVED)
 		take_reply(p, &news->reply, out);
 	else if (p->link.phase == LINK_OPENING)
 		send_login(p, out);
+	p->link.heard_ms = p->now_ms;
 }
 
 /* ---- when a connection may exist ---- */
 
-/* The rules hold only for the two nodes of the node list. */
-static bool ring_is_known(const struct pair *p)
+/* If the voter or corosync hangs, this node's list is out of date, and blocks the peer. A holder
+ * stays for as long as votequorum counts its last poll. */
+static uint64_t voter_overdue_ms(const struct pair *p)
 {
-	for (uint32_t i = 0; i < p->view.members.count; i++) {
-		if (nodelist_find(&p->nodes, p->view.members.node_id[i]) == p->nodes.count)
-			return false;
-	}
-	return p->view.members.count != 0 && p->nodes.count <= QNETD_NODES_MAX;
+	if (p->publication.answer == ANSWER_SILENT || !RULE(a_node_without_polls_leaves))
+		return UINT64_MAX;
+	if (p->voted_alone && !p->stopped)
+		return p->polled_ms + p->policy.timeout_ms + p->policy.poll_ms;
+	return p->polled_ms + max_u32(p->policy.token_ms, PAIR_POLL_OVERDUE_MS);
 }
 
-/* If the voter or corosync hangs, this node's list is out of date, and blocks the peer. */
-static bool voter_works(struct pair *p)
-{
-	uint32_t limit_ms = max_u32(p->policy.timeout_ms + p->policy.poll_ms,
-				    QNETD_HEARTBEAT_MIN_MS);
-
-	return p->publication.answer == ANSWER_SILENT || !is_due(p, p->polled_ms + limit_ms) ||
-	       !RULE(a_node_without_polls_leaves);
-}
-
-/* A corosync that stops cleanly leaves the ring at once, so the peer has had no time to wait. Its
- * node therefore stays connected for a moment, loses the split, and knocks. */
-static bool says_farewell(struct pair *p)
-{
-	return p->host_life == 0 && p->link.phase == LINK_UP && !is_due(p, p->farewell_ms);
-}
-
-static bool wants_link(struct pair *p)
-{
-	return says_farewell(p) || (!(p->leaving && p->stopped) && ring_is_known(p));
-}
-
+/* TCP repeats a lost packet ever more slowly, so a new connection finds the server sooner after an
+ * outage. But it may cost a wait, or the vote. */
 static uint64_t patience_ms(const struct pair *p)
 {
-	if (p->link.phase != LINK_OPENING)
-		return 2 * (uint64_t)p->link.login.heartbeat_ms;
-	/* Otherwise the worker gives up first, after net.connect_timeout. */
-	return claim_runs(p) ? HOLDER_CONNECT_MS : HEARTBEAT_MAX_MS;
+	uint64_t short_ms = SHORT_PATIENCE_MS + 3 * (uint64_t)p->link.round_trip_ms;
+
+	if (lease_has_claim(p)) {
+		if (lease_outlasts_link(p) && !beside_stock(p))
+			return short_ms;
+		return 3 * (uint64_t)p->link.login.heartbeat_ms / 2;
+	}
+	if (p->bridge.fences_first)
+		return short_ms;
+	return max_u64(short_ms, LONG_PATIENCE_MS);
 }
 
-/* Like is_due(), but only a tick acts on it. */
-static bool has_expired(struct pair *p, bool expired, bool tick)
+static uint64_t server_overdue_ms(const struct pair *p)
 {
-	if (expired && !tick)
-		p->deadline_ms = p->now_ms;
-	return expired && tick;
+	const struct pair_link *l = &p->link;
+
+	if (l->phase == LINK_OPENING)
+		return l->heard_ms + OPEN_PATIENCE_MS;
+	if (l->phase == LINK_LOGIN)
+		return l->heard_ms + LONG_PATIENCE_MS;
+	if (l->unanswered_ms == 0)
+		return UINT64_MAX;
+	return l->unanswered_ms + patience_ms(p);
 }
 
-static bool must_close(struct pair *p, bool tick)
+static bool wants_link(const struct pair *p)
 {
-	bool has_no_verdict = p->link.acked_ms == 0 && p->link.nacks == 0;
-
-	if (!wants_link(p) || login_is_outdated(p))
-		return true;
-	if (p->host_life != 0 && has_expired(p, !voter_works(p), tick))
-		return true;
-	return has_no_verdict && !claim_may_connect(p);
+	return peer_ring_is_known(p) && !(p->leaving && p->stopped);
 }
 
 static bool may_open(struct pair *p)
 {
-	return wants_link(p) && claim_may_connect(p) && voter_works(p) && is_due(p, p->retry_ms);
+	return wants_link(p) && p->registered && p->now_ms < voter_overdue_ms(p) &&
+	       is_due(p, p->retry_ms);
 }
 
 void link_check(struct pair *p, bool tick, struct pair_output *out)
 {
-	const struct pair_link *l = &p->link;
-
-	if (l->phase == LINK_CLOSED)
+	if (p->link.phase == LINK_CLOSED)
 		return;
-	if (has_expired(p, is_due(p, l->heard_ms + patience_ms(p)), tick)) {
-		log_lost(p, out);
+	if (!wants_link(p) || login_is_outdated(p)) {
 		link_close(p, out);
-	} else if (must_close(p, tick)) {
+	} else if (tick && p->now_ms >= voter_overdue_ms(p)) {
+		/* Without a connection, the server keeps no lease for this node. */
+		lease_suspend(p);
+		link_close(p, out);
+	} else if (tick && p->now_ms >= server_overdue_ms(p)) {
+		log_lost(p, out);
 		link_close(p, out);
 	}
 }
@@ -331,17 +318,18 @@ static void send_nodes(struct pair *p, struct pair_output *out)
 static void send_options(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
-	struct pair_login wanted = wanted_login(p);
+	struct pair_login wanted = login_wanted(p);
 	struct qnet_request *r;
 
 	if (l->options_ms != 0 && l->login.heartbeat_ms == wanted.heartbeat_ms &&
 	    l->login.keep_active == wanted.keep_active)
 		return;
 	r = add_request(p, QNET_SET_OPTION, 0, out);
-	r->heartbeat_ms = l->login.heartbeat_ms = wanted.heartbeat_ms;
-	r->keep_active_partition = l->login.keep_active = wanted.keep_active;
+	r->heartbeat_ms = wanted.heartbeat_ms;
+	r->keep_active_partition = wanted.keep_active;
+	l->login.heartbeat_ms = wanted.heartbeat_ms;
+	l->login.keep_active = wanted.keep_active;
 	l->options_ms = p->now_ms;
-	l->echo_ms = p->now_ms + 1;
 }
 
 static void send_members(struct pair *p, struct pair_output *out)
@@ -349,12 +337,12 @@ static void send_members(struct pair *p, struct pair_output *out)
 	struct pair_link *l = &p->link;
 	struct qnet_request *r = add_list(p, QNET_MEMBERS, out);
 
-	if (!ring_same(&l->listed, &p->reported_ring))
-		l->first_list = l->lists;
 	r->list.nodes = p->view.members;
 	(void)members_add(&r->list.nodes, p->node_id);
-	r->list.ring = l->listed = p->reported_ring;
-	r->list.heuristics = l->stance = stance_of(p);
+	r->list.ring = p->view.ring;
+	r->list.heuristics = stance_of(p);
+	l->listed = r->list.ring;
+	l->stance = r->list.heuristics;
 	l->ask_ms = p->now_ms + ASK_MS;
 }
 
@@ -363,9 +351,9 @@ static bool list_is_due(struct pair *p)
 {
 	const struct pair_link *l = &p->link;
 	bool asks_once = l->login.algorithm == QNET_LMS && is_alone(p);
-	bool exchange_is_open = l->answered != l->lists || l->owed_ms != 0;
+	bool exchange_is_open = l->answered != l->lists || l->owes_confirmation;
 
-	if (!ring_same(&l->listed, &p->reported_ring))
+	if (!ring_same(&l->listed, &p->view.ring))
 		return true;
 	if (asks_once || exchange_is_open)
 		return false;
@@ -374,29 +362,58 @@ static bool list_is_due(struct pair *p)
 	return !l->ring_acked && is_due(p, l->ask_ms) && RULE(a_list_is_repeated);
 }
 
+/* The peer gets its ACK only after this. A silent node has polled no yes in its ring. */
 static void confirm_nack(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
+	bool may_have_quorum = !p->stopped && !is_silent(p);
 
-	if (l->owed_ms == 0 || (!p->stopped && RULE(a_node_stops_before_it_confirms)))
+	if (!l->owes_confirmation || (may_have_quorum && RULE(a_node_stops_before_it_confirms)))
 		return;
 	(void)add_request(p, QNET_VOTE_SEEN, l->owed_number, out);
-	l->owed_ms = 0;
-	if (l->nacks <= QUICK_KNOCKS && !beside_stock(p))
-		l->ask_ms = p->now_ms + KNOCK_MS;
+	l->owes_confirmation = false;
+	if (l->nacks <= QUICK_ASKS && !beside_stock(p))
+		l->ask_ms = p->now_ms + QUICK_ASK_MS;
+}
+
+/* In a common ring an echo only keeps the connection. In a lone ring it renews the lease. */
+static uint32_t echo_gap_ms(const struct pair *p)
+{
+	uint32_t heartbeat_ms = p->link.login.heartbeat_ms;
+
+	if (is_alone(p))
+		return min_u32(min_u32(heartbeat_ms, timing_qnetd_lease_ms(&p->policy)) / 4,
+			       LONE_ECHO_MS);
+	if (heartbeat_ms / 2 >= ECHO_SLACK_MS)
+		return heartbeat_ms;
+	return heartbeat_ms / 2;
+}
+
+static uint64_t next_echo_ms(const struct pair *p)
+{
+	const struct pair_link *l = &p->link;
+	uint64_t next_ms = l->echo_ms + echo_gap_ms(p);
+
+	/* Only a later echo shows that a heartbeat is in force, or that a wait is over. */
+	if (l->echo_ms <= l->options_ms)
+		next_ms = min_u64(next_ms, l->options_ms + 1);
+	if (l->echo_ms < claim_ready_ms(p))
+		next_ms = min_u64(next_ms, claim_ready_ms(p));
+	return next_ms;
 }
 
 static void send_echo(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
 
-	if (!is_due(p, l->echo_ms))
-		return;
-	(void)add_request(p, QNET_ECHO, (uint32_t)p->now_ms, out);
-	l->echo_ms = p->now_ms + min_u32(p->policy.interval_ms, l->login.heartbeat_ms / 4);
-	if (l->ready_ms > p->now_ms)
-		l->echo_ms = min_u64(l->echo_ms, l->ready_ms);
-	(void)is_due(p, l->echo_ms);
+	if (l->echo_is_due || p->now_ms >= next_echo_ms(p)) {
+		(void)add_request(p, QNET_ECHO, (uint32_t)p->now_ms, out);
+		l->echo_is_due = false;
+		l->echo_ms = p->now_ms;
+		if (l->unanswered_ms == 0)
+			l->unanswered_ms = p->now_ms;
+	}
+	wake_at(p, next_echo_ms(p));
 }
 
 /* The server crashes if a connection ends while another one has sent no node list. So the lists do
@@ -406,20 +423,10 @@ static bool may_send(const struct pair_link *l)
 	return l->phase == LINK_UP || (l->phase == LINK_LOGIN && RULE(the_lists_follow_the_login));
 }
 
-void link_run(struct pair *p, struct pair_output *out)
+static void send_all(struct pair *p, struct pair_output *out)
 {
-	struct pair_link *l = &p->link;
+	const struct pair_link *l = &p->link;
 
-	if (l->phase == LINK_CLOSED && may_open(p)) {
-		p->connection++;
-		l->phase = LINK_OPENING;
-		l->login = wanted_login(p);
-		l->heard_ms = p->now_ms;
-		(void)add_order(p, QNET_OPEN, out);
-		(void)is_due(p, l->heard_ms + patience_ms(p));
-	}
-	if (!may_send(l))
-		return;
 	if (!l->nodes_listed)
 		send_nodes(p, out);
 	/* A server that will be refused again must not decide anything because of this node. */
@@ -430,4 +437,26 @@ void link_run(struct pair *p, struct pair_output *out)
 	if (list_is_due(p))
 		send_members(p, out);
 	send_echo(p, out);
+}
+
+static void open_link(struct pair *p, struct pair_output *out)
+{
+	p->connection++;
+	p->link.phase = LINK_OPENING;
+	p->link.login = login_wanted(p);
+	p->link.heard_ms = p->now_ms;
+	(void)add_order(p, QNET_OPEN, out);
+}
+
+void link_run(struct pair *p, struct pair_output *out)
+{
+	if (p->link.phase == LINK_CLOSED && may_open(p))
+		open_link(p, out);
+	if (p->link.phase == LINK_CLOSED)
+		return;
+	if (may_send(&p->link))
+		send_all(p, out);
+	/* Only a tick acts on these times, so ask for one even if they have passed. */
+	p->deadline_ms = min_u64(p->deadline_ms, server_overdue_ms(p));
+	p->deadline_ms = min_u64(p->deadline_ms, voter_overdue_ms(p));
 }

@@ -4,12 +4,10 @@
 
 #include "pair/rules.h"
 
-enum {
-	FAREWELL_MS = 2000,
-	GOODBYE_MS = 1000, /* a broken ring does not delay a shutdown for longer */
-};
+enum { GOODBYE_MS = 1000 }; /* a broken ring does not delay a shutdown for longer */
 
-void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory)
+void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory,
+	       bool peer_is_older)
 {
 	memset(p, 0, sizeof(*p));
 	p->node_id = me->node_id;
@@ -18,13 +16,12 @@ void pair_init(struct pair *p, const struct identity *me, const struct pair_memo
 	p->deadline_ms = UINT64_MAX;
 	p->fitness.fit = true;
 	p->recalled = *memory;
+	p->peer_is_older = peer_is_older;
 }
 
 struct pair_memory pair_remember(const struct pair *p)
 {
-	if (p->recalled.host_life != 0)
-		return p->recalled;
-	return (struct pair_memory){
+	struct pair_memory memory = {
 		.host_life = is_alone(p) ? p->host_life : 0,
 		.ring = p->view.ring,
 		.peer = p->peer,
@@ -32,6 +29,29 @@ struct pair_memory pair_remember(const struct pair *p)
 		.preferred = p->preferred,
 		.held = p->held,
 	};
+
+	if (p->recalled.host_life != 0)
+		return p->recalled;
+	/* The next decider has to connect again. */
+	if (p->link.acked_ms != 0 && !lease_outlasts_link(p))
+		memory.lease.vote_until_ms = 0;
+	return memory;
+}
+
+bool pair_vote_outlasts_daemon(const struct pair *p)
+{
+	return lease_outlasts_link(p);
+}
+
+/* If qarbd dies before a split, its node keeps the old quorum for all of sync_timeout. So without
+ * fencing that time is short, unless the server needs 12 s to drop a dead stock client. */
+enum pair_sync pair_sync_wanted(const struct pair *p)
+{
+	if (p->bridge.fences_first || beside_stock(p))
+		return PAIR_SYNC_LONG;
+	if (p->peer.client == CLIENT_QARBD)
+		return PAIR_SYNC_SHORT;
+	return PAIR_SYNC_AS_IT_IS;
 }
 
 /* In another ring the nodes may have met, and that ends a claim. */
@@ -51,7 +71,6 @@ static void recall(struct pair *p, struct pair_output *out)
 		p->lease = m->lease;
 		p->preferred = m->preferred;
 		p->held = m->held;
-		claim_link_ends(p);
 		if (p->now_ms < p->lease.vote_until_ms)
 			pair_log(out, LOG_LEASE_CARRIED, p->lease.vote_until_ms - p->now_ms, 0);
 	}
@@ -64,29 +83,24 @@ static void take_view(struct pair *p, const struct view *view, struct pair_outpu
 
 	p->view = *view;
 	p->view.incarnation = p->incarnation;
-	p->reported_ring = view->ring;
 	p->polled_ms = p->now_ms;
-	p->peer.absent_ms = p->peer.strange_ms = 0;
-	p->link.ring_acked = false;
-	p->link.nacks = min_u32(p->link.nacks, 1);
-	claim_new_ring(p, was_together);
+	p->peer.absent_ms = 0;
+	p->peer.strange_ms = 0;
+	link_new_ring(p);
+	if (was_together != is_together(p)) {
+		claim_members_change(p);
+		lease_members_change(p);
+		silence_members_change(p);
+	}
 	recall(p, out);
 }
 
 static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output *out)
 {
-	bool peer_may_wait = is_together(p) && !beside_stock(p);
-
 	pair_log(out, host_life != 0 ? LOG_COROSYNC_UP : LOG_COROSYNC_GONE, host_life, 0);
-	if (host_life == 0 && peer_may_wait && RULE(a_gone_corosync_knocks)) {
-		p->farewell_ms = p->now_ms + FAREWELL_MS;
-		p->reported_ring = (struct ring_id){ .seq = p->view.ring.seq + 1,
-						     .node_id = p->node_id };
-		p->link.ring_acked = false;
-	} else {
-		link_close(p, out);
-	}
-	claim_drop(p);
+	link_close(p, out);
+	lease_drop(p);
+	silence_end(p);
 	/* The vote ends with its corosync. The next one may count the yes of an earlier daemon. */
 	p->stopped = host_life == 0;
 	p->no_generation = 0;
@@ -94,13 +108,6 @@ static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output
 	memset(&p->view, 0, sizeof(p->view));
 	p->registered = p->peer_registered = p->quorate = false;
 	stance_lose(p);
-}
-
-static void take_config(struct pair *p, const struct policy *policy)
-{
-	p->policy = *policy;
-	p->configured_ms = p->now_ms;
-	p->counted_ms = max_u32(p->counted_ms, policy->poll_ms + timing_of(policy).counted_ms);
 }
 
 static void take_nodelist(struct pair *p, const struct nodelist *nodes)
@@ -126,7 +133,7 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 {
 	switch (e->type) {
 	case EVENT_CONFIG:
-		take_config(p, &e->u.policy);
+		p->policy = e->u.policy;
 		break;
 	case EVENT_NODELIST:
 		take_nodelist(p, &e->u.nodelist);
@@ -161,13 +168,17 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 		break;
 	case EVENT_LEAVE:
 		p->leaving = true;
-		claim_drop(p);
+		lease_drop(p);
+		silence_end(p);
 		break;
 	case EVENT_BRIDGE:
 		take_bridge(p, &e->u.bridge, out);
 		break;
 	case EVENT_FENCED:
 		peer_fenced(p, &e->u.fencing);
+		break;
+	case EVENT_WAKE:
+		p->link.echo_is_due = true;
 		break;
 	case EVENT_TICK:
 	case EVENT_DISK_OPENED:
@@ -178,13 +189,12 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 	case EVENT_EVICT_REPORT:
 	case EVENT_ASK:
 	case EVENT_WATCHDOG:
-	case EVENT_WAKE:
 	case EVENT_TYPE_COUNT:
 		break;
 	}
 }
 
-/* A shutdown is complete when the vote has ended and the peer has been told so. */
+/* A shutdown is complete when the vote has ended and the goodbye has been sent. */
 static void finish_leaving(struct pair *p, struct pair_output *out)
 {
 	bool may_still_vote = !p->stopped && p->registered;
@@ -214,6 +224,8 @@ static void run(struct pair *p, bool tick, struct pair_output *out)
 		return;
 	stance_run(p);
 	link_check(p, tick, out);
+	lease_run(p);
+	silence_run(p);
 	answer_run(p, out);
 	link_run(p, out);
 	peer_greet(p, out);
@@ -240,5 +252,13 @@ void pair_hear(struct pair *p, const struct pair_heard *heard, uint64_t now_ms,
 {
 	begin(p, now_ms, out);
 	peer_hear(p, heard, out);
+	run(p, false, out);
+}
+
+void pair_observe(struct pair *p, const struct pair_votequorum *votequorum, uint64_t now_ms,
+		  struct pair_output *out)
+{
+	begin(p, now_ms, out);
+	p->votequorum = *votequorum;
 	run(p, false, out);
 }

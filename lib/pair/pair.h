@@ -4,7 +4,7 @@
  * They take the place of lib/core, and are as pure: time enters only with the inputs, and the state
  * has no pointers.
  *
- * Each of the three steps fills `out`. The caller must save pair_remember() first, then publish,
+ * Each step fills `out`. The caller must save pair_remember() first, then publish,
  * and only then send the orders and the hello. It must pass on all waiting inputs before a tick,
  * because only a tick gives up on a silent server or voter.
  */
@@ -14,6 +14,8 @@
 #include "pair/state.h"
 
 enum { PAIR_ORDERS_MAX = 8, PAIR_LOGS_MAX = 8 };
+
+enum pair_sync { PAIR_SYNC_AS_IT_IS = 0, PAIR_SYNC_SHORT, PAIR_SYNC_LONG };
 
 struct pair_output {
 	bool publishes; /* pair.publication has changed */
@@ -26,8 +28,10 @@ struct pair_output {
 	struct log_event log[PAIR_LOGS_MAX];
 };
 
-/* in: memory, the last pair_remember() since this machine booted, or all zero. */
-void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory);
+/* in: memory, the last pair_remember() since this machine booted, or all zero;
+ * peer_is_older, the last value of that member, which must outlast a boot. */
+void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory,
+	       bool peer_is_older);
 
 /* Events that concern slots, evictions or the watchdog are ignored. */
 void pair_event(struct pair *p, const struct event *e, struct pair_output *out);
@@ -35,6 +39,8 @@ void pair_news(struct pair *p, const struct qnet_news *news, uint64_t now_ms,
 	       struct pair_output *out);
 void pair_hear(struct pair *p, const struct pair_heard *heard, uint64_t now_ms,
 	       struct pair_output *out);
+void pair_observe(struct pair *p, const struct pair_votequorum *votequorum, uint64_t now_ms,
+		  struct pair_output *out);
 
 /* The latest time for the next EVENT_TICK; UINT64_MAX if nothing is due. */
 static inline uint64_t pair_deadline_ms(const struct pair *p)
@@ -44,6 +50,12 @@ static inline uint64_t pair_deadline_ms(const struct pair *p)
 
 /* What the next decider needs in order to keep the vote. */
 struct pair_memory pair_remember(const struct pair *p);
+
+/* May the daemon exit without a "no", so that the next one keeps a lone vote? */
+bool pair_vote_outlasts_daemon(const struct pair *p);
+
+/* The sync_timeout that votequorum should have. The rules use the one of their policy. */
+enum pair_sync pair_sync_wanted(const struct pair *p);
 
 void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s);
 

@@ -3,10 +3,9 @@
 #include "pair/rules.h"
 
 enum {
-	HELLO_MS = 500,
-	YOUNG_MS = 14000, /* after totem has noticed a split */
+	QUICK_HELLO_MS = 500,
 	/* A qarbd that starts may poll for a moment before it joins the CPG group. */
-	JOIN_MS = 2000,
+	JOIN_MS = 3000,
 };
 
 uint32_t peer_node_id(const struct pair *p)
@@ -18,97 +17,95 @@ uint32_t peer_node_id(const struct pair *p)
 	return 0;
 }
 
-struct pair_times peer_own_times(const struct pair *p)
+/* The rules hold only for the two nodes of the node list. */
+bool peer_ring_is_known(const struct pair *p)
 {
-	return (struct pair_times){
-		.short_ms = p->policy.hold_ms,
-		.long_ms = max_u32(p->policy.outage_ms, p->policy.hold_ms),
-		.counted_ms = p->counted_ms,
-		.young_ms = (uint32_t)timing_detection_ms(&p->policy) + YOUNG_MS,
-	};
+	for (uint32_t i = 0; i < p->view.members.count; i++) {
+		if (nodelist_find(&p->nodes, p->view.members.node_id[i]) == p->nodes.count)
+			return false;
+	}
+	return p->view.members.count != 0 && p->nodes.count <= QNETD_NODES_MAX;
 }
 
-/* An earlier daemon may just have answered a hello, so the peer may be young. */
 void peer_forget(struct pair *p)
 {
-	p->peer = (struct pair_peer){
-		.old_from_ms = p->now_ms + timing_clocks_ms(peer_own_times(p).young_ms),
-	};
+	p->peer = (struct pair_peer){ .client = CLIENT_UNKNOWN };
 }
 
-static void set_client(struct pair *p, enum peer_client client, struct pair_output *out)
-{
-	if (client == p->peer.client)
-		return;
-	/* The lease beside a stock client is longer than a qarbd expects. */
-	if (beside_stock(p))
-		p->lease.vote_until_ms = min_u64(p->lease.vote_until_ms,
-						 p->now_ms + p->policy.hold_ms);
-	p->peer.client = client;
-	if (client != CLIENT_UNKNOWN)
-		pair_log(out, client == CLIENT_STOCK ? LOG_PEER_STOCK : LOG_PEER_QARBD,
-			 peer_node_id(p), 0);
-}
+/* ---- the hellos that arrive ---- */
 
 static void hear_peer(struct pair *p, const struct pair_hello *h, struct pair_output *out)
 {
 	struct pair_peer *peer = &p->peer;
 
-	if (h->incarnation != peer->hello.incarnation)
-		p->said.stamp_ms = 0; /* answer at once */
 	peer->hello = *h;
 	peer->heard_ms = p->now_ms;
-	peer->absent_ms = peer->strange_ms = 0;
+	peer->absent_ms = 0;
+	peer->strange_ms = 0;
 	peer->fenced = false;
-	peer->left = h->goodbye;
-	peer->old_from_ms = p->now_ms + (h->goodbye ? 0 : timing_clocks_ms(h->times.young_ms));
-	if (h->goodbye)
+	p->peer_is_older = hello_is_older(h);
+	if (p->peer_is_older || h->asks)
+		p->hello_is_due = true;
+	if (h->goodbye && !peer->left)
 		pair_log(out, LOG_PEER_LEFT, h->node_id, 0);
-	if (h->heard_incarnation != p->incarnation) {
-		if (beside_stock(p))
-			set_client(p, CLIENT_UNKNOWN, out);
+	peer->left = h->goodbye;
+	if (beside_stock(p))
+		peer->client = CLIENT_UNKNOWN;
+	if (h->heard_incarnation != p->incarnation)
 		return;
-	}
-	set_client(p, CLIENT_QARBD, out);
-	/* The stamp shows that the peer was in this ring at that time, however late this hello is.
-	 */
-	peer->young_until_ms = (RULE(youth_counts_from_the_stamp) ? h->heard_stamp_ms : p->now_ms) +
-			       peer_own_times(p).young_ms;
+	if (peer->client != CLIENT_QARBD)
+		pair_log(out, LOG_PEER_QARBD, h->node_id, 0);
+	peer->client = CLIENT_QARBD;
+	/* However late this hello is, the peer was in this ring at the time of the stamp. */
 	claim_peer_had_none(p, h->heard_stamp_ms);
 }
 
-/* Has the condition held from the return of one hello until another was sent, for so long that the
- * last poll of a killed qarbd has expired? */
-static bool has_lasted(const struct pair *p, uint64_t *since_ms, bool holds, uint64_t stamp_ms)
+/* Keep since_ms at the time from which a condition has held, or at 0. */
+static void track(const struct pair *p, uint64_t *since_ms, bool holds)
 {
 	if (!holds)
 		*since_ms = 0;
 	else if (*since_ms == 0)
 		*since_ms = p->now_ms;
-	return holds && (stamp_ms >= *since_ms + p->policy.timeout_ms + JOIN_MS ||
-			 !RULE(a_missing_qarbd_is_given_time));
+}
+
+/* How long a device must be alive without a qarbd in order to be a stock client. The last poll of
+ * a killed qarbd must have expired, unless the server shows that a client is logged in. */
+static uint64_t stock_proof_ms(const struct pair *p)
+{
+	if (!RULE(a_missing_qarbd_is_given_time))
+		return 0;
+	if (p->refusal == FAILURE_SETTINGS_DIFFER)
+		return JOIN_MS;
+	return JOIN_MS + (uint64_t)timing_qnetd_counted_ms(&p->policy);
 }
 
 /* A hello that comes back shows that the ring works. So the peer is not merely dead or cut off. */
 static void hear_self(struct pair *p, const struct pair_heard *heard, struct pair_output *out)
 {
+	struct pair_peer *peer = &p->peer;
 	uint64_t stamp_ms = heard->hello.stamp_ms;
 	/* Only a recent poll shows that this node's ring is still the one that it knows. */
-	bool current = p->now_ms < p->polled_ms + p->policy.timeout_ms ||
-		       !RULE(absence_needs_a_current_ring);
-	bool absent = !heard->peer_listens && current;
-	bool polls = heard->peer_polls || !RULE(a_stock_client_polls);
+	bool ring_is_current = p->now_ms < p->polled_ms + PAIR_POLL_OVERDUE_MS;
+	bool absent = !heard->peer_listens && ring_is_current;
+	bool strange = absent && (p->votequorum.peer_polls || !RULE(a_stock_client_polls));
 
 	if (heard->hello.goodbye)
 		p->goodbye_until_ms = p->now_ms;
-	if (has_lasted(p, &p->peer.absent_ms, absent, stamp_ms) &&
-	    RULE(an_absent_peer_has_no_claim))
-		claim_peer_had_none(p, stamp_ms);
-	if (has_lasted(p, &p->peer.strange_ms, absent && polls, stamp_ms) && !beside_stock(p)) {
-		peer_forget(p);
-		set_client(p, CLIENT_STOCK, out);
+	if (stamp_ms == p->said.stamp_ms) {
+		p->said_came_back = true;
+		lease_ring_works(p);
 	}
-	p->peer.votes = heard->peer_votes;
+	track(p, &peer->absent_ms, absent);
+	track(p, &peer->strange_ms, strange);
+	if (absent && stamp_ms >= peer->absent_ms + JOIN_MS && RULE(an_absent_peer_has_no_claim))
+		claim_peer_had_none(p, stamp_ms);
+	if (strange && stamp_ms >= peer->strange_ms + stock_proof_ms(p) && !beside_stock(p)) {
+		peer_forget(p);
+		peer->client = CLIENT_STOCK;
+		p->peer_is_older = false;
+		pair_log(out, LOG_PEER_STOCK, peer_node_id(p), 0);
+	}
 }
 
 void peer_hear(struct pair *p, const struct pair_heard *heard, struct pair_output *out)
@@ -130,32 +127,34 @@ void peer_fenced(struct pair *p, const struct fencing_seen *fencing)
 		p->peer.fenced = true;
 }
 
-static bool is_news(const struct pair_hello *h, const struct pair_hello *said)
-{
-	return !ring_same(&h->ring, &said->ring) || h->times.counted_ms != said->times.counted_ms ||
-	       h->weight != said->weight || h->unable != said->unable || h->fit != said->fit ||
-	       h->votes != said->votes || h->goodbye != said->goodbye;
-}
+/* ---- the hellos that this node sends ---- */
 
-void peer_greet(struct pair *p, struct pair_output *out)
+/* Does this node still need a hello, the peer's or its own, to learn something? */
+static bool has_question(const struct pair *p)
 {
 	const struct pair_hello *its = &p->peer.hello;
-	bool heard = ring_same(&its->ring, &p->view.ring);
-	/* The link becomes clear through the answer to a hello that follows its ACK. */
-	bool clears = p->link.acked_ms != 0 && p->said.stamp_ms <= p->link.acked_ms &&
-		      is_due(p, p->link.acked_ms + 1);
-	struct pair_hello h;
 
-	if (!is_together(p) || p->left)
-		return;
-	h = (struct pair_hello){
+	if (beside_stock(p))
+		return false;
+	if (p->link.acked_ms != 0 && !p->link.clear)
+		return true;
+	if (p->peer.absent_ms != 0)
+		return p->votequorum.peer_polls || p->peer.strange_ms != 0;
+	return !ring_same(&its->ring, &p->view.ring) || its->heard_incarnation != p->incarnation;
+}
+
+static struct pair_hello make_hello(const struct pair *p)
+{
+	const struct pair_hello *its = &p->peer.hello;
+	uint32_t lease_ms = timing_qnetd_lease_ms(&p->policy);
+	struct pair_hello h = {
 		.node_id = p->node_id,
 		.incarnation = p->incarnation,
 		.ring = p->view.ring,
 		.stamp_ms = p->now_ms,
-		.heard_incarnation = heard ? its->incarnation : 0,
-		.heard_stamp_ms = heard ? its->stamp_ms : 0,
-		.times = peer_own_times(p),
+		.times = { .short_ms = lease_ms,
+			   .long_ms = lease_ms,
+			   .counted_ms = timing_qnetd_counted_ms(&p->policy) },
 		.config_hash = p->policy.hash,
 		.weight = stance_weight(p),
 		.score = p->fitness.score,
@@ -164,11 +163,53 @@ void peer_greet(struct pair *p, struct pair_output *out)
 		.fit = p->fitness.fit,
 		.connected = p->link.phase == LINK_UP,
 		.votes = p->publication.answer == ANSWER_YES,
-		.goodbye = p->leaving && (p->stopped || !RULE(a_node_stops_before_its_goodbye)),
+		.goodbye = p->leaving && p->stopped,
+		.asks = has_question(p),
 	};
-	if (!clears && !is_news(&h, &p->said) && !is_due(p, p->said.stamp_ms + HELLO_MS))
+
+	if (ring_same(&its->ring, &p->view.ring)) {
+		h.heard_incarnation = its->incarnation;
+		h.heard_stamp_ms = its->stamp_ms;
+	}
+	if (p->peer_is_older)
+		older_adapt_hello(p, &h);
+	return h;
+}
+
+static bool is_news(const struct pair_hello *h, const struct pair_hello *said)
+{
+	if (!ring_same(&h->ring, &said->ring) || h->config_hash != said->config_hash)
+		return true;
+	if (h->weight != said->weight || h->unable != said->unable)
+		return true;
+	if (h->fit != said->fit || h->score != said->score)
+		return true;
+	if (h->connected != said->connected || h->votes != said->votes)
+		return true;
+	return h->goodbye != said->goodbye || (h->asks && !said->asks);
+}
+
+/* Each message keeps corosync's token circling, so hellos are rare unless something is open. */
+static uint64_t next_hello_ms(const struct pair *p)
+{
+	if (has_question(p) || !p->said_came_back)
+		return p->said.stamp_ms + QUICK_HELLO_MS;
+	return p->said.stamp_ms + RARE_HELLO_MS;
+}
+
+void peer_greet(struct pair *p, struct pair_output *out)
+{
+	struct pair_hello h;
+
+	if (!is_together(p) || p->left)
 		return;
-	p->said = out->hello = h;
-	out->greets = true;
-	(void)is_due(p, p->now_ms + HELLO_MS);
+	h = make_hello(p);
+	if (p->hello_is_due || is_news(&h, &p->said) || p->now_ms >= next_hello_ms(p)) {
+		p->said = h;
+		p->said_came_back = false;
+		p->hello_is_due = false;
+		out->hello = h;
+		out->greets = true;
+	}
+	wake_at(p, next_hello_ms(p));
 }

@@ -4,7 +4,19 @@
 
 #include "pair/rules.h"
 
-enum { HELLO_GAP_MS = 3000 }; /* a peer that is silent for longer is not shown as live */
+enum { HELLO_LATE_MS = 3000 }; /* a peer whose hello is later is not shown as live */
+
+/* The pause between two echoes is no silence of the server, like the rest of other arbiters. */
+static uint64_t beat_age_ms(const struct pair *p, uint64_t now_ms)
+{
+	if (p->beat_ms == 0)
+		return UINT64_MAX;
+	if (p->link.phase != LINK_UP)
+		return now_ms - p->beat_ms;
+	if (p->link.unanswered_ms != 0)
+		return now_ms - p->link.unanswered_ms;
+	return p->link.round_trip_ms;
+}
 
 static void report_self(const struct pair *p, uint64_t now_ms, struct peer_status *s)
 {
@@ -22,51 +34,79 @@ static void report_self(const struct pair *p, uint64_t now_ms, struct peer_statu
 	s->weight = stance_weight(p);
 	s->unable = p->unable;
 	s->config_hash = p->policy.hash;
-	s->silent_ms = p->beat_ms != 0 ? now_ms - p->beat_ms : UINT64_MAX;
+	s->silent_ms = beat_age_ms(p, now_ms);
 	s->reach = p->link.phase == LINK_UP ? REACH_OK : REACH_CUT_OFF;
 }
 
-/* The server tells nothing about the peer, so only its hellos and votequorum show it. */
-static void report_peer(const struct pair *p, uint64_t now_ms, struct peer_status *s)
+/* Only votequorum shows a peer that sends no hellos. */
+static void report_stranger(const struct pair *p, struct peer_status *s)
+{
+	bool has_device = beside_stock(p) || p->peer.strange_ms != 0;
+
+	s->silent_ms = UINT64_MAX;
+	s->fit = true;
+	s->cast = CAST_UNKNOWN;
+	s->reach = REACH_UNKNOWN;
+	if (is_together(p))
+		s->ring = p->view.ring;
+	if (!has_device)
+		return;
+	s->state = SLOT_RUNNING;
+	s->live = s->available = s->registered;
+	if (s->live && p->votequorum.peer_votes) {
+		s->cast = CAST_GRANT;
+		s->reach = REACH_OK;
+	}
+}
+
+static bool qarbd_is_live(const struct pair *p, uint64_t now_ms)
+{
+	if (!is_together(p) || p->peer.left || p->peer.absent_ms != 0)
+		return false;
+	if (now_ms < p->peer.heard_ms + HELLO_LATE_MS)
+		return true;
+	return p->votequorum.peer_polls &&
+	       now_ms < p->peer.heard_ms + RARE_HELLO_MS + HELLO_LATE_MS;
+}
+
+static void report_qarbd(const struct pair *p, uint64_t now_ms, struct peer_status *s)
 {
 	const struct pair_hello *h = &p->peer.hello;
 
-	s->same_view = is_together(p);
-	s->registered = is_together(p) && p->peer_registered;
-	s->silent_ms = UINT64_MAX;
-	s->fit = true;
-	if (p->peer.heard_ms == 0) {
-		s->live = s->available = beside_stock(p) && s->registered;
-		s->state = beside_stock(p) ? SLOT_RUNNING : s->state;
-		s->ring = is_together(p) ? p->view.ring : s->ring;
-		s->cast = s->live && p->peer.votes ? CAST_GRANT : CAST_UNKNOWN;
-		s->reach = s->cast == CAST_GRANT ? REACH_OK : REACH_UNKNOWN;
-		return;
-	}
-	s->silent_ms = now_ms - p->peer.heard_ms;
 	s->state = h->goodbye ? SLOT_LEAVING : SLOT_RUNNING;
-	s->live = s->at_work = s->available = !h->goodbye && s->silent_ms < HELLO_GAP_MS;
+	s->live = s->at_work = s->available = qarbd_is_live(p, now_ms);
 	s->fenced = p->peer.fenced;
 	s->incarnation = h->incarnation;
 	s->ring = h->ring;
-	s->cast = h->goodbye ? CAST_NONE
-		  : !s->live ? CAST_UNKNOWN
-		  : h->votes ? CAST_GRANT
-			     : CAST_NONE;
 	s->fit = h->fit;
 	s->score = h->score;
 	s->score_max = h->score_max;
 	s->weight = h->weight;
 	s->unable = h->unable;
-	s->config_hash = h->config_hash;
-	if (s->live)
+	/* The hash of an older release cannot be compared. */
+	s->config_hash = hello_is_older(h) ? p->policy.hash : h->config_hash;
+	if (s->live) {
+		s->cast = h->votes ? CAST_GRANT : CAST_NONE;
 		s->reach = h->connected ? REACH_OK : REACH_CUT_OFF;
+	} else {
+		s->cast = h->goodbye ? CAST_NONE : CAST_UNKNOWN;
+		s->silent_ms = now_ms - p->peer.heard_ms;
+	}
+}
+
+/* The server reports nothing about the peer. */
+static void report_peer(const struct pair *p, uint64_t now_ms, struct peer_status *s)
+{
+	s->same_view = is_together(p);
+	s->registered = is_together(p) && p->peer_registered;
+	if (p->peer.heard_ms == 0)
+		report_stranger(p, s);
+	else
+		report_qarbd(p, now_ms, s);
 }
 
 static void report_nodes(const struct pair *p, uint64_t now_ms, struct disk_status *d)
 {
-	struct pair_times own = peer_own_times(p);
-
 	d->own_slot = SLOT_NONE;
 	d->accepted.map.count = p->nodes.count;
 	for (uint32_t i = 0; i < p->nodes.count; i++) {
@@ -74,7 +114,7 @@ static void report_nodes(const struct pair *p, uint64_t now_ms, struct disk_stat
 
 		s->node_id = d->accepted.map.node_id[i] = p->nodes.node_id[i];
 		s->classified = true;
-		s->takeover_ms = timing_clocks_ms((uint64_t)own.short_ms + own.counted_ms);
+		s->takeover_ms = timing_qnetd_takeover_ms(&p->policy);
 		if (s->node_id == p->node_id) {
 			d->own_slot = i;
 			report_self(p, now_ms, s);
@@ -103,7 +143,7 @@ static void report_server(const struct pair *p, uint64_t now_ms, struct disk_sta
 	d->shared = true;
 	d->failure = p->refusal;
 	d->beats = p->beats;
-	d->beat_age_ms = p->beat_ms != 0 ? now_ms - p->beat_ms : UINT64_MAX;
+	d->beat_age_ms = beat_age_ms(p, now_ms);
 	d->casting = now_ms < p->lease.vote_until_ms;
 	d->hold_until_ms = d->casting ? p->lease.vote_until_ms : 0;
 	d->hold_ms = d->casting ? p->lease.length_ms : p->policy.hold_ms;
@@ -115,13 +155,10 @@ static void report_server(const struct pair *p, uint64_t now_ms, struct disk_sta
 		(void)members_add(&g->members, peer_node_id(p));
 		g->set = places(p, false, true);
 	}
-	if (l->ready_ms > now_ms) {
+	if (claim_waits(p)) {
 		d->waiting = WAIT_HOLDERS;
 		d->waiting_slots = d->accepted.pending = places(p, false, true);
-		d->waiting_until_ms = l->ready_ms;
-	} else if (l->ring_acked && is_together(p) && !d->casting) {
-		d->waiting = WAIT_HELLO;
-		d->waiting_slots = places(p, false, true);
+		d->waiting_until_ms = claim_ready_ms(p);
 	}
 	report_nodes(p, now_ms, d);
 	d->decision = p->verdict.decision;
@@ -141,13 +178,14 @@ void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s)
 	s->publication = p->publication;
 	s->reason = p->reason;
 	s->policy = p->policy;
-	s->policy.qnetd_heartbeat_ms = link_heartbeat_ms(p);
+	s->policy.qnetd_heartbeat_ms = login_usual_heartbeat_ms(p);
 	s->peer_client = p->peer.client;
 	s->evict.bridge = p->bridge.connected;
 	s->evict.fencer = p->bridge.fencer;
 	s->evict.known = p->bridge.known;
 	s->evict.fencing_enabled = p->bridge.fencing_enabled;
 	s->evict.maintenance = p->bridge.maintenance;
+	s->round_age_ms = p->beat_ms != 0 ? s->now_ms - p->beat_ms : 0;
 	s->arbiter_count = 1;
 	report_server(p, s->now_ms, &s->disk[0]);
 	s->grants = s->disk[0].casting ? 1 : 0;

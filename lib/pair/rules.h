@@ -8,6 +8,11 @@
 #include "model/timing.h"
 #include "pair/pair.h"
 
+enum {
+	PAIR_POLL_MS = 1000, /* between two polls of the same answer */
+	PAIR_POLL_OVERDUE_MS = 1500,
+};
+
 static inline bool is_together(const struct pair *p)
 {
 	return p->view.members.count > 1;
@@ -23,11 +28,22 @@ static inline bool beside_stock(const struct pair *p)
 	return p->peer.client == CLIENT_STOCK;
 }
 
-/* Has this time come? If not, ask for a tick then. */
-static inline bool is_due(struct pair *p, uint64_t at_ms)
+static inline bool is_silent(const struct pair *p)
+{
+	return p->silent_until_ms != 0;
+}
+
+/* Ask for a tick at this time, unless it has come. */
+static inline void wake_at(struct pair *p, uint64_t at_ms)
 {
 	if (p->now_ms < at_ms)
 		p->deadline_ms = min_u64(p->deadline_ms, at_ms);
+}
+
+/* Has this time come? If not, ask for a tick then. */
+static inline bool is_due(struct pair *p, uint64_t at_ms)
+{
+	wake_at(p, at_ms);
 	return p->now_ms >= at_ms;
 }
 
@@ -39,29 +55,65 @@ static inline void pair_log(struct pair_output *out, enum log_event_id id, uint6
 
 /* --- peer.c: what the other node is, and the hellos */
 uint32_t peer_node_id(const struct pair *p);
-struct pair_times peer_own_times(const struct pair *p);
+bool peer_ring_is_known(const struct pair *p);
 void peer_forget(struct pair *p);
 void peer_hear(struct pair *p, const struct pair_heard *heard, struct pair_output *out);
 void peer_fenced(struct pair *p, const struct fencing_seen *fencing);
 void peer_greet(struct pair *p, struct pair_output *out);
 
-/* --- claim.c: when an ACK counts, and for how long. Safety rests on this file. */
-bool claim_runs(const struct pair *p);
-void claim_drop(struct pair *p);
-/* in: was_together, whether the previous ring had the peer. */
-void claim_new_ring(struct pair *p, bool was_together);
+/* --- older.c: what a peer with release 0.4.0 needs */
+uint32_t older_heartbeat_ms(const struct pair *p);
+void older_adapt_hello(const struct pair *p, struct pair_hello *h);
+
+/* --- claim.c: when an ACK for a lone ring counts. Safety rests on this file and the next. */
+/* Echoes that are sent from this time on give a lease. UINT64_MAX: there is no such ACK. */
+uint64_t claim_ready_ms(const struct pair *p);
+bool claim_waits(const struct pair *p);
+/* Would an ACK that arrives now show that the peer is connected? */
+bool claim_ack_shows_peer(const struct pair *p);
 void claim_ack(struct pair *p, const struct ring_id *ring, struct pair_output *out);
 void claim_nack(struct pair *p);
 /* The peer had no claim at some time after stamp_ms. */
 void claim_peer_had_none(struct pair *p, uint64_t stamp_ms);
-void claim_echo(struct pair *p, uint64_t sent_ms);
-uint64_t claim_silent_until_ms(const struct pair *p);
+/* returns: whether this answered echo gives a lease. */
+bool claim_take_echo(struct pair *p, uint64_t sent_ms);
 void claim_link_ends(struct pair *p);
-bool claim_may_connect(const struct pair *p);
+void claim_members_change(struct pair *p);
+
+/* --- lease.c: how long this node has the vote */
+bool lease_has_claim(const struct pair *p);
+bool lease_outlasts_link(const struct pair *p);
+/* in: heartbeat_ms, the least that the server may have had for this node at that echo. */
+void lease_take_echo(struct pair *p, uint64_t sent_ms, uint32_t heartbeat_ms);
+void lease_drop(struct pair *p);
+/* End a lone vote, but keep the claim. The next ACK and echo bring the vote back. */
+void lease_suspend(struct pair *p);
+void lease_link_ends(struct pair *p);
+void lease_members_change(struct pair *p);
+/* This node's last hello has gone round the common ring. */
+void lease_ring_works(struct pair *p);
+void lease_run(struct pair *p);
+
+/* --- silence.c: how long an undecided node lets corosync wait */
+/* How long two live nodes wait for their ring after an outage. */
+uint64_t silence_merge_ms(const struct pair *p);
+void silence_members_change(struct pair *p);
+/* Call it before claim_nack(). */
+void silence_nack(struct pair *p);
+void silence_end(struct pair *p);
+void silence_run(struct pair *p);
+
+/* --- login.c: the settings that this node asks of the server */
+uint32_t login_usual_heartbeat_ms(const struct pair *p);
+uint32_t login_holder_heartbeat_ms(const struct pair *p);
+/* For how long after an echo a vote may last, if it must end before the server drops this node. */
+uint32_t login_lasts_ms(const struct pair *p, uint32_t heartbeat_ms);
+struct pair_login login_wanted(const struct pair *p);
+bool login_is_outdated(const struct pair *p);
+void login_heartbeat_refused(struct pair *p);
 
 /* --- link.c: the conversation with the server */
-/* The shortest heartbeat that is wanted, and that the server has not refused. */
-uint32_t link_heartbeat_ms(const struct pair *p);
+void link_new_ring(struct pair *p);
 void link_close(struct pair *p, struct pair_output *out);
 void link_news(struct pair *p, const struct qnet_news *news, struct pair_output *out);
 /* End a connection that must not go on. in: tick, whether all waiting inputs have been taken. */

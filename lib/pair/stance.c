@@ -71,22 +71,35 @@ static bool only_checks_count(const struct pair *p)
 	       stance_weight(p) == 0 && p->peer.hello.weight == 0;
 }
 
+static enum qnet_heuristics stance_of_stock_client(const struct pair *p, bool fit)
+{
+	if (p->fitness.score_max == 0)
+		return QNET_NO_HEURISTICS;
+	return fit ? QNET_PASS : QNET_FAIL;
+}
+
+/* After an outage the server does not know which node was active. */
+static bool defends_vote(const struct pair *p)
+{
+	bool serves = p->policy.workload && stance_weight(p) != 0;
+
+	return p->held && (stance_keeps_active(p) || serves) && RULE(a_holder_defends_its_vote);
+}
+
 enum qnet_heuristics stance_of(const struct pair *p)
 {
 	bool fit = p->fitness.fit || !RULE(an_unfit_node_says_so);
-	bool serves = p->policy.workload && stance_weight(p) != 0;
 
-	if (p->host_life == 0)
-		return QNET_FAIL;
 	if (beside_stock(p) || only_checks_count(p))
-		return p->fitness.score_max == 0 ? QNET_NO_HEURISTICS : fit ? QNET_PASS : QNET_FAIL;
-	/* After an outage the server does not know which node was active. */
-	if (p->held && (stance_keeps_active(p) || serves) && RULE(a_holder_defends_its_vote))
+		return stance_of_stock_client(p, fit);
+	if (defends_vote(p))
 		return fit || p->policy.algorithm == ALGORITHM_LMS ? QNET_PASS : QNET_FAIL;
 	if (fit)
 		return p->preferred ? QNET_PASS : QNET_NO_HEURISTICS;
 	/* This beats an unfit peer, and loses to a fit one by the tie breaker. */
-	return p->preferred && !stance_wins_ties(p) ? QNET_NO_HEURISTICS : QNET_FAIL;
+	if (p->preferred && !stance_wins_ties(p))
+		return QNET_NO_HEURISTICS;
+	return QNET_FAIL;
 }
 
 void stance_lose(struct pair *p)

@@ -11,11 +11,9 @@ struct pair_peer {
 	enum peer_client client;
 	struct pair_hello hello; /* the last one in a common ring */
 	uint64_t heard_ms;	 /* when that arrived */
-	uint64_t young_until_ms; /* until then the peer takes no long lease */
-	uint64_t old_from_ms;	 /* from then on the peer waits for a long lease */
+	uint64_t reserved[2];	 /* for the layout of struct pair_memory */
 	bool left;		 /* its last hello was a goodbye */
 	bool fenced;		 /* since its last hello */
-	bool votes;		 /* as votequorum shows it */
 	/* Since when this node's own hellos have shown that the peer has no qarbd, and that
 	 * something polls there nevertheless. */
 	uint64_t absent_ms;
@@ -39,17 +37,20 @@ struct pair_link {
 	struct pair_login login;
 	uint64_t heard_ms;   /* the last news, or the start of the attempt */
 	uint64_t options_ms; /* when the heartbeat was last set */
-	uint64_t echo_ms;    /* when the next echo is due */
 	uint64_t ask_ms;     /* when the list of members is repeated, if it has brought no ACK */
+
+	bool echo_is_due;	/* before its usual time */
+	uint64_t echo_ms;	/* when the last echo was sent */
+	uint64_t unanswered_ms; /* since when the server owes an echo; 0: it owes none */
+	uint32_t round_trip_ms; /* of the last echo, or of the login */
 
 	struct ring_id listed; /* the ring of the last list */
 	enum qnet_heuristics stance;
 	bool nodes_listed;
-	uint32_t lists;	     /* how many were sent; each has its count as its number */
-	uint32_t answered;   /* the number of the last one that was answered */
-	uint32_t first_list; /* the first one that named `listed` */
+	uint32_t lists;	   /* how many were sent; each has its count as its number */
+	uint32_t answered; /* the number of the last one that was answered */
 
-	uint64_t owed_ms; /* when a NACK came that is not confirmed yet */
+	bool owes_confirmation; /* of a NACK */
 	uint32_t owed_number;
 	uint32_t nacks; /* since the last ACK or ring */
 
@@ -57,19 +58,29 @@ struct pair_link {
 	bool ring_acked;   /* one of these ACKs was for the present ring */
 	/* The peer has no claim, and cannot get one before this connection has a NACK or ends. */
 	bool clear;
-	uint64_t ready_ms;   /* alone: echoes that are sent from then on renew the lease */
-	uint64_t vote_ms;    /* the last vote */
-	uint64_t unasked_ms; /* the last vote that the peer has caused */
+
+	/* Since this node is alone: */
+	uint64_t won_ms; /* the first ACK for a lone ring since the last NACK */
+	bool refused;	 /* it had a NACK, so the peer may hold the vote */
+	bool contested;	 /* the peer was connected after won_ms */
 };
 
 struct pair_lease {
 	uint64_t vote_until_ms;
-	/* Alone: a peer that follows these rules cannot begin to vote before then. */
+	/* Alone: a peer that has to wait long cannot begin to vote before then. */
 	uint64_t claim_until_ms;
 	uint32_t length_ms; /* of the last renewal */
 };
 
-/* Valid only in the same lone ring of the same corosync instance. */
+/* What votequorum shows in addition to the ring. */
+struct pair_votequorum {
+	bool waits_for_all; /* wait_for_all is set, and this node has seen its peer */
+	bool peer_polls;    /* the peer's quorum device is alive */
+	bool peer_votes;    /* and gives it the vote; only for the status */
+};
+
+/* Valid only in the same lone ring of the same corosync instance. The layout is that of release
+ * 0.4.0, so that the last node keeps its vote through an upgrade. */
 struct pair_memory {
 	uint64_t host_life;
 	struct ring_id ring;
@@ -96,14 +107,13 @@ struct pair {
 
 	struct policy policy;
 	struct nodelist nodes;
-	uint32_t counted_ms;	/* follows the policy, but a decrease waits for a poll */
-	uint64_t configured_ms; /* when the policy last changed */
 
 	uint64_t host_life;
 	struct view view;
 	bool registered;
 	bool peer_registered;
 	bool quorate;
+	struct pair_votequorum votequorum;
 
 	struct fitness fitness;
 	uint32_t agent_weight;
@@ -115,27 +125,32 @@ struct pair {
 	bool held;		/* it has had the vote alone since then, and no NACK */
 
 	struct pair_peer peer;
+	bool peer_is_older;	/* it last ran release 0.4.0, possibly before this node's boot */
 	struct pair_hello said; /* the last hello of this node */
+	bool said_came_back;
+	bool hello_is_due; /* before its usual time */
+
 	struct pair_lease lease;
+	uint64_t rival_until_ms; /* a holder that the server has forgotten may vote until then */
 	struct pair_verdict verdict;
 
 	struct pair_link link;
 	uint64_t connection;
 	uint64_t retry_ms;
-	struct ring_id reported_ring;  /* to the server: that of the view, or of a farewell */
-	uint64_t farewell_ms;	       /* until then this node knocks without a corosync */
-	uint32_t refused_heartbeat_ms; /* the last one that the server did not allow */
-	enum arbiter_failure refusal;  /* of the last login */
+	uint32_t least_heartbeat_ms; /* the server has refused a shorter one */
+	bool long_heartbeat_refused;
+	enum arbiter_failure refusal; /* of the last login */
 	bool lost_logged;
 	uint64_t beats;
 	uint64_t beat_ms; /* when the last answered echo was sent */
 
 	struct publication publication;
 	enum vote_reason reason;
-	uint64_t silent_until_ms;
-	uint64_t no_generation; /* the first "no" since the last yes; 0: none yet */
-	bool stopped;		/* votequorum has taken that "no" */
-	uint64_t polled_ms;	/* the last sign that the voter and corosync work */
+	uint64_t silent_until_ms; /* 0: corosync is not kept waiting */
+	uint64_t no_generation;	  /* the first "no" since the last yes; 0: none yet */
+	bool stopped;		  /* votequorum has taken that "no" */
+	bool voted_alone;	  /* the last yes was for a lone ring */
+	uint64_t polled_ms;	  /* the last sign that the voter and corosync work */
 
 	bool leaving;
 	uint64_t goodbye_until_ms; /* how long the shutdown waits for its goodbye to come back */

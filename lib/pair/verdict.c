@@ -122,8 +122,7 @@ void verdict_note(struct pair *p, bool won)
 {
 	struct pair_verdict *v = &p->verdict;
 	bool repeated = v->won == won && ring_same(&v->decision.ring, &p->view.ring);
-	/* The end of the peer's connection causes one ACK. Only its lists cause more. */
-	bool contested = !won || (p->link.ring_acked && p->link.answered == p->link.lists);
+	bool contested = !won || claim_ack_shows_peer(p);
 
 	if (repeated && (v->contested || !contested))
 		return;

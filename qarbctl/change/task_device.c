@@ -174,6 +174,19 @@ static bool has_new_words(const struct job *job, const struct policy *running)
 	return true;
 }
 
+static bool has_new_times(const struct arb_status *s, const struct policy *p)
+{
+	const struct policy *used = &s->policy;
+
+	if (used->dead_ms != timing_lengthened(p, s->slow_round_ms).dead_ms ||
+	    used->rest_ms != p->rest_ms || used->end_consensus != p->end_consensus)
+		return false;
+	/* With a qnetd, qarbd chooses votequorum's times while it runs. */
+	if (p->qnetd)
+		return true;
+	return used->timeout_ms == p->timeout_ms && used->sync_timeout_ms == p->sync_timeout_ms;
+}
+
 /* returns: why the change is not in force here, or NULL. */
 static const char *why_no_vote(const struct job *job)
 {
@@ -183,10 +196,7 @@ static const char *why_no_vote(const struct job *job)
 
 	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
 		return "qarbd is not running, or refuses its configuration";
-	if (s->policy.dead_ms != timing_lengthened(p, s->slow_round_ms).dead_ms ||
-	    s->policy.rest_ms != p->rest_ms || s->policy.timeout_ms != p->timeout_ms ||
-	    s->policy.sync_timeout_ms != p->sync_timeout_ms ||
-	    s->policy.end_consensus != p->end_consensus)
+	if (!has_new_times(s, p))
 		return "qarbd has not taken the new times";
 	if (r.status.config_refused || !has_new_words(job, &s->policy))
 		return "qarbd has not taken the new settings";

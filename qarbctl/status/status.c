@@ -55,6 +55,8 @@ static const char *lease_text(const struct ipc_status *s, const struct disk_stat
 {
 	if (d->hold_ms <= s->arb.policy.hold_ms || s->arb.peer_client == CLIENT_STOCK)
 		return "";
+	if (s->arb.policy.qnetd && s->arb.view.members.count > 1)
+		return "";
 	if (status_shares_lease(s))
 		return " even if the arbiter fails, while the members stay the same";
 	return " even if the arbiter fails, because no other partition can vote";

@@ -49,7 +49,7 @@ void pairio_start(struct pairio *io, struct shm *m, const struct identity *me)
 	io->m = m;
 	if (io->file != NULL)
 		(void)LATEST_GET(&io->file->memory, &memory);
-	pair_init(&io->pair, me, &memory);
+	pair_init(&io->pair, me, &memory, atomic_load(&m->peer_is_older));
 }
 
 static void pairio_send_orders(struct pairio *io)
@@ -78,14 +78,15 @@ static void pairio_log(struct pairio *io)
 }
 
 /* A restarted decider keeps the times of its predecessor until it knows the peer. */
-static void pairio_tell_client(struct pairio *io)
+static void pairio_publish_needs(struct pairio *io)
 {
-	enum peer_client client = io->pair.peer.client;
+	enum pair_sync sync = pair_sync_wanted(&io->pair);
+	bool older = io->pair.peer_is_older;
 
-	atomic_store(&io->m->vote_ends_with_daemon, client != CLIENT_QARBD);
-	if (client != CLIENT_UNKNOWN &&
-	    atomic_exchange(&io->m->beside_stock, client == CLIENT_STOCK) !=
-		    (client == CLIENT_STOCK))
+	atomic_store(&io->m->vote_ends_with_daemon, !pair_vote_outlasts_daemon(&io->pair));
+	if (sync != PAIR_SYNC_AS_IT_IS && atomic_exchange(&io->m->pair_sync, sync) != sync)
+		shm_wake(io->m, PROC_CLUSTER);
+	if (atomic_exchange(&io->m->peer_is_older, older) != older)
 		shm_wake(io->m, PROC_CLUSTER);
 }
 
@@ -103,7 +104,7 @@ static void pairio_apply(struct pairio *io)
 		LATEST_PUT(&io->m->pair_hello, &io->out.hello);
 		shm_wake(io->m, PROC_CLUSTER);
 	}
-	pairio_tell_client(io);
+	pairio_publish_needs(io);
 	pairio_log(io);
 	if (io->out.left) {
 		atomic_store(&io->m->left, 1);
@@ -134,14 +135,27 @@ static bool pairio_next_news(struct pairio *io, struct qnet_news *news)
 	return queue_take(&io->m->qnet_news.queue, news, sizeof(*news)) == sizeof(*news);
 }
 
+static void pairio_feed_votequorum(struct pairio *io, const struct voter_report *voter)
+{
+	struct pair_votequorum now = {
+		.waits_for_all = atomic_load(&io->m->wait_for_all) == IPC_WFA_ON,
+		.peer_polls = voter->peer_polls,
+		.peer_votes = voter->peer_votes,
+	};
+
+	if (memcmp(&now, &io->pair.votequorum, sizeof(now)) == 0)
+		return;
+	pair_observe(&io->pair, &now, clock_now_ms(), &io->out);
+	pairio_apply(io);
+}
+
 void pairio_feed(struct pairio *io, const struct voter_report *voter)
 {
 	struct qnet_news news;
 	struct pair_heard heard;
 
+	pairio_feed_votequorum(io, voter);
 	while (queue_take(&io->m->pair_hellos.queue, &heard, sizeof(heard)) == sizeof(heard)) {
-		heard.peer_polls = voter->peer_polls;
-		heard.peer_votes = voter->peer_votes;
 		pair_hear(&io->pair, &heard, clock_now_ms(), &io->out);
 		pairio_apply(io);
 	}

@@ -6,11 +6,9 @@
 #include <string.h>
 
 #include "base/mutant.h"
-#include "base/number.h"
 #include "base/util.h"
 #include "config/paths.h"
 #include "disk/blkdev.h"
-#include "model/config_key.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
@@ -37,7 +35,8 @@ struct cluster {
 	struct hello_record sent; /* the last hello */
 	uint64_t sent_ms;
 	bool echoed;	   /* it has come back during the last dispatch */
-	bool beside_stock; /* as the times in cmap were chosen */
+	bool peer_listens; /* when the last hello of a pair was sent */
+	struct pairmap pairmap;
 	uint64_t disk_count[ARBITERS_MAX];
 	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
 	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
@@ -100,23 +99,10 @@ static void cluster_put_stretch(struct cluster *c, uint32_t stretch_ms)
 	cluster_put_config(c);
 }
 
-/* returns: whether cmap has this value now. */
-static bool cluster_set_time(const struct cluster *c, enum config_key_id id, uint32_t ms)
-{
-	const char *key = config_keys[id].name;
-	const char *text = config_find(&c->items, key);
-	uint64_t now_ms = 0;
-
-	return (text != NULL && number_read(text, UINT32_MAX, &now_ms) && now_ms == ms) ||
-	       confmap_set(key, ms) == RC_OK;
-}
-
-/* With a qnetd the times are not in the file. votequorum obeys them in cmap, but every reload takes
- * them out again, also one that is refused.  returns: false if this must be tried again. */
+/* returns: false if this must be tried again. */
 static bool cluster_set_times(struct cluster *c, const struct policy *y)
 {
-	if (!y->qnetd || (cluster_set_time(c, KEY_timeout_ms, y->timeout_ms) &&
-			  cluster_set_time(c, KEY_sync_timeout_ms, y->sync_timeout_ms)))
+	if (!y->qnetd || pairmap_set(c->m, &c->items, y))
 		return true;
 	c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	return false;
@@ -281,7 +267,7 @@ static void cluster_check_paths(struct cluster *c)
 	c->paths_ms = kind == PATHS_UNKNOWN ? clock_now_ms() + CLUSTER_PATHS_MS : 0;
 }
 
-/* Beside a corosync-qdevice, the short times and a second connection to the qnetd would cost this
+/* Beside a corosync-qdevice, other times and a second connection to the qnetd would cost this
  * node its vote. The voter takes the lock only when it has a configuration. */
 static bool cluster_waits_for_qdevice(struct cluster *c)
 {
@@ -300,6 +286,26 @@ static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 	if (waits == NULL)
 		return IPC_WFA_OFF;
 	return strcmp(waits, "0") == 0 ? IPC_WFA_ON : IPC_WFA_WAITING;
+}
+
+static void cluster_choose_pair_times(struct cluster *c, bool running)
+{
+	if (!running)
+		pairmap_recall_peer(c->m, cluster_ran_before(c));
+	(void)pairmap_follow(&c->pairmap, c->m);
+	pairmap_choose(&c->pairmap, &c->items, &c->next.policy);
+}
+
+/* The times of a pair with a qnetd also change without a reload. */
+static bool cluster_was_reloaded(const struct cluster *c)
+{
+	struct config before = c->now;
+
+	if (before.policy.qnetd) {
+		before.policy.timeout_ms = c->next.policy.timeout_ms;
+		before.policy.sync_timeout_ms = c->next.policy.sync_timeout_ms;
+	}
+	return memcmp(&before, &c->next, sizeof(before)) != 0;
 }
 
 static void cluster_take_config(struct cluster *c)
@@ -341,10 +347,8 @@ static void cluster_take_config(struct cluster *c)
 	}
 	if (!running && cluster_waits_for_qdevice(c))
 		return;
-	/* The qnetd needs 12 s to drop a dead stock client, and corosync must wait for that. */
-	if (c->beside_stock)
-		c->next.policy.sync_timeout_ms = max_u32(c->next.policy.sync_timeout_ms,
-							 config_keys[KEY_sync_timeout_ms].fallback);
+	if (c->next.policy.qnetd)
+		cluster_choose_pair_times(c, running);
 	if (!cluster_set_times(c, &c->next.policy))
 		return;
 	if (running && c->problems_logged != 0 && !c->votes)
@@ -364,7 +368,7 @@ static void cluster_take_config(struct cluster *c)
 	c->paths_ms = clock_now_ms();
 	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
-	if (running)
+	if (running && cluster_was_reloaded(c))
 		log_notice("configuration reloaded");
 	cluster_put_config(c);
 	if (!c->votes)
@@ -437,6 +441,11 @@ static void cluster_send_hellos(struct cluster *c)
 {
 	struct pair_hello hello;
 
+	/* Hellos are rare, and only one that comes back shows the decider who listens. */
+	if (c->peer_listens != hellocpg_peer_listens()) {
+		c->peer_listens = !c->peer_listens;
+		c->pair_hello_count = 0;
+	}
 	if (c->group && LATEST_TAKE(&c->m->pair_hello, c->pair_hello_count, &hello) &&
 	    hellocpg_send_pair(&hello) == RC_GONE) {
 		hellocpg_close();
@@ -519,10 +528,8 @@ static void cluster_round(struct cluster *c)
 	bool changed = false;
 
 	cluster_connect(c);
-	if (c->beside_stock != atomic_load(&c->m->beside_stock)) {
-		c->beside_stock = !c->beside_stock;
-		c->read_ms = c->map ? clock_now_ms() : 0;
-	}
+	if (pairmap_follow(&c->pairmap, c->m) && c->map)
+		c->read_ms = clock_now_ms();
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
 	cluster_follow_stretch(c);

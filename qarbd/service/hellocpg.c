@@ -75,6 +75,8 @@ static void hellocpg_walk_pair(struct codec *l, struct pair_hello *h)
 	codec_bool(l, &h->connected);
 	codec_bool(l, &h->votes);
 	codec_bool(l, &h->goodbye);
+	if (!hello_is_older(h))
+		codec_bool(l, &h->asks);
 	l->failed |= magic != PAIR_HELLO_MAGIC;
 }
 
@@ -125,6 +127,11 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user))
 {
 	hellocpg_pair_take = take;
+}
+
+bool hellocpg_peer_listens(void)
+{
+	return hellocpg_has_peer;
 }
 
 enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)

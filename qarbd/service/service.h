@@ -107,6 +107,24 @@ RC_MUST_CHECK enum rc hellocpg_send(const struct hello_record *r);
  * `user` of hellocpg_connect(). */
 void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user));
 RC_MUST_CHECK enum rc hellocpg_send_pair(const struct pair_hello *hello);
+bool hellocpg_peer_listens(void);
+
+/* pairmap.c: votequorum's times for a pair with a qnetd. */
+
+/* What the decider has asked for. */
+struct pairmap {
+	uint32_t sync; /* enum pair_sync */
+	bool peer_is_older;
+};
+
+/* Call this before the first configuration is published. */
+void pairmap_recall_peer(struct shm *m, bool ran_before);
+/* returns: whether the times must be chosen again. */
+bool pairmap_follow(struct pairmap *map, const struct shm *m);
+/* in: items, what cmap has now.  out: the two times of y. */
+void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct policy *y);
+/* returns: whether cmap has the times of y now. */
+bool pairmap_set(struct shm *m, const struct config_items *items, const struct policy *y);
 
 /* recorder.c: the flight recorder writes the decider's trace to files in /run/qarb, and saves
  * them in /var/lib/qarb at each event. `qarbctl replay` reads them. */

@@ -214,7 +214,11 @@ struct shm {
 	_Atomic uint64_t qnet_connection; /* worker: the one whose end it has not reported yet */
 	LATEST_OF(struct pair_hello, pair_hello); /* decider, to the service's cluster thread */
 	QUEUE_OF(1 << 14, pair_hellos);		  /* struct pair_heard, the other way */
-	_Atomic bool beside_stock; /* decider: the other node runs corosync-qdevice */
+	_Atomic uint32_t pair_sync;		  /* decider: enum pair_sync */
+	/* pair.peer_is_older: from the service before the first configuration, then from the
+	 * decider. */
+	_Atomic bool peer_is_older;
+	_Atomic bool poll_wanted; /* service: votequorum has new times; the voter resets it */
 	_Atomic bool
 		vote_ends_with_daemon; /* decider: the other node would not wait for a restart */
 

@@ -278,6 +278,8 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 {
 	uint64_t now;
 
+	if (atomic_exchange(&v->m->poll_wanted, false))
+		v->state.polled_ms = 0;
 	if (!session_dispatch(v) || !voter_poll_all(v, again_ms) || !voter_release_token(v))
 		return false;
 	now = clock_now_ms();

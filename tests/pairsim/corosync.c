@@ -39,6 +39,8 @@ static void merge(struct world *w)
 	};
 
 	w->broken_ms = w->merge_ms = 0;
+	w->node[0].voted_ms = w->node[1].voted_ms = 0;
+	w->node[0].doomed = w->node[1].doomed = false;
 	enter_ring(w, 0, ring, true);
 	enter_ring(w, 1, ring, true);
 }
@@ -63,6 +65,7 @@ void corosync_start(struct world *w, uint32_t i)
 	struct corosync *c = &w->node[i].corosync;
 
 	c->life = ++w->lives;
+	c->awaits_peer = w->plan->waits_for_all;
 	c->timeout_ms = STOCK_TIMEOUT_MS;
 	c->sync_timeout_ms = STOCK_SYNC_MS;
 	go_alone(w, i);
@@ -115,8 +118,9 @@ static void run_votequorum(struct world *w, uint32_t i)
 		world_stir(w);
 	}
 	c->syncing = c->syncing && (c->awaits_poll || peer_waits);
-	if (!c->syncing && c->quorate != (c->together || c->cast)) {
+	if (!c->syncing && c->quorate != (c->together || (c->cast && !c->awaits_peer))) {
 		c->quorate = !c->quorate;
+		c->awaits_peer = w->plan->waits_for_all && !c->quorate;
 		world_say(w, i, c->quorate ? "has quorum" : "loses quorum");
 		if (!c->quorate && w->node[i].steady)
 			world_blame(w, "a node has lost quorum without need");

@@ -23,7 +23,7 @@ static uint64_t world_ms(const struct world *w, uint32_t i, uint64_t at_ms)
 			      : ((max_u64(at_ms, BOOTED_MS) - BOOTED_MS) * 1000 + rate - 1) / rate;
 }
 
-static struct policy policy_of(const struct plan *plan, bool beside_stock)
+static struct policy policy_of(const struct plan *plan, bool long_sync)
 {
 	struct policy p = {
 		.qnetd = true,
@@ -39,8 +39,8 @@ static struct policy policy_of(const struct plan *plan, bool beside_stock)
 
 	p.consensus_ms = p.token_ms * 6 / 5;
 	timing_derive(&p);
-	if (beside_stock)
-		p.sync_timeout_ms = STOCK_SYNC_MS;
+	if (long_sync)
+		p.sync_timeout_ms = QNETD_LONG_SYNC_MS;
 	return p;
 }
 
@@ -82,6 +82,9 @@ static void apply(struct world *w, uint32_t i)
 	struct daemon *d = &n->daemon;
 
 	if (d->out.publishes) {
+		if (d->pair.publication.answer == ANSWER_YES && d->pair.view.members.count == 1 &&
+		    d->publication.generation != d->pair.publication.generation)
+			world_judge_claim(w, i);
 		if (d->publication.generation != d->pair.publication.generation)
 			d->voter_ms = min_u64(d->voter_ms, w->now_ms + rng_below(&w->rng, 12));
 		d->publication = d->pair.publication;
@@ -146,15 +149,34 @@ static void tell_news(struct world *w, uint32_t i, enum qnet_news_type type,
 	apply(w, i);
 }
 
+static void feed_facts(struct world *w, uint32_t i)
+{
+	struct node *n = &w->node[i];
+	struct daemon *d = &n->daemon;
+	struct pair_votequorum now = {
+		.waits_for_all = w->plan->waits_for_all && !n->corosync.awaits_peer,
+		.peer_polls = d->report.peer_polls,
+	};
+
+	if (d->pair.bridge.fences_first != n->fences_first)
+		daemon_tell(w, i,
+			    &(struct event){ .type = EVENT_BRIDGE,
+					     .u.bridge.fences_first = n->fences_first });
+	if (memcmp(&now, &d->pair.votequorum, sizeof(now)) != 0) {
+		pair_observe(&d->pair, &now, clock_ms(w, i), &d->out);
+		apply(w, i);
+	}
+}
+
 static void feed_node(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 	struct daemon *d = &n->daemon;
-	enum peer_client client = d->pair.peer.client;
+	enum pair_sync sync = pair_sync_wanted(&d->pair);
+	bool is_long = d->policy.sync_timeout_ms == QNETD_LONG_SYNC_MS;
 
-	if (client != CLIENT_UNKNOWN &&
-	    (client == CLIENT_STOCK) != (d->policy.sync_timeout_ms == STOCK_SYNC_MS)) {
-		d->policy = policy_of(w->plan, client == CLIENT_STOCK);
+	if (sync != PAIR_SYNC_AS_IT_IS && (sync == PAIR_SYNC_LONG) != is_long) {
+		d->policy = policy_of(w->plan, !is_long);
 		n->corosync.sync_timeout_ms = d->policy.sync_timeout_ms;
 		feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	}
@@ -182,8 +204,8 @@ static void run_decider(struct world *w, uint32_t i)
 	for (uint32_t k = 0; k < d->poll_count; k++)
 		daemon_tell(w, i, &(struct event){ .type = EVENT_POLL_DONE, .u.poll = d->poll[k] });
 	d->poll_count = 0;
+	feed_facts(w, i);
 	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++) {
-		d->heard[k].peer_polls = d->report.peer_polls;
 		pair_hear(&d->pair, &d->heard[k], clock_ms(w, i), &d->out);
 		apply(w, i);
 	}
@@ -210,7 +232,7 @@ void daemon_start_decider(struct world *w, uint32_t i)
 	struct publication left = d->publication;
 	struct emitter to = { w, i };
 
-	pair_init(&d->pair, &me, &n->memory);
+	pair_init(&d->pair, &me, &n->memory, false);
 	d->feed = (struct feed){ .emit = emit, .user = &to, .node_id = i + 1 };
 	d->decider_stall_ms = 0;
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);
@@ -249,6 +271,8 @@ static void follow_corosync(struct world *w, uint32_t i)
 						   .registered = c->registered,
 						   .ring = c->ring,
 						   .members = s->members };
+	d->reported = d->reported || d->report.quorate != c->quorate;
+	d->report.quorate = c->quorate;
 	if (c->together && w->broken_ms == 0)
 		d->report.peer_polls = w->node[1 - i].corosync.alive;
 }
@@ -321,6 +345,10 @@ static void run_service(struct world *w, uint32_t i)
 	struct corosync *c = &w->node[i].corosync;
 	struct daemon *d = &w->node[i].daemon;
 
+	if (w->broken_ms == 0 && d->peer_listens != is_in_group(w, 1 - i)) {
+		d->peer_listens = !d->peer_listens;
+		d->has_hello = d->hello.node_id != 0;
+	}
 	if (!d->has_hello || !world_due(w, max_u64(d->joins_ms, d->service_stall_ms)))
 		return;
 	d->has_hello = false;
@@ -334,7 +362,7 @@ void daemon_start(struct world *w, uint32_t i)
 	struct daemon *d = &w->node[i].daemon;
 
 	memset(d, 0, offsetof(struct daemon, poll));
-	d->policy = policy_of(w->plan, false);
+	d->policy = policy_of(w->plan, w->node[i].corosync.sync_timeout_ms == STOCK_SYNC_MS);
 	d->joins_ms = w->now_ms + rng_below(&w->rng, 500);
 	daemon_start_decider(w, i);
 }

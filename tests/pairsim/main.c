@@ -12,6 +12,7 @@
 enum { STORY_SEEDS = 10, FINDING_SIZE = 160 };
 
 static struct world world;
+static uint64_t left_to_fencing; /* schedules */
 
 struct tally {
 	uint32_t tests;
@@ -41,6 +42,7 @@ static bool find_in_schedules(uint64_t count, char *finding)
 	for (uint64_t seed = 1; seed <= count; seed++) {
 		const char *violation = schedule_run(&world, seed, false);
 
+		left_to_fencing += world.left_to_fencing;
 		if (violation != NULL) {
 			(void)snprintf(finding, FINDING_SIZE, "%s (--seed %" PRIu64 ")", violation,
 				       seed);
@@ -101,6 +103,7 @@ static int check_all(uint64_t runs, bool rules)
 	finding[0] = 0;
 	(void)snprintf(what, sizeof(what), "%" PRIu64 " schedules", runs);
 	report(&t, !find_in_schedules(runs, finding), what, finding);
+	printf("# %" PRIu64 " of them left two votes to fencing\n", left_to_fencing);
 	if (rules && !t.failed)
 		check_rules(&t, runs);
 	printf("1..%u\n", t.tests);

@@ -2,7 +2,7 @@
 /* pairsim: TCP between a node and the server. A cut path holds packets back until it is mended. */
 #include "tests/pairsim/world.h"
 
-enum { CONNECT_TIMEOUT_MS = 8000, SYN_MS = 1000 };
+enum { CONNECT_TIMEOUT_MS = 8000, SYN_MS = 300 };
 
 static uint64_t arrival_ms(struct world *w, uint32_t i)
 {

@@ -123,6 +123,9 @@ void qnetd_drop(struct world *w, struct connection *c, bool tell)
 	if (s->connection != c)
 		return;
 	world_say(w, c->node, "is dropped by the server");
+	if (w->now_ms < s->heard_ms + s->login.heartbeat_ms * 3 / 2 ||
+	    !w->node[c->node].fences_first)
+		world_forgets(w, c->node);
 	s->connection = NULL;
 	if (!w->server.on || s->login.algorithm != QNET_FFSPLIT)
 		return;

@@ -44,7 +44,7 @@ static void add_fault(struct writer *s)
 		RESET, RESET, SERVER_OFF, SERVER_ON, SERVER_ON, POWER_OFF, POWER_ON, POWER_ON, FENCE,
 		KILL, KILL, STOP, START, START, START, KILL_DECIDER, STALL_DECIDER, STALL_VOTER,
 		STALL_VOTER, STALL_SERVICE, COROSYNC_STOP, COROSYNC_START, COROSYNC_START, LATE_RING,
-		NEW_RING, WEIGHT, FIT, FIT,
+		NEW_RING, WEIGHT, FIT, FIT, FENCES,
 	};
 	/* clang-format on */
 	static const uint32_t gaps_ms[] = { 30, 300, 2000, 2000, 7000, 7000, 25000 };
@@ -55,7 +55,7 @@ static void add_fault(struct writer *s)
 					       ? rng_range(&s->rng, 5500, 6800)
 					       : rng_below(&s->rng, PICK(&s->rng, gaps_ms)));
 
-	if (fault == WEIGHT || fault == FIT)
+	if (fault == WEIGHT || fault == FIT || fault == FENCES)
 		value %= 2;
 	add(s, after_ms, fault, (uint32_t)rng_range(&s->rng, 1, 2),
 	    fault == SLOW ? 1 + value % 1200 : value);
@@ -102,6 +102,12 @@ const char *schedule_run(struct world *w, uint64_t seed, bool verbose)
 	s.plan.forgets_active = rng_chance(&s.rng, 2000);
 	s.plan.checks = rng_chance(&s.rng, 5000);
 	s.plan.token_ms = PICK(&s.rng, tokens_ms);
+	s.plan.waits_for_all = !s.plan.stock[0] && !s.plan.stock[1] && rng_chance(&s.rng, 1000);
+	s.plan.needs_fencing = true;
+	s.plan.fences[0] = rng_chance(&s.rng, 5000);
+	s.plan.fences[1] = s.plan.fences[0] != rng_chance(&s.rng, 2000);
+	/* qarbd needs some time to recognise a stock client. */
+	s.at_ms = rng_chance(&s.rng, 5000) ? 14000 : 0;
 	add_opening(&s, (uint32_t)rng_range(&s.rng, 1, 2));
 	for (uint64_t left = rng_range(&s.rng, 3, 16); left > 0; left--)
 		add_fault(&s);

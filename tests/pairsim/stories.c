@@ -18,6 +18,9 @@ struct story {
 #define WITH(ms, fault_, id, value_) AT(ms, fault_, .node_id = (id), .value = (value_))
 /* Node 1 dies and is fenced, and node 2 must keep quorum from then on. */
 #define LAST_NODE ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1)
+/* The same, and node 1 boots behind a split. */
+#define RIVAL LAST_NODE, AT(18000, SPLIT), ON(18000, POWER_ON, 1)
+#define FENCING .fences = { true, true }
 
 static const struct story stories[] = {
 	{ "start", BOTH, { .step = { AT(3000, END) } } },
@@ -38,13 +41,13 @@ static const struct story stories[] = {
 		WITH(13000, FIT, 1, 0), WITH(13000, FIT, 2, 0), AT(17500, END) } } },
 	{ "split-during-outage", TWO, { .step = {
 		WITH(5000, WEIGHT, 2, 1), AT(9000, SERVER_OFF), AT(10000, SPLIT),
-		WITH(18000, WEIGHT, 2, 0), AT(22000, SERVER_ON), AT(29000, END) } } },
+		WITH(18000, WEIGHT, 2, 0), AT(22000, SERVER_ON), AT(66000, END) } } },
 	{ "outage-while-peer-boots", TWO, { .step = {
 		LAST_NODE, AT(20000, SPLIT), ON(20000, CUT, 2), ON(21000, POWER_ON, 1),
 		ON(45000, MEND, 2), AT(90000, END) } } },
 	{ "outage-lasts", ONE, { .step = {
 		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(20000, SPLIT), ON(20000, CUT, 2),
-		ON(21000, POWER_ON, 1), AT(60000, END) } } },
+		ON(21000, POWER_ON, 1), AT(70000, END) } } },
 	{ "outage-without-fencing", TWO, { .step = {
 		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(33000, SERVER_OFF),
 		AT(58000, SERVER_ON), AT(90000, END) } } },
@@ -64,20 +67,17 @@ static const struct story stories[] = {
 		ON(5000, KILL, 1), ON(6000, RESET, 2), ON(9000, STEADY, 2), ON(30000, POWER_OFF, 1),
 		AT(40000, END) } } },
 	{ "storage-is-fenced", TWO, { .step = {
-		AT(10000, SPLIT), ON(17500, FENCE_STORAGE, 2), ON(21000, CUT, 1), AT(35000, END) } } },
+		AT(10000, SPLIT), ON(17500, FENCE_STORAGE, 2), ON(21000, CUT, 1), AT(71000, END) } } },
 	{ "lone-boot", TWO, { .step = {
-		ON(1, POWER_OFF, 1), ON(37000, STEADY, 2), ON(40000, CUT, 2), ON(45000, MEND, 2),
-		AT(60000, END) } } },
+		ON(1, POWER_OFF, 1), ON(44000, STEADY, 2), ON(47000, CUT, 2), ON(52000, MEND, 2),
+		AT(67000, END) } } },
 	{ "lone-boot-server-restarts", TWO, { .step = {
-		ON(1, POWER_OFF, 1), AT(40000, SERVER_OFF), AT(41000, SERVER_ON), AT(43000, END) } } },
+		ON(1, POWER_OFF, 1), AT(47000, SERVER_OFF), AT(48000, SERVER_ON), AT(50000, END) } } },
 	{ "killed-in-the-split", TWO, { .checks = true, .step = {
 		ON(10000, KILL, 1), AT(10000, SHATTER), WITH(10500, FIT, 2, 0), AT(16000, END) } } },
 	{ "loser-cannot-stop", ONE, { .step = {
 		WITH(9000, SLOW, 2, 100), AT(10000, SHATTER), WITH(10005, STALL_VOTER, 2, 9000),
 		AT(20000, END) } } },
-	{ "connects-before-it-stops", TWO, { .step = {
-		WITH(9990, STALL_VOTER, 1, 9000), AT(10000, SHATTER), ON(10050, KILL_DECIDER, 1),
-		ON(10500, KILL, 1), AT(17000, END) } } },
 	{ "leaves-before-it-stops", TWO, { .step = {
 		WITH(10000, STALL_VOTER, 1, 9000), ON(10010, STOP, 1), ON(10100, KILL, 1),
 		AT(10200, SHATTER), AT(17000, END) } } },
@@ -85,81 +85,134 @@ static const struct story stories[] = {
 		ON(8000, STOP, 1), WITH(8500, STALL_SERVICE, 2, 9000), ON(9000, START, 1),
 		ON(10000, KILL, 1), AT(10000, SHATTER), AT(17000, END) } } },
 	{ "holder-stalls", TWO, { .step = {
-		AT(10000, SPLIT), WITH(18000, SLOW, 1, 400), WITH(20000, STALL_DECIDER, 1, 9000),
-		ON(29001, CUT, 1), AT(35000, END) } } },
+		AT(10000, SPLIT), WITH(18000, SLOW, 1, 900), WITH(20000, STALL_DECIDER, 1, 25000),
+		ON(45001, CUT, 1), AT(75000, END) } } },
 	{ "memory-of-an-old-ring", ONE, { .step = {
 		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), ON(21000, CUT, 2), ON(21000, KILL, 2),
 		ON(21000, POWER_ON, 1), AT(30000, SPLIT), ON(39000, START, 2), AT(43000, END) } } },
-	{ "late-hello", TWO, { .step = {
-		WITH(9000, LATE_RING, 1, 20000), WITH(9400, STALL_SERVICE, 1, 20000),
-		ON(9900, CUT, 1), AT(10000, SPLIT), ON(33000, CUT, 2), ON(37000, MEND, 1),
-		AT(50000, END) } } },
 	{ "late-hello-after-ack", TWO, { .step = {
-		WITH(9000, LATE_RING, 1, 24000), WITH(9400, STALL_SERVICE, 1, 28000),
-		ON(9900, CUT, 1), AT(10000, SPLIT), ON(33000, CUT, 2), ON(35000, MEND, 1),
-		AT(50000, END) } } },
-	{ "late-echo", ANY, { .step = {
-		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(18000, SPLIT), ON(18000, POWER_ON, 1), ON(35000, CUT, 2),
-		ON(35000, RESET, 2), WITH(55000, SLOW, 1, 600), ON(63000, CUT, 1),
-		ON(63000, RESET, 1), ON(63000, MEND, 2), ON(69800, MEND, 1), AT(80000, END) } } },
+		WITH(9000, LATE_RING, 1, 28000), WITH(9400, STALL_SERVICE, 1, 32000),
+		WITH(9500, WEIGHT, 2, 1), ON(9900, CUT, 1), AT(10000, SPLIT), ON(33000, CUT, 2),
+		ON(35000, MEND, 1), AT(50000, END) } } },
+	{ "late-echo", TWO, { .step = {
+		WITH(5000, WEIGHT, 2, 1), AT(10000, SPLIT), ON(35000, CUT, 2), ON(35000, RESET, 2),
+		WITH(50000, SLOW, 1, 900), WITH(58000, STALL_DECIDER, 1, 20000), ON(59000, RESET, 1),
+		ON(59000, MEND, 2), AT(90000, END) } } },
 	{ "holder-misses-its-nack", ONE, { .checks = true, .step = {
 		ON(10000, POWER_OFF, 1), ON(17500, FENCE, 1), AT(18000, SPLIT), ON(18000, POWER_ON, 1), ON(25000, CUT, 2),
 		WITH(25000, FIT, 2, 0), WITH(25000, SLOW, 2, 900), ON(31000, MEND, 2),
-		ON(32700, CUT, 2), ON(32700, RESET, 2), AT(65000, END) } } },
+		ON(32700, CUT, 2), ON(32700, RESET, 2), AT(77000, END) } } },
 	{ "loser-is-late-and-killed", ONE, { .step = {
 		WITH(9000, LATE_RING, 2, 3000), AT(10000, SPLIT), ON(17000, KILL, 2), AT(23000, END) } } },
 	{ "late-ack-of-the-common-ring", ONE, { .step = {
-		WITH(9000, SLOW, 1, 400), AT(10000, SPLIT), ON(15500, KILL, 2), AT(15550, SHATTER),
-		AT(23000, END) } } },
+		WITH(9000, SLOW, 2, 400), ON(10000, NEW_RING, 1), AT(10410, SHATTER),
+		ON(15000, NO_VOTE, 2), AT(15000, END) } } },
+	{ "unfit-holder-cannot-stop", TWO, { .stock[1] = true, .checks = true, .step = {
+		AT(20000, SPLIT), WITH(30000, STALL_VOTER, 1, 5000), WITH(30000, FIT, 1, 0),
+		ON(34000, NO_VOTE, 2), AT(36000, END) } } },
 	{ "leaves-during-a-login", TWO, { .step = {
-		ON(9000, KILL, 2), WITH(9000, SLOW, 2, 400), ON(10000, START, 2), ON(10900, KILL, 1),
-		AT(20000, END) } } },
+		ON(9000, KILL, 2), WITH(9000, SLOW, 2, 400), ON(10000, START, 2), ON(10700, KILL, 1),
+		AT(22000, END) } } },
+	{ "isolated-without-fencing", TWO, { .step = {
+		ON(9000, STEADY, 2), ON(10000, CUT, 1), AT(10000, SPLIT), ON(17000, NO_QUORUM, 1),
+		AT(17000, END) } } },
+	{ "killed-and-split-without-fencing", TWO, { .step = {
+		ON(10000, KILL, 1), AT(10000, SHATTER), ON(12500, NO_QUORUM, 1), AT(13000, END) } } },
+	{ "slow-line-without-fencing", TWO, { .step = {
+		WITH(5000, SLOW, 2, 700), ON(9000, STEADY, 2), ON(10000, STOP, 1),
+		ON(10500, COROSYNC_STOP, 1), AT(30000, END) } } },
+	{ "forgotten-without-fencing", ONE, { .step = {
+		ON(10000, POWER_OFF, 1), AT(20000, SPLIT), ON(20000, CUT, 2), ON(20000, RESET, 2),
+		ON(20000, POWER_ON, 1), ON(48000, KILL, 2), AT(65000, END) } } },
+	{ "last-node-pauses", TWO, { .step = {
+		LAST_NODE, WITH(20000, STALL_VOTER, 2, 8000), WITH(20000, STALL_DECIDER, 2, 8000),
+		AT(70000, END) } } },
+	{ "wait-for-all-outlasts-the-server", TWO, { .lms = true, .waits_for_all = true, .step = {
+		RIVAL, ON(20000, CUT, 2), AT(20000, SERVER_OFF), AT(200000, END) } } },
+	{ "isolated", TWO, { FENCING, .step = {
+		ON(9000, STEADY, 2), ON(10000, CUT, 1), AT(10000, SPLIT), ON(47000, NO_QUORUM, 1),
+		AT(47000, END) } } },
+	{ "death-in-outage", TWO, { FENCING, .token_ms = 1000, .step = {
+		WITH(5000, WEIGHT, 1, 1), ON(9000, STEADY, 2), ON(10000, CUT, 2),
+		ON(10000, POWER_OFF, 1), ON(26000, MEND, 2), AT(28800, END) } } },
+	{ "stop-in-outage", TWO, { FENCING, .step = {
+		ON(9000, STEADY, 2), AT(10000, SERVER_OFF), ON(10000, STOP, 1),
+		ON(10500, COROSYNC_STOP, 1), AT(39000, SERVER_ON), AT(50000, END) } } },
+	{ "switch-reboots", BOTH, { FENCING, .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 1), ON(9000, STEADY, 2), AT(10000, SPLIT),
+		ON(10000, CUT, 1), ON(10000, CUT, 2), ON(30000, MEND, 1), ON(31200, MEND, 2),
+		ON(35000, NO_VOTE, 1), ON(35000, NO_VOTE, 2), AT(35000, JOIN), AT(40000, END) } } },
+	{ "standby-reconnects-first", TWO, { FENCING, .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2), AT(10000, SPLIT), ON(10000, CUT, 1),
+		ON(10000, CUT, 2), ON(30000, MEND, 1), ON(31200, MEND, 2), ON(40000, NO_VOTE, 1),
+		ON(40000, NO_QUORUM, 1), AT(40000, END) } } },
+	{ "starts-alone", TWO, { FENCING, .step = {
+		ON(1, POWER_OFF, 1), ON(2500, STEADY, 2), AT(5000, SERVER_OFF), AT(30000, SERVER_ON),
+		ON(40000, STOP, 2), ON(45000, START, 2), AT(90000, END) } } },
+	{ "long-outage", TWO, { FENCING, .step = {
+		ON(10000, POWER_OFF, 1), AT(20000, SERVER_OFF), AT(80000, SERVER_ON), AT(83000, END) } } },
+	{ "server-keeps-the-holder", TWO, { FENCING, .step = {
+		RIVAL, ON(22000, CUT, 2), ON(49000, MEND, 2), AT(90000, END) } } },
+	{ "holder-restarts-beside-a-rival", TWO, { FENCING, .step = {
+		RIVAL, ON(22000, KILL, 2), ON(29000, START, 2), AT(70000, END) } } },
+	{ "server-restarts-beside-a-rival", TWO, { FENCING, .step = {
+		RIVAL, ON(22000, CUT, 2), AT(22000, SERVER_OFF), AT(23000, SERVER_ON),
+		ON(45000, MEND, 2), AT(90000, END) } } },
+	{ "forgotten", ONE, { FENCING, .needs_fencing = true, .step = {
+		ON(10000, POWER_OFF, 1), AT(20000, SPLIT), ON(20000, CUT, 2), ON(20000, RESET, 2),
+		ON(20000, POWER_ON, 1), AT(52000, END) } } },
+	{ "death-in-takeover", TWO, { FENCING, .stock = { true, true }, .lms = true, .step = {
+		ON(5000, STEADY, 2), ON(5000, SWAP, 2), ON(5000, STOP, 2), ON(5500, START, 2),
+		ON(6000, POWER_OFF, 1), AT(25000, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
-		ON(10000, CUT, 1), AT(10000, SPLIT), AT(25000, END) } } },
+		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {
-		ON(9000, STEADY, 2), ON(10000, POWER_OFF, 1), AT(22500, END) } } },
+		ON(19000, STEADY, 2), ON(20000, POWER_OFF, 1), AT(32500, END) } } },
 	{ "stock-survives", ONE, { .stock[0] = true, .step = {
-		ON(9000, STEADY, 1), ON(10000, POWER_OFF, 2), AT(22500, END) } } },
+		ON(19000, STEADY, 1), ON(20000, POWER_OFF, 2), AT(32500, END) } } },
 	{ "beside-stock-short-outage", TWO, { .stock[0] = true, .step = {
-		LAST_NODE, ON(30000, CUT, 2), ON(37000, MEND, 2), AT(50000, END) } } },
+		ON(19000, STEADY, 2), ON(20000, POWER_OFF, 1),
+		ON(40000, CUT, 2), ON(47000, MEND, 2), AT(60000, END) } } },
 	{ "beside-stock-long-outage", TWO, { .stock[1] = true, .step = {
-		AT(10000, SPLIT), ON(50000, CUT, 1), AT(63000, END) } } },
+		AT(20000, SPLIT), ON(60000, CUT, 1), AT(73000, END) } } },
+	{ "fencing-ends-beside-stock", TWO, { FENCING, .stock[1] = true, .step = {
+		AT(20000, SPLIT), WITH(30000, FENCES, 1, 0), ON(35000, CUT, 1), AT(50000, END) } } },
 	{ "unknown-stock-takes-over", TWO, { .stock[1] = true, .step = {
-		ON(1, POWER_OFF, 2), AT(1, SPLIT), ON(40000, POWER_ON, 2), ON(50000, CUT, 1),
-		AT(63000, END) } } },
+		ON(1, POWER_OFF, 2), AT(1, SPLIT), ON(47000, POWER_ON, 2), ON(57000, CUT, 1),
+		AT(70000, END) } } },
 	{ "lms-stock-comes-second", BOTH, { .stock[1] = true, .lms = true, .step = {
-		ON(1, POWER_OFF, 2), ON(40000, STEADY, 1), ON(40000, POWER_ON, 2), AT(52000, END) } } },
+		ON(1, POWER_OFF, 2), ON(47000, STEADY, 1), ON(47000, POWER_ON, 2), AT(67000, END) } } },
 	{ "lms-in", TWO, { .stock = { true, true }, .lms = true, .step = {
 		ON(5000, STEADY, 2), ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(5500, START, 1),
 		ON(15000, SWAP, 2), ON(15000, STOP, 2), ON(15500, START, 2), ON(19000, POWER_OFF, 1),
 		AT(26500, END) } } },
 	{ "lms-out", BOTH, { .lms = true, .step = {
-		ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(6500, START, 1), AT(16000, END) } } },
+		ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(6500, START, 1), AT(24000, END) } } },
 };
 
 /* The splits in which any pair of clients must choose as two stock clients do. */
 static const struct plan contests[] = {
-	{ .step = { AT(10000, SPLIT), AT(30000, END) } },
-	{ .checks = true, .step = { AT(10000, SPLIT), AT(30000, END) } },
-	{ .checks = true, .step = { AT(10000, SPLIT), WITH(12000, FIT, 1, 0), AT(30000, END) } },
-	{ .checks = true, .step = { AT(10000, SPLIT), WITH(12000, FIT, 2, 0), AT(30000, END) } },
+	{ .step = { AT(20000, SPLIT), AT(40000, END) } },
+	{ .checks = true, .step = { AT(20000, SPLIT), AT(40000, END) } },
+	{ .checks = true, .step = { AT(20000, SPLIT), WITH(22000, FIT, 1, 0), AT(40000, END) } },
+	{ .checks = true, .step = { AT(20000, SPLIT), WITH(22000, FIT, 2, 0), AT(40000, END) } },
 	{ .checks = true, .step = {
-		AT(10000, SPLIT), WITH(12000, FIT, 1, 0), WITH(12000, FIT, 2, 0), AT(30000, END) } },
+		AT(20000, SPLIT), WITH(22000, FIT, 1, 0), WITH(22000, FIT, 2, 0), AT(40000, END) } },
 	{ .step = {
-		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), ON(30000, POWER_ON, 1), AT(80000, END) } },
+		ON(20000, POWER_OFF, 1), AT(20000, SPLIT), ON(40000, POWER_ON, 1), AT(90000, END) } },
 	{ .step = {
-		ON(10000, POWER_OFF, 2), AT(10000, SPLIT), ON(30000, POWER_ON, 2), AT(80000, END) } },
+		ON(20000, POWER_OFF, 2), AT(20000, SPLIT), ON(40000, POWER_ON, 2), AT(90000, END) } },
 	{ .checks = true, .step = {
-		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), WITH(25000, FIT, 2, 0),
-		ON(30000, POWER_ON, 1), AT(80000, END) } },
+		ON(20000, POWER_OFF, 1), AT(20000, SPLIT), WITH(35000, FIT, 2, 0),
+		ON(40000, POWER_ON, 1), AT(90000, END) } },
 	{ .checks = true, .step = {
-		ON(10000, POWER_OFF, 1), AT(10000, SPLIT), ON(30000, POWER_ON, 1), AT(80000, END) } },
+		ON(20000, POWER_OFF, 1), AT(20000, SPLIT), ON(40000, POWER_ON, 1), AT(90000, END) } },
 	{ .checks = true, .step = {
-		ON(10000, POWER_OFF, 2), AT(10000, SPLIT), ON(30000, POWER_ON, 2), AT(80000, END) } },
+		ON(20000, POWER_OFF, 2), AT(20000, SPLIT), ON(40000, POWER_ON, 2), AT(90000, END) } },
 };
 /* clang-format on */
 
-enum { SETTINGS = 2 * 3 * 2 };
+enum { SETTINGS = 2 * 2 * 3 * 2 };
 
 static const char *run_contest(struct world *w, uint32_t number, uint64_t seed, bool verbose)
 {
@@ -170,6 +223,7 @@ static const char *run_contest(struct world *w, uint32_t number, uint64_t seed, 
 	plan.lms = number % 2 != 0;
 	plan.forgets_active = number / 2 % 2 != 0;
 	plan.tie_breaker = (enum tie_breaker)(number / 4 % 3);
+	plan.fences[0] = plan.fences[1] = number / 12 % 2 != 0;
 	for (uint32_t qarbds = NOBODY; qarbds <= BOTH; qarbds++) {
 		const char *violation;
 

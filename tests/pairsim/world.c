@@ -47,17 +47,51 @@ static bool is_excused(const struct world *w, uint32_t gainer)
 	       (w->disturbed || w->plan->lms || !w->node[gainer].is_stock);
 }
 
+void world_forgets(struct world *w, uint32_t i)
+{
+	enum { LEASE_AND_TIMEOUT_MS = 42000 };
+
+	if (!w->node[i].corosync.together)
+		w->node[i].forgotten_until_ms = w->now_ms + LEASE_AND_TIMEOUT_MS;
+}
+
+/* May this node take the vote although the other one may still have it? */
+static bool leaves_it_to_fencing(const struct world *w, uint32_t gainer)
+{
+	const struct node *n = &w->node[gainer], *holder = &w->node[1 - gainer];
+	bool fences_first = n->is_stock ? holder->fences_first : n->fences_first;
+	bool needs_no_server = w->plan->waits_for_all && w->plan->lms;
+
+	return w->plan->needs_fencing && fences_first &&
+	       (w->now_ms < holder->forgotten_until_ms || needs_no_server);
+}
+
+void world_judge_claim(struct world *w, uint32_t i)
+{
+	if (leaves_it_to_fencing(w, i))
+		w->node[1 - i].doomed = true;
+}
+
+/* votequorum announces quorum for a lone ring only after a yes in that ring. */
+static bool is_quorate_alone(const struct corosync *c)
+{
+	return !c->together && c->cast_here && !c->awaits_peer;
+}
+
 void world_judge_yes(struct world *w, uint32_t i)
 {
-	const struct corosync *own = &w->node[i].corosync, *other = &w->node[1 - i].corosync;
-	bool alone = !own->together;
-	bool other_alone = !other->together && other->cast_here;
+	const struct node *n = &w->node[i], *other = &w->node[1 - i];
+	uint32_t gainer = n->voted_ms >= other->voted_ms ? i : 1 - i;
 
-	if (!other->cast || (!alone && !other_alone))
+	if (n->is_stock && !n->corosync.together && n->voted_ms == w->now_ms)
+		world_judge_claim(w, i);
+	if (!is_quorate_alone(&n->corosync) || !is_quorate_alone(&other->corosync))
 		return;
-	if (!is_excused(w, alone && (!other_alone || w->node[i].voted_ms >= w->node[1 - i].voted_ms)
-				   ? i
-				   : 1 - i))
+	if (is_excused(w, gainer))
+		return;
+	if (n->doomed || other->doomed)
+		w->left_to_fencing = true;
+	else
 		world_blame(w, "two nodes have the vote in different rings");
 }
 
@@ -68,6 +102,7 @@ static void kill_client(struct world *w, uint32_t i)
 	if (runs_qarbd(n))
 		n->memory = pair_remember(&n->daemon.pair);
 	n->runs = false;
+	world_forgets(w, i);
 	net_close(w, i);
 }
 
@@ -95,7 +130,7 @@ static void stop_client(struct world *w, uint32_t i)
 		n->corosync.registered = n->corosync.alive = n->corosync.cast = false;
 		n->corosync.awaits_poll = false;
 	} else if (n->runs && !n->corosync.together && n->corosync.cast &&
-		   n->daemon.pair.peer.client == CLIENT_QARBD) {
+		   pair_vote_outlasts_daemon(&n->daemon.pair)) {
 		kill_client(w, i);
 	} else {
 		n->daemon.leaves = true;
@@ -117,6 +152,9 @@ static void power(struct world *w, uint32_t i, bool on)
 	kill_client(w, i);
 	corosync_end(w, i, false);
 	n->memory = (struct pair_memory){ 0 };
+	n->forgotten_until_ms = 0;
+	n->voted_ms = 0;
+	n->doomed = false;
 }
 
 static void fence(struct world *w, uint32_t i, bool by_power)
@@ -195,6 +233,7 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 		break;
 	case STALL_VOTER:
 		n->daemon.voter_stall_ms = w->now_ms + s->value;
+		world_forgets(w, i);
 		break;
 	case STALL_SERVICE:
 		n->daemon.service_stall_ms = w->now_ms + s->value;
@@ -223,6 +262,18 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 	case FIT:
 		n->fit = s->value != 0;
 		break;
+	case FENCES:
+		n->fences_first = s->value != 0;
+		world_forgets(w, i);
+		break;
+	case NO_QUORUM:
+		if (n->corosync.quorate)
+			world_blame(w, "a node has kept quorum for too long");
+		break;
+	case NO_VOTE:
+		if (n->voted_ms != 0)
+			world_blame(w, "a node has taken the vote too soon");
+		break;
 	case STEADY:
 		n->steady = true;
 		if (!n->corosync.quorate)
@@ -248,6 +299,7 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 		struct node *n = &w->node[i];
 
 		n->fit = true;
+		n->fences_first = plan->fences[i];
 		n->next_is_stock = plan->stock[i];
 		n->latency_ms = (uint32_t)rng_range(&w->rng, 1, 20);
 		n->drift = 10 * ((int32_t)rng_below(&w->rng, 3) - 1);

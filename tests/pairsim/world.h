@@ -47,6 +47,9 @@ enum {
 	X(NEW_RING, "new-ring") /* with the same members */ \
 	X(SWAP, "swap") /* the next START runs the other kind of client */ \
 	X(WEIGHT, "weight") X(FIT, "fit") /* becomes `value` */ \
+	X(FENCES, "fences-first") /* what the node knows of its Pacemaker becomes `value` */ \
+	X(NO_QUORUM, "no-quorum") /* no fault: the node must have no quorum now */ \
+	X(NO_VOTE, "no-vote") /* no fault: it must not have had the vote since it is alone */ \
 	X(STEADY, "steady") /* no fault: from now on the node must not lose quorum */
 /* clang-format on */
 enum fault { FAULTS(ROW_ID) FAULT_COUNT };
@@ -64,7 +67,10 @@ struct plan {
 	enum tie_breaker tie_breaker; /* TIE_NODE names node 2 */
 	bool forgets_active;	      /* keep_active_partition_tie_breaker is off */
 	bool checks;
-	uint32_t token_ms; /* 0: 3000 */
+	bool waits_for_all;
+	bool fences[2];	    /* Pacemaker fences first, as each node knows it at the start */
+	bool needs_fencing; /* a holder that the server forgets may be left to fencing */
+	uint32_t token_ms;  /* 0: 3000 */
 	/* The last one is END, and its time ends the run. */
 	struct fault_step step[STEPS_MAX];
 };
@@ -127,6 +133,7 @@ struct corosync {
 	uint64_t alone_ms; /* when it will notice that its ring is broken */
 	uint32_t late_ms;
 	bool syncing, awaits_poll, quorate;
+	bool awaits_peer; /* because of wait_for_all */
 	bool registered, alive, cast;
 	bool cast_here; /* the yes was polled in the present ring */
 	bool prolonged; /* a new ring has restarted the timer since the last poll */
@@ -151,6 +158,7 @@ struct daemon {
 	uint64_t joins_ms; /* when the service joins the CPG group */
 	uint64_t number;   /* of the connection */
 	bool has_hello;
+	bool peer_listens; /* when the last hello was sent */
 	struct pair_hello hello;
 	uint32_t poll_count, heard_count;
 	struct event_poll poll[POLLS];
@@ -179,7 +187,10 @@ struct node {
 	struct stock stock;
 	struct daemon daemon;
 	bool steady;
-	uint64_t voted_ms; /* when it last began to vote alone */
+	bool fences_first;
+	uint64_t forgotten_until_ms; /* it may have a vote that the server does not know of */
+	bool doomed;		     /* its peer has taken the vote then, and fences it first */
+	uint64_t voted_ms;	     /* when it last began to vote alone */
 };
 
 struct world {
@@ -192,7 +203,8 @@ struct world {
 	bool split;
 	uint64_t broken_ms; /* since when the common ring does not work; 0: it does */
 	uint64_t merge_ms;
-	bool disturbed; /* a fault has happened that only two qarbds are safe against */
+	bool disturbed;	      /* a fault has happened that only two qarbds are safe against */
+	bool left_to_fencing; /* both nodes have had the vote, and one was doomed */
 	const char *violation;
 	struct server server;
 	struct node node[2];
@@ -218,6 +230,10 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 void world_say(const struct world *w, uint32_t i, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 void world_blame(struct world *w, const char *violation);
+/* From now on, the server may drop node i while votequorum still counts its lone vote. */
+void world_forgets(struct world *w, uint32_t i);
+/* Node i has just decided to vote alone. */
+void world_judge_claim(struct world *w, uint32_t i);
 /* Node i has just polled yes. */
 void world_judge_yes(struct world *w, uint32_t i);
 /* returns: one bit for each node whose yes for its present ring is counted. */

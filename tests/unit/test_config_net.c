@@ -42,7 +42,7 @@ static void test_the_file_of_pcs_needs_no_change(void **state)
 	assert_int_equal(config.policy.algorithm, ALGORITHM_FFSPLIT);
 	assert_int_equal(config.policy.tie_breaker, TIE_LOWEST);
 	assert_true(timing_qnetd_takeover_ms(&config.policy) <= timing_ring_ms(&config.policy));
-	assert_int_equal(config.policy.dead_ms, 2090);
+	assert_int_equal(config.policy.dead_ms, 2250);
 }
 
 static void test_the_keys_mean_what_they_meant(void **state)

@@ -95,17 +95,16 @@ static void hear_peer(uint32_t weight)
 	note_orders();
 }
 
-static void configure(uint32_t sync_timeout_ms)
+static void configure(void)
 {
 	struct policy p = { .qnetd = true,
-			    .dead_ms = 2250,
+			    .outage_ms = 30000,
 			    .arbiter_count = 1,
 			    .workload = true,
 			    .token_ms = 3000,
 			    .consensus_ms = 3600 };
 
 	timing_derive(&p);
-	p.sync_timeout_ms = sync_timeout_ms;
 	tell((struct event){ .type = EVENT_CONFIG, .u.policy = p });
 }
 
@@ -115,10 +114,11 @@ static int start(void **state)
 	(void)state;
 	now_ms = UINT32_MAX - 1;
 	memset(sent, 0, sizeof(sent));
-	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_memory){ 0 });
-	configure(2250);
+	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_memory){ 0 }, false);
+	configure();
 	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 } } });
 	tell((struct event){ .type = EVENT_COROSYNC, .u.host_life = 7 });
+	tell((struct event){ .type = EVENT_DEVICE, .u.device.registered = true });
 	enter(4, (struct members){ 2, { 1, 2 } });
 	tell((struct event){ .type = EVENT_PUBLICATION });
 	return 0;
@@ -171,7 +171,7 @@ static void a_server_with_a_higher_minimum_gets_the_stock_heartbeat(void **state
 {
 	(void)state;
 	vote_together(0);
-	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 1000);
+	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 4000);
 	news(QNET_RECEIVED,
 	     (struct qnet_reply){ .type = QNET_SERVER_ERROR, .error = QNET_ERROR_HEARTBEAT });
 	now_ms += 2000;
@@ -201,27 +201,133 @@ static void a_no_proves_nothing_while_a_yes_may_be_queued(void **state)
 	assert_int_equal(sent[QNET_VOTE_SEEN], 2);
 }
 
-static void a_shorter_time_is_announced_after_the_next_poll(void **state)
+static void pacemaker_fences_first(void)
+{
+	tell((struct event){ .type = EVENT_BRIDGE, .u.bridge.fences_first = true });
+}
+
+static void hear(struct pair_hello hello)
+{
+	pair_hear(&pair, &(struct pair_heard){ hello, true }, now_ms, &out);
+	note_orders();
+}
+
+static void a_server_with_a_lower_maximum_gets_the_stock_heartbeat(void **state)
 {
 	(void)state;
-	configure(30000);
-	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 30000);
-	configure(2250);
-	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 30000);
-	now_ms++;
+	pacemaker_fences_first();
+	vote_together(0);
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_ACK);
+	echo();
+	assert_in_range(last[QNET_SET_OPTION].heartbeat_ms, 20000, 21000);
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_SERVER_ERROR, .error = QNET_ERROR_HEARTBEAT });
+	now_ms += 250;
+	log_in(QNET_NO_ERROR, true);
+	assert_int_equal(last[QNET_INIT].init.heartbeat_ms, 8000);
+	assert_int_equal(pair.publication.answer, ANSWER_YES);
+}
+
+static void a_common_vote_ends_only_in_a_ring_that_works(void **state)
+{
+	(void)state;
+	vote_together(0);
+	news(QNET_CLOSED, (struct qnet_reply){ 0 });
+	for (int i = 0; i < 60; i++) {
+		now_ms += 1000;
+		polled(false);
+	}
+	assert_int_equal(pair.publication.answer, ANSWER_YES);
+	hear(pair.said);
+	assert_int_equal(pair.publication.answer, ANSWER_NO);
+}
+
+static void hellos_are_rare_while_nothing_is_open(void **state)
+{
+	(void)state;
+	vote_together(0);
+	hear(pair.said);
+	now_ms += 29000;
 	polled(false);
-	assert_int_equal(pair.said.times.counted_ms, 225 + 1125 + 2250);
+	assert_false(out.greets);
+	tell((struct event){ .type = EVENT_WEIGHT, .u.weight = 1 });
+	assert_true(out.greets);
+}
+
+static void hear_older_peer(bool votes, uint64_t stamp_ms)
+{
+	hear((struct pair_hello){ .node_id = 2,
+				  .incarnation = 22,
+				  .ring = pair.view.ring,
+				  .stamp_ms = stamp_ms,
+				  .heard_incarnation = 11,
+				  .times = { 1045, 30000, 3344, 20600 },
+				  .votes = votes });
+}
+
+/* With a recent stamp, that release would wait only for the short times. */
+static void an_older_peer_never_gets_a_stamp_with_short_times(void **state)
+{
+	static const struct {
+		bool votes;
+		uint64_t stamp_ms, repeated_ms;
+		uint32_t short_wait_ms;
+	} rows[] = {
+		{ true, 15000, 15000, 40225 },
+		{ false, 90000, 90000, 40225 },
+		{ true, 91000, 0, 0 },
+	};
+
+	(void)state;
+	vote_together(0);
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		const struct pair_times *t = &out.hello.times;
+
+		hear_older_peer(rows[i].votes, rows[i].stamp_ms);
+		assert_true(out.greets);
+		assert_int_equal(out.hello.heard_stamp_ms, rows[i].repeated_ms);
+		assert_int_equal(t->short_ms + t->counted_ms, rows[i].short_wait_ms);
+		assert_int_equal(t->long_ms + t->counted_ms, 40225);
+	}
+	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 1000);
+}
+
+/* returns: how long an ACK has to wait on a connection that is not clear. */
+static uint64_t wait_after_a_new_login(void)
+{
+	enter(8, (struct members){ 1, { 1 } });
+	log_in(QNET_NO_ERROR, true);
+	vote(QNET_ACK);
+	assert_int_equal(status()->disk[0].waiting, WAIT_HOLDERS);
+	return status()->disk[0].waiting_until_ms - now_ms;
+}
+
+/* The server does not keep the lease of that release. */
+static void an_older_holder_is_waited_for_despite_fencing(void **state)
+{
+	(void)state;
+	pacemaker_fences_first();
+	hear_older_peer(true, 90000);
+	assert_in_range(wait_after_a_new_login(), 41000, 41200);
+}
+
+static void the_memory_has_the_layout_of_0_4_0(void **state)
+{
+	(void)state;
+	if (_Alignof(uint64_t) != 8)
+		skip();
+	assert_int_equal(sizeof(struct pair_memory), 216);
+	assert_int_equal(offsetof(struct pair_memory, peer.left), 160);
+	assert_int_equal(offsetof(struct pair_memory, lease), 184);
 }
 
 static void the_status_shows_the_wait(void **state)
 {
 	(void)state;
-	vote_together(0);
-	assert_int_equal(status()->peer_client, CLIENT_QARBD);
-	enter(8, (struct members){ 1, { 1 } });
-	vote(QNET_ACK);
-	assert_int_equal(status()->disk[0].waiting, WAIT_HOLDERS);
-	assert_in_range(status()->disk[0].waiting_until_ms - now_ms, 4800, 4900);
+	assert_in_range(wait_after_a_new_login(), 41000, 41200);
+	pacemaker_fences_first();
+	assert_int_equal(status()->disk[0].waiting_until_ms - now_ms, 2000);
 }
 
 /* Its hellos have ended, but it is alive. */
@@ -299,7 +405,13 @@ int main(void)
 				       start),
 		cmocka_unit_test_setup(a_ring_with_a_third_node_gets_no_vote, start),
 		cmocka_unit_test_setup(a_no_proves_nothing_while_a_yes_may_be_queued, start),
-		cmocka_unit_test_setup(a_shorter_time_is_announced_after_the_next_poll, start),
+		cmocka_unit_test_setup(a_server_with_a_lower_maximum_gets_the_stock_heartbeat,
+				       start),
+		cmocka_unit_test_setup(a_common_vote_ends_only_in_a_ring_that_works, start),
+		cmocka_unit_test_setup(hellos_are_rare_while_nothing_is_open, start),
+		cmocka_unit_test_setup(an_older_peer_never_gets_a_stamp_with_short_times, start),
+		cmocka_unit_test_setup(an_older_holder_is_waited_for_despite_fencing, start),
+		cmocka_unit_test_setup(the_memory_has_the_layout_of_0_4_0, start),
 		cmocka_unit_test_setup(the_status_shows_the_wait, start),
 		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,

@@ -168,7 +168,7 @@ static void a_qnetd_has_times_of_its_own(void **state)
 	assert_null(strstr(out, "disk"));
 	assert_null(strstr(out, "warning"));
 	assert_int_equal(timing("--suggest"), 0);
-	assert_int_equal(shown("dead_ms"), 2090);
+	assert_int_equal(shown("dead_ms"), 2250);
 	assert_null(strstr(out, "device {"));
 	assert_int_equal(timing("--round-trip=400"), 0);
 	prints("run: qarbctl set dead_ms=");

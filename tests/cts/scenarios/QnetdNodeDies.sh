@@ -10,11 +10,11 @@ scenario()
 	scene_health ': HEALTHY' node1 node2
 	lab_reload "nothing"
 	sleep 1
-	lab_demand 5 reported "qarbd has set its times again" lab_counted_times_are node2 2090
+	lab_demand 5 reported "qarbd has set its times again" lab_counted_times_are node2 30000
 	scene_serving_node_dies
 	scene_health 'UNPROTECTED.* problem: node1 was fenced, and is not back.* otherwise repair the cluster network' node2
 	lab_answers node2 0 'by the qnetd' "$LAB_QARBCTL" why
-	lab_answers node2 0 'leader: the qnetd decides.*takeover 59' "$LAB_QARBCTL" status
+	lab_answers node2 0 'leader: the qnetd decides.*takeover 6000' "$LAB_QARBCTL" status
 	lab_answers node2 1 'needs a witness' "$LAB_QARBCTL" evict node1
 	lab_answers node2 1 'needs a witness' "$LAB_FENCE_AGENT" --action=monitor
 }

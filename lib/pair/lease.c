@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* How long this node has the vote (doc/qnetd-protocol.md#the-lease). */
+#include "pair/rules.h"
+
+/* A common ring has quorum without the vote, so this time only shows that the decider lives. */
+enum { COMMON_LEASE_MS = 20000 };
+
+bool lease_has_claim(const struct pair *p)
+{
+	return p->now_ms < p->lease.claim_until_ms;
+}
+
+void lease_drop(struct pair *p)
+{
+	p->lease.vote_until_ms = 0;
+	p->lease.claim_until_ms = 0;
+}
+
+void lease_members_change(struct pair *p)
+{
+	if (!RULE(a_claim_ends_with_its_ring))
+		return;
+	p->lease.claim_until_ms = 0;
+	if (is_alone(p))
+		p->lease.vote_until_ms = 0;
+}
+
+static void extend(struct pair *p, uint64_t from_ms, uint32_t length_ms)
+{
+	struct pair_lease *lease = &p->lease;
+
+	lease->length_ms = length_ms;
+	lease->vote_until_ms = max_u64(lease->vote_until_ms, from_ms + length_ms);
+	if (is_alone(p))
+		lease->claim_until_ms = max_u64(lease->claim_until_ms,
+						from_ms + timing_qnetd_lease_ms(&p->policy));
+}
+
+/* With wait_for_all, a peer that has booted or has lost quorum cannot have quorum alone. So with
+ * lms, corosync-qdevice keeps its vote without the server. */
+static bool peer_cannot_start_alone(const struct pair *p)
+{
+	return p->votequorum.waits_for_all && p->quorate && p->policy.algorithm == ALGORITHM_LMS &&
+	       RULE(wait_for_all_keeps_the_vote);
+}
+
+static bool peer_would_wait(const struct pair *p)
+{
+	return p->peer.client == CLIENT_QARBD || !RULE(only_a_qarbd_is_trusted_to_wait);
+}
+
+bool lease_outlasts_link(const struct pair *p)
+{
+	return p->bridge.fences_first || peer_would_wait(p) || peer_cannot_start_alone(p);
+}
+
+/* in: heartbeat_ms, which the server had when it answered the echo. */
+static uint32_t lone_lease_ms(const struct pair *p, uint32_t heartbeat_ms)
+{
+	uint32_t full_ms = timing_qnetd_lease_ms(&p->policy);
+
+	if (p->bridge.fences_first && heartbeat_ms >= login_holder_heartbeat_ms(p))
+		return full_ms;
+	if (!p->bridge.fences_first && peer_would_wait(p))
+		return full_ms;
+	/* The peer may vote as soon as the server has dropped this node. */
+	return min_u32(full_ms, login_lasts_ms(p, heartbeat_ms));
+}
+
+void lease_take_echo(struct pair *p, uint64_t sent_ms, uint32_t heartbeat_ms)
+{
+	uint64_t from_ms = RULE(a_lease_begins_with_its_echo) ? sent_ms : p->now_ms;
+
+	if (p->link.acked_ms == 0 || p->leaving)
+		return;
+	if (is_together(p)) {
+		extend(p, p->now_ms, COMMON_LEASE_MS);
+	} else if (claim_take_echo(p, sent_ms)) {
+		/* A longer lease may be left from a time when there was fencing. */
+		if (!lease_outlasts_link(p))
+			lease_suspend(p);
+		extend(p, from_ms, lone_lease_ms(p, heartbeat_ms));
+		p->held = true;
+	}
+}
+
+void lease_suspend(struct pair *p)
+{
+	if (is_alone(p))
+		p->lease.vote_until_ms = 0;
+}
+
+void lease_link_ends(struct pair *p)
+{
+	if (p->link.acked_ms != 0 && !lease_outlasts_link(p))
+		lease_suspend(p);
+}
+
+/* A "no" that is polled in a broken ring stays queued, and replaces the yes of the next ring. So
+ * the vote of a common ring ends only here. */
+void lease_ring_works(struct pair *p)
+{
+	if (p->link.acked_ms == 0)
+		lease_drop(p);
+}
+
+/* Renew, without the server, a lease of which half is left. */
+static void renew(struct pair *p, uint32_t length_ms)
+{
+	uint64_t until_ms = p->lease.vote_until_ms;
+
+	if (until_ms <= p->now_ms + length_ms / 2)
+		extend(p, p->now_ms, length_ms);
+	wake_at(p, p->lease.vote_until_ms - length_ms / 2);
+}
+
+void lease_run(struct pair *p)
+{
+	if (!peer_ring_is_known(p))
+		lease_drop(p);
+	if (p->now_ms >= p->lease.vote_until_ms)
+		return;
+	if (is_together(p))
+		renew(p, COMMON_LEASE_MS);
+	else if (peer_cannot_start_alone(p))
+		renew(p, timing_qnetd_lease_ms(&p->policy));
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How long an undecided node lets corosync wait (doc/qnetd-protocol.md#the-silence). A "no" would
+ * cost it quorum. While it polls nothing, votequorum announces nothing, and the services run on.
+ */
+#include "pair/rules.h"
+
+enum { MERGE_LEAST_MS = 6000 }; /* the ports of a switch do not return at the same moment */
+
+uint64_t silence_merge_ms(const struct pair *p)
+{
+	if (!RULE(live_nodes_wait_for_their_ring))
+		return 0;
+	return max_u64(timing_detection_ms(&p->policy), MERGE_LEAST_MS);
+}
+
+void silence_members_change(struct pair *p)
+{
+	uint32_t sync_ms = p->policy.sync_timeout_ms;
+
+	silence_end(p);
+	if (is_alone(p) && !p->leaving && RULE(a_split_is_awaited))
+		p->silent_until_ms = p->now_ms + sync_ms -
+				     min_u32(p->policy.margin_ms, sync_ms / 2);
+}
+
+void silence_end(struct pair *p)
+{
+	p->silent_until_ms = 0;
+}
+
+/* After an outage the winner waits for the ring, so the loser need not give up before that. */
+void silence_nack(struct pair *p)
+{
+	if (p->link.clear || p->peer.client != CLIENT_QARBD)
+		silence_end(p);
+	else
+		p->silent_until_ms = min_u64(p->silent_until_ms, p->now_ms + silence_merge_ms(p));
+}
+
+/* Is the server about to decide, and would its ACK count at once? */
+static bool decision_is_near(struct pair *p)
+{
+	const struct pair_link *l = &p->link;
+
+	if (l->acked_ms == 0 || !(l->clear || beside_stock(p)))
+		return false;
+	return l->unanswered_ms == 0 ||
+	       !is_due(p, l->unanswered_ms + timing_qnetd_answer_ms(&p->policy));
+}
+
+/* A node that is cut off from everything may serve on only if the peer would fence it first. */
+static bool may_wait_without_server(const struct pair *p)
+{
+	return p->bridge.fences_first || !RULE(a_blind_silence_needs_fencing);
+}
+
+void silence_run(struct pair *p)
+{
+	bool votes = p->now_ms < p->lease.vote_until_ms;
+
+	if (votes || is_due(p, p->silent_until_ms))
+		silence_end(p);
+	if (is_silent(p) && !may_wait_without_server(p) && !decision_is_near(p))
+		silence_end(p);
+}

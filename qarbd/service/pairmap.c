@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The times of a pair with a qnetd (doc/qnetd-protocol.md#times). They depend on the peer, on
+ * fencing and on sbd, so they are not in the file. votequorum obeys them in cmap, but every reload
+ * takes them out again, also one that is refused.
+ */
+#include "qarbd/service/service.h"
+
+#include <string.h>
+
+#include "base/number.h"
+#include "base/util.h"
+#include "model/config_key.h"
+#include "model/timing.h"
+#include "pair/pair.h"
+#include "qarbd/shared/log.h"
+#include "sys/smallfile.h"
+
+/* A file in the state directory, and its two contents. */
+#define PEER_FILE "peer"
+#define PEER_OLDER "older"
+#define PEER_CURRENT "current"
+
+enum { SYNC_LEAST_MS = 750 }; /* below the shortest timeout of a watchdog */
+
+static bool pairmap_peer_file_is(const char *word)
+{
+	char text[NAME_SIZE];
+
+	return statefile_read(STATE_DIR, PEER_FILE, text, sizeof(text)) == RC_OK &&
+	       strcmp(text, word) == 0;
+}
+
+/* A node that has run without writing the file has just been upgraded, and its peer maybe not. */
+void pairmap_recall_peer(struct shm *m, bool ran_before)
+{
+	atomic_store(&m->peer_is_older, ran_before && !pairmap_peer_file_is(PEER_CURRENT));
+}
+
+static void pairmap_record_peer(bool is_older)
+{
+	const char *word = is_older ? PEER_OLDER : PEER_CURRENT;
+
+	if (!pairmap_peer_file_is(word) && statefile_write(STATE_DIR, PEER_FILE, word) != RC_OK)
+		log_warning(STATE_DIR "/" PEER_FILE " cannot be written: the next start will not "
+				      "know the release of the other node");
+}
+
+bool pairmap_follow(struct pairmap *map, const struct shm *m)
+{
+	struct pairmap before = *map;
+
+	map->sync = atomic_load(&m->pair_sync);
+	map->peer_is_older = atomic_load(&m->peer_is_older);
+	return map->sync != before.sync || map->peer_is_older != before.peer_is_older;
+}
+
+/* returns: the time that votequorum has now. */
+static uint32_t pairmap_time(const struct config_items *items, enum config_key_id id)
+{
+	const char *text = config_find(items, config_keys[id].name);
+	uint64_t ms = 0;
+
+	if (text == NULL || !number_read(text, UINT32_MAX, &ms))
+		return config_keys[id].fallback;
+	return (uint32_t)ms;
+}
+
+void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct policy *y)
+{
+	bool is_long = pairmap_time(items, KEY_sync_timeout_ms) > y->sync_timeout_ms;
+	uint32_t limit_ms = max_u32(sbdfile_sync_limit_ms(NULL), SYNC_LEAST_MS);
+
+	pairmap_record_peer(map->peer_is_older);
+	if (map->sync == PAIR_SYNC_LONG || (map->sync == PAIR_SYNC_AS_IT_IS && is_long))
+		y->sync_timeout_ms = max_u32(y->sync_timeout_ms, QNETD_LONG_SYNC_MS);
+	y->sync_timeout_ms = min_u32(y->sync_timeout_ms, limit_ms);
+	/* If the last poll of a killed daemon lasted longer, an older peer would take this node for
+	 * corosync-qdevice. */
+	if (map->peer_is_older)
+		y->timeout_ms = y->dead_ms / 2;
+}
+
+static bool pairmap_set_time(const struct config_items *items, enum config_key_id id, uint32_t ms)
+{
+	const char *key = config_keys[id].name;
+
+	if (config_find(items, key) != NULL && pairmap_time(items, id) == ms)
+		return true;
+	return confmap_set(key, ms) == RC_OK;
+}
+
+bool pairmap_set(struct shm *m, const struct config_items *items, const struct policy *y)
+{
+	if (!pairmap_set_time(items, KEY_timeout_ms, y->timeout_ms) ||
+	    !pairmap_set_time(items, KEY_sync_timeout_ms, y->sync_timeout_ms))
+		return false;
+	/* A poll since the reload has started a timer that may end before the next poll. */
+	if (pairmap_time(items, KEY_timeout_ms) < y->timeout_ms) {
+		atomic_store(&m->poll_wanted, true);
+		shm_wake(m, PROC_VOTER);
+	}
+	return true;
+}
