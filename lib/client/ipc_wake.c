@@ -41,6 +41,24 @@ static bool holders_have_written(const struct arb_status *s, uint64_t since_ms)
 	return true;
 }
 
+/* Echoes to a qnetd are rare. Wait until one is answered, or the status shows that it is late. */
+static enum ipc_wake_result wake_for_echo(const struct arb_status *s, uint64_t until_ms)
+{
+	uint64_t asked_ms = s->now_ms, beats = s->disk[0].beats;
+
+	if (!wake_ask(IPC_WAKE))
+		return IPC_WAKE_NEEDLESS;
+	while ((s = wake_status()) != NULL) {
+		if (s->disk[0].beats != beats)
+			return IPC_WAKE_FRESH;
+		if (s->now_ms > asked_ms + s->policy.hold_ms + WAKE_STEP_MS ||
+		    s->disk[0].phase != DISK_BEATING || clock_now_ms() >= until_ms)
+			return IPC_WAKE_NO_ROUND;
+		clock_sleep_ms(WAKE_STEP_MS);
+	}
+	return IPC_WAKE_NO_ANSWER;
+}
+
 enum ipc_wake_result ipc_wake(uint32_t wait_ms)
 {
 	const struct arb_status *s = wake_status();
@@ -49,6 +67,8 @@ enum ipc_wake_result ipc_wake(uint32_t wait_ms)
 
 	if (s == NULL)
 		return IPC_WAKE_NO_ANSWER;
+	if (s->policy.qnetd)
+		return wake_for_echo(s, until_ms);
 	/* A node that is only awake may begin to rest at any moment. */
 	if (s->rest != REST_RESTING && s->rest != REST_AWAKE)
 		return IPC_WAKE_NEEDLESS;

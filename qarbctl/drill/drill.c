@@ -134,7 +134,7 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 	uint32_t seconds = max_u32(p->evict_after_ms / 2000, 1);
 	/* A long lease may outlast the fault. */
-	bool keeps_vote = p->slow_max_ms != 0 && p->outage_ms != 0;
+	bool keeps_vote = p->qnetd || (p->slow_max_ms != 0 && p->outage_ms != 0);
 
 	if (d->node_id != s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE, "drill arbiter affects the node on which you run it");
@@ -143,7 +143,8 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 			     p->on_loss != SELF_NOTHING ? "on_loss" : "watchdog");
 	(void)puts("Drill: take the arbiters away from this node.\n"
 		   "No service should move, unless ocf:qarb:health moves it.");
-	expect(d, keeps_vote ? SIGN_LOST : SIGN_NO_VOTE, (uint64_t)p->hold_ms + p->dead_ms);
+	expect(d, keeps_vote ? SIGN_LOST : SIGN_NO_VOTE,
+	       (uint64_t)p->hold_ms + p->dead_ms + p->qnetd_heartbeat_ms);
 	expect(d, keeps_vote ? SIGN_BACK : SIGN_VOTE,
 	       1000 * (uint64_t)seconds + 2 * timing_own_takeover_ms(p));
 	d->seconds = seconds;
