@@ -29,6 +29,7 @@ void timing_qnetd_complete(struct timing_view *v)
 			      .consensus_ms = s->consensus_ms,
 			      .heartbeat_ms = s->heartbeat_ms,
 			      .outage_ms = s->outage_ms,
+			      .timeout_ms = v->policy.timeout_ms,
 			      .dead_ms = line_ms };
 	timing_derive(s);
 	if (line_ms == 0)
@@ -40,23 +41,23 @@ void timing_qnetd_complete(struct timing_view *v)
 void timing_qnetd_print(const struct timing_view *v)
 {
 	const struct policy *p = &v->policy;
-	struct policy lone = *p;
+	uint32_t lease_ms = timing_qnetd_lease_ms(p);
 
-	lone.hold_ms = max_u32(p->outage_ms, p->hold_ms);
 	(void)printf("qarb, with a qnetd\n");
-	print_time("dead_ms", p->dead_ms, "qarbd derives the times of votequorum from it");
-	print_time("interval_ms", p->interval_ms, "dead_ms / 8: time between echoes");
-	print_time("hold_ms", p->hold_ms,
-		   "dead_ms / 2: how long a node keeps the vote after its last echo");
-	print_time("outage_ms", lone.hold_ms,
-		   "the same for the last node, once the other is fenced or has left");
-	print_time("qnetd drops", (uint64_t)p->qnetd_heartbeat_ms * 3 / 2,
-		   "1.5 times the heartbeat that qarbd has asked for: a node that is silent for "
-		   "this long");
+	print_time("dead_ms", p->dead_ms, "without fencing, sync_timeout follows from it");
+	print_time("outage_ms", lease_ms,
+		   "how long the last node keeps the vote without the qnetd");
 	print_time("takeover (X)", v->advance.takeover_ms,
-		   "the qnetd has dropped a silent node, and that node's vote has ended");
+		   "1.5 times the heartbeat that qarbd has asked for: the qnetd has dropped a "
+		   "silent node");
 	(void)printf("results\n");
 	print_time("failover", v->advance.failover_ms, "the longer of detection and X");
-	print_time("lone start", timing_own_takeover_ms(&lone),
-		   "a node that boots without the other waits out that node's outage_ms");
+	(void)printf("if Pacemaker fences first\n");
+	print_time("undecided", QNETD_LONG_SYNC_MS,
+		   "a node that loses its peer serves on without the qnetd; less with sbd");
+	print_time("lone start", QNETD_HEAD_START_MS,
+		   "a node that boots or reconnects alone waits for the other to connect");
+	(void)printf("otherwise\n");
+	print_time("lone start", timing_clocks_ms((uint64_t)lease_ms + timing_qnetd_counted_ms(p)),
+		   "that node waits out the other's outage_ms and timeout");
 }

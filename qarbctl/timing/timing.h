@@ -32,7 +32,7 @@ enum {
 	X(TIMES_BY_FAILOVER, "with end_consensus it sets the failover, and how long a node may pause") \
 	X(TIMES_BY_MOST, "the maximum") \
 	X(TIMES_BY_LINE, "enough for a heartbeat that loses three packets in a row") \
-	X(TIMES_BY_QNETD, "three quarters of the token, or less if a survivor would lose its quorum")
+	X(TIMES_BY_QNETD, "three quarters of the token")
 /* clang-format on */
 enum times_bound { TIMES_BOUNDS(ROW_ID) };
 

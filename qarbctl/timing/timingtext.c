@@ -282,6 +282,21 @@ static void print_line(const struct timing_view *v)
 	(void)printf("}\n");
 }
 
+static void print_suggested_timeouts(const struct policy *p)
+{
+	if (p->qnetd) {
+		print_time("timeout", p->timeout_ms, "at least the default of corosync-qdevice");
+		print_time("sync_timeout", p->sync_timeout_ms,
+			   "dead_ms, and at least 2 s; 30 s if Pacemaker fences first");
+		return;
+	}
+	print_time("timeout", p->timeout_ms,
+		   "half of dead_ms: the vote is renewed three times within this time");
+	print_time("sync_timeout", p->sync_timeout_ms,
+		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
+		   "ends soon");
+}
+
 static void print_suggestion(const struct timing_view *v)
 {
 	const struct policy *p = &v->suggestion.policy;
@@ -289,11 +304,7 @@ static void print_suggestion(const struct timing_view *v)
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
 	print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
-	print_time("timeout", p->timeout_ms,
-		   "half of dead_ms: the vote is renewed three times within this time");
-	print_time("sync_timeout", p->sync_timeout_ms,
-		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
-		   "ends soon");
+	print_suggested_timeouts(p);
 	print_time("takeover (X)", a->takeover_ms, "%s",
 		   a->takeover_ms <= timing_detection_ms(p)
 			   ? "ends before corosync notices a dead node"
@@ -425,7 +436,7 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 		FIELD(&e, "dead_ms", s->dead_ms, "Silence after which a node counts as dead.");
 		FIELD(&e, "timeout_ms", s->timeout_ms, "quorum.device.timeout");
 		FIELD(&e, "sync_timeout_ms", s->sync_timeout_ms, "quorum.device.sync_timeout");
-		FIELD(&e, "x_ms", timing_own_takeover_ms(s), "Takeover time with these times.");
+		FIELD(&e, "x_ms", v->suggested.takeover_ms, "Takeover time with these times.");
 		FIELD(&e, "failover_ms", v->suggested.failover_ms,
 		      "Failover time with these times.");
 		FIELD(&e, "because", timing_bounds[v->suggestion.bound],
