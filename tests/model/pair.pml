@@ -12,6 +12,9 @@
 #ifndef FAULT
 #define FAULT no_fault
 #endif
+#ifndef FENCING
+#define FENCING 0 /* whether Pacemaker may fence first */
+#endif
 #ifndef ROOM
 #define ROOM 3 /* messages on the way to a node */
 #endif
@@ -20,24 +23,26 @@
 #define PEER (1 - me)
 #define UNLISTED 7
 
-mtype = { ACK, NACK, REPLY };
-mtype = { NONE, SHORT, LONG, READY }; /* the length of a lease, or what a node waits for */
-mtype = { no_fault, no_wait, always_young, always_long, always_credit, any_knock, asked_knock,
-	  clear_without_ack, clear_after_nack, connects_voting, confirms_voting, silent_server };
+mtype = { ACK, NACK };
+mtype = { NONE, LONG, READY }; /* what a node waits for */
+mtype = { no_fault, no_wait, always_trusts, clear_outlives_link, clear_after_nack, any_ring,
+	  claim_outlives_ring, confirms_voting, server_drops_holder };
 
 /* A node. */
 byte ring[2] = FIRST;
-mtype lease[2] = NONE;
-bit counted[2]; /* votequorum may count a yes */
-bit young[2];
-bit fresh[2]; /* the lease was renewed after the peer's wait began */
+bit claim[2];
+bit counted[2]; /* votequorum counts a yes that was polled in this lone ring */
+bit fresh[2];	/* the claim was renewed after the peer's wait began */
+bit fences[2];	/* Pacemaker fences first */
 
 /* Its connection. */
 bit up[2], acked[2], clear[2], owes[2];
-bit first[2]; /* the first list for its ring is not answered */
-byte asked[2];
 mtype wait[2] = NONE;
 chan down[2] = [ROOM] of { mtype, byte };
+
+/* For the judge. */
+bit forgotten[2]; /* the server has dropped this holder before its time */
+bit doomed;	  /* a node has taken the vote from such a holder, and fences it first */
 
 /* The server. */
 bit session[2];
@@ -73,35 +78,33 @@ inline decide()
 	fi
 }
 
-/* claim_drop(), and what a new ring does to the connection */
+/* votequorum announces nothing for a new ring before a poll in that ring. */
 inline new_ring(i)
 {
 	ring[i]++;
-	lease[i] = NONE;
-	wait[i] = NONE;
-	first[i] = 1
+	claim[i] = claim[i] && FAULT == claim_outlives_ring;
+	counted[i] = 0;
+	forgotten[i] = 0;
+	wait[i] = NONE
 }
 
 /* claim_ack() */
 inline take_ack()
 {
 	if
-	:: of_ring == ring[me] && ALONE(me) && wait[me] == NONE ->
-		if
-		:: lease[me] != NONE || FAULT == no_wait -> wait[me] = READY
-		:: lease[me] == NONE && clear[me] && (first[me] || FAULT == always_credit) ->
-			wait[me] = SHORT
-		:: else ->
-			fresh[PEER] = 0;
-			wait[me] = (clear[me] || young[me] || FAULT == always_young -> SHORT : LONG)
-		fi
-	:: of_ring == ring[me] && ALONE(me) && wait[me] != NONE &&
-	   (clear[me] || FAULT == any_knock) && (asked[me] == 0 || FAULT == asked_knock) ->
-		wait[me] = READY
-	:: else -> fresh[PEER] = (wait[me] == NONE -> 0 : fresh[PEER])
+	:: (of_ring == ring[me] || FAULT == any_ring) && ALONE(me) && wait[me] == NONE ->
+		fresh[PEER] = 0;
+		wait[me] = (claim[me] || clear[me] || FAULT == no_wait -> READY : LONG)
+	:: else
 	fi;
 	acked[me] = 1;
 	owes[me] = 0
+}
+
+inline drop()
+{
+	session[me] = 0; current[me] = 0; listed[me] = UNLISTED;
+	decide()
 }
 
 active [2] proctype node()
@@ -113,70 +116,72 @@ active [2] proctype node()
 end:	do
 	/* Totem. A node notices a split at any time after the other. */
 	:: d_step { !ALONE(me) && ring[me] < LAST -> new_ring(me) }
-	:: d_step { me == 0 && ALONE(0) && ALONE(1) && ring[0] < LAST -> new_ring(0); new_ring(1) }
+	:: d_step {
+		me == 0 && ALONE(0) && ALONE(1) && ring[0] < LAST ->
+		new_ring(0); new_ring(1); doomed = 0
+	}
+
+	/* The nodes may disagree about the fact, and it may change at any time. */
+	:: d_step { FENCING -> fences[me] = !fences[me] }
 
 	/* Time. A crash of the daemon is some of these steps and a close. */
-	:: d_step { lease[me] != NONE -> lease[me] = NONE }
-	:: d_step { lease[me] == NONE && counted[me] -> counted[me] = 0 }
-	:: d_step { young[me] -> young[me] = 0 }
-	/* The wait is over, and so is each lease that it covers. */
+	:: d_step { claim[me] -> claim[me] = 0 }
+	:: d_step { !claim[me] && counted[me] -> counted[me] = 0; forgotten[me] = 0 }
+	/* The long wait is over, and so is each claim that it covers. */
 	:: d_step {
-		wait[me] == SHORT || wait[me] == LONG ->
+		wait[me] == LONG ->
 		if
-		:: !fresh[PEER] && (wait[me] == LONG || lease[PEER] != LONG) ->
-			lease[PEER] = NONE;
-			counted[PEER] = 0
+		:: !fresh[PEER] -> claim[PEER] = 0; counted[PEER] = 0; forgotten[PEER] = 0
 		:: else
 		fi;
+		wait[me] = READY
+	}
+	/* claim_ready_ms() with fencing. The head start covers nothing. */
+	:: d_step {
+		wait[me] == LONG && (fences[me] || FAULT == always_trusts) ->
+		doomed = doomed || (fences[me] && forgotten[PEER]);
 		wait[me] = READY
 	}
 
 	/* A hello that answers one of this node. */
 	:: d_step {
 		!ALONE(me) && ring[me] == ring[PEER] ->
-		young[me] = 1;
-		clear[me] = acked[me] || (up[me] && FAULT == clear_without_ack)
+		clear[me] = acked[me]
 	}
 
 	/* The connection. Either end may close it without the other knowing. */
-	:: d_step {
-		!up[me] && !session[me] &&
-		(!counted[me] || (ALONE(me) && lease[me] != NONE) || FAULT == connects_voting) ->
-		up[me] = 1; session[me] = 1; current[me] = 1; first[me] = 1
-	}
+	:: d_step { !up[me] && !session[me] -> up[me] = 1; session[me] = 1; current[me] = 1 }
 	:: d_step {
 		up[me] ->
 		do
 		:: nempty(down[me]) -> down[me] ? _, _
 		:: empty(down[me]) -> break
 		od;
-		up[me] = 0; current[me] = 0; acked[me] = 0; clear[me] = 0; owes[me] = 0;
-		first[me] = 0; asked[me] = 0; unread[me] = 0; wait[me] = NONE;
-		lease[me] = (ALONE(me) -> lease[me] : NONE)
+		up[me] = 0; current[me] = 0; acked[me] = 0; owes[me] = 0;
+		clear[me] = clear[me] && FAULT == clear_outlives_link;
+		unread[me] = 0; wait[me] = NONE
+	}
+	/* The server drops a silent node only when its vote has ended, unless it forgets the node. */
+	:: atomic {
+		session[me] && len(down[PEER]) < ROOM &&
+		(!counted[me] || FAULT == server_drops_holder) -> drop()
 	}
 	:: atomic {
-		session[me] && len(down[PEER]) < ROOM ->
-		session[me] = 0; current[me] = 0; listed[me] = UNLISTED;
-		if
-		:: FAULT == silent_server && listed[PEER] % 2 == 0
-		:: else -> decide()
-		fi
+		session[me] && len(down[PEER]) < ROOM && counted[me] -> forgotten[me] = 1; drop()
 	}
 	:: atomic {
-		current[me] && len(down[me]) < ROOM - 1 && len(down[PEER]) < ROOM ->
+		current[me] && len(down[me]) < ROOM && len(down[PEER]) < ROOM ->
 		listed[me] = ring[me];
-		decide();
-		down[me] ! REPLY, ring[me];
-		asked[me]++
+		decide()
 	}
 	:: d_step {
 		nempty(down[me]) ->
 		down[me] ? kind, of_ring;
+		unread[me]--;
 		if
-		:: kind == REPLY -> asked[me]--; first[me] = first[me] && of_ring != ring[me]
-		:: kind == ACK -> unread[me]--; take_ack()
+		:: kind == ACK -> take_ack()
 		:: kind == NACK ->
-			unread[me]--; lease[me] = NONE; wait[me] = NONE; acked[me] = 0; owes[me] = 1;
+			claim[me] = 0; wait[me] = NONE; acked[me] = 0; owes[me] = 1;
 			clear[me] = clear[me] && FAULT == clear_after_nack
 		fi;
 		kind = 0; of_ring = 0
@@ -191,14 +196,11 @@ end:	do
 		fi
 	}
 
-	/* claim_echo(). The reply follows all that the server has sent before. */
+	/* lease_take_echo(). The reply follows all that the server has sent before. */
 	:: d_step {
-		current[me] && empty(down[me]) && acked[me] &&
-		(ALONE(me) && wait[me] == READY || !ALONE(me) && clear[me]) ->
-		assert(ALONE(me) && !counted[PEER] ||
-		       !ALONE(me) && !(ALONE(PEER) && lease[PEER] != NONE));
-		lease[me] = (ALONE(me) && (!young[PEER] || FAULT == always_long) -> LONG : SHORT);
-		counted[me] = 1; fresh[me] = 1; clear[me] = 1
+		current[me] && empty(down[me]) && wait[me] == READY ->
+		assert(!counted[PEER] || doomed);
+		claim[me] = 1; counted[me] = 1; fresh[me] = 1; clear[me] = 1; forgotten[me] = 0
 	}
 	od
 }
