@@ -61,7 +61,7 @@ $(foreach f,$(FUZZERS),$(call fuzzer,asan,$f,tests/fuzz/replay.c) \
 # Helpers of the test clusters: programs (lab*.c), and libraries for LD_PRELOAD (shim_*.c).
 LAB_PROGRAMS := $(basename $(notdir $(wildcard tests/cts/lab/lab*.c)))
 LAB_SHIMS    := $(basename $(notdir $(wildcard tests/cts/lab/shim_*.c)))
-LAB_EXTRA.labaudit := tests/cts/lab/records.c
+LAB_EXTRA.labaudit := tests/cts/lab/records.c tests/cts/lab/overlap.c
 $(foreach p,$(LAB_PROGRAMS),$(call link,release,cts/$p,tests/cts/lab/$p.c $(LAB_EXTRA.$p),$(LIBS.qarbd)))
 $(call link,release,bench/standin,tests/bench/standin.c,tool $(LIBS.qarbd))
 $(call link,release,bench/load,tests/bench/load.c,$(LIBS.qarbd))
