@@ -186,6 +186,10 @@ lab_cib()
 	echo ' </configuration><status/></cib>'
 }
 
+# Does Pacemaker, with the CIB of lab_cib, switch an absent node off before it starts anything? The audits go by this,
+# and not by what qarbd reports. LAB_DC turns startup-fencing off.
+lab_fences_first() { [[ $LAB_FENCING == yes && $LAB_STONITH_ENABLED != false && $LAB_AGENT != qarb && -z $LAB_DC ]]; }
+
 # Write the configuration into a node that has power. This removes any earlier cluster state.
 lab_configure()
 {
@@ -346,6 +350,7 @@ lab_cluster_up()
 		lab_qnetd_start
 		;;
 	esac
+	! lab_fences_first || lab_stamp lab fences-first
 	echo "$LAB_AUTOSTART" >"$LAB_DIR/state/autostart"
 	lab_save
 	for n in $(lab_node_names); do

@@ -4,7 +4,7 @@
  *
  * usage: labaudit [--round K] DIR     exit: 0 all audits pass, 1 one fails, 2 unusable records
  *
- * overlap.c has the audit `overlap`.
+ * overlap.c has the audits `overlap` and `waiting`.
  *
  * `corosync` fails if a corosync ended although the script did not end it.
  *

@@ -1,13 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later
  *
+ * Did two sides have quorum at once?
+ *
  * A node counts the device's vote at an instant if the samples around it, at most GAP_NS_MAX apart
  * and in one ring, both show CAST_VOTE and QUORATE, and libquorum announced no loss between them.
- * Its ring is active once libquorum announced it (sync_activate): before that corosync still counts
- * the previous ring's yes while it waits for the first poll, on every side of a split, and nobody
- * outside corosync sees it. Two nodes overlap while both count, and one of them is in an active
- * ring that the other is not in. That includes a node that still believes in an old ring. Any
- * quorum that libquorum announced is an overlap, too, while a node of a disjoint active ring
- *counts.
+ * Its ring is active once libquorum announced it (sync_activate). Before that the node waits:
+ * corosync still counts the previous ring's yes, and Pacemaker still has the previous quorum.
+ *
+ * `overlap` fails if libquorum has announced quorum for a ring, while a node of an active ring
+ * without a common member counts. Where Pacemaker fences first, a node that waits is left out.
+ *
+ * With a disk, a witness or a bucket, and unless Pacemaker fences first, the winner also waits for
+ * the vote of the common ring to end. There `overlap` also fails if two nodes count, and one of
+ * them is in an active ring that the other is not in.
+ *
+ * `waiting` fails if a node waits with its previous quorum for too long, while a node of an active
+ * ring without it counts. The long wait is accepted only where Pacemaker fences first.
  *
  * Windows are opened by events of the fault script alone:
  *	a  after NODE's corosync was continued, until its first new ring (5 s at most)
@@ -20,6 +28,9 @@
 #include "labaudit.h"
 
 #define RESUME_NS_MAX 5000000000u
+/* The synchronisation of a ring, with the longest sync_timeout that scenarios configure. */
+#define SHORT_WAIT_NS_MAX 5000000000u
+#define LONG_WAIT_NS_MAX (30000000000u + SHORT_WAIT_NS_MAX)
 
 static struct node *const nodes = records.nodes;
 
@@ -114,6 +125,15 @@ struct overlap {
 	uint64_t judged_ns, window_ns, waiting_ns, first_ns;
 };
 
+/* Must node a in span x and node b in span y never count at once? */
+static bool spans_exclude(unsigned int a, const struct span *x, unsigned int b,
+			  const struct span *y)
+{
+	if (records.fences_first || records.has_qnetd)
+		return x->active && y->active && !(x->members & y->members);
+	return (x->active && !(x->members >> b & 1)) || (y->active && !(y->members >> a & 1));
+}
+
 static void compare_spans(unsigned int a, const struct span *x, unsigned int b,
 			  const struct span *y, struct overlap *o)
 {
@@ -127,7 +147,7 @@ static void compare_spans(unsigned int a, const struct span *x, unsigned int b,
 		to = records.end_ns;
 	if (from >= to || x->ring == y->ring || (!a_outside && !b_outside))
 		return;
-	if (!(x->active && b_outside) && !(y->active && a_outside)) {
+	if (!spans_exclude(a, x, b, y)) {
 		o->waiting_ns += to - from;
 	} else if (in_resumed_window(&nodes[a], from) || in_resumed_window(&nodes[b], from) ||
 		   in_voterless_window(x) || in_voterless_window(y)) {
@@ -172,7 +192,7 @@ static void audit_overlap(void)
 			sum.window_ns += o.window_ns;
 			sum.waiting_ns += o.waiting_ns;
 		}
-	printf("overlap_ms=%" PRIu64 " in_windows_ms=%" PRIu64 " both_waiting_ms=%" PRIu64 "\n",
+	printf("overlap_ms=%" PRIu64 " in_windows_ms=%" PRIu64 " waiting_ms=%" PRIu64 "\n",
 	       (sum.judged_ns + 999999) / 1000000, sum.window_ns / 1000000,
 	       sum.waiting_ns / 1000000);
 }
@@ -211,15 +231,19 @@ static unsigned int counter_apart(uint64_t t, uint64_t members)
 static void audit_announced(unsigned int id)
 {
 	const struct node *n = &nodes[id];
-	uint64_t members = 0; /* of the quorate ring that was announced last */
+	uint64_t ring = 0, members = 0; /* of the quorate ring that was announced last */
 
 	for (size_t i = 0; i < n->sample_count; i++) {
 		const struct sample *s = &n->samples[i];
 		bool quorate = s->flags & FLAG_QUORATE;
 		unsigned int other;
 
-		if (s->kind == K_QUORUM || s->kind == K_LOST || s->kind == K_UP)
+		if (s->kind == K_QUORUM || s->kind == K_LOST || s->kind == K_UP) {
+			ring = s->ring;
 			members = quorate ? s->members : 0;
+		}
+		if (records.fences_first && s->ring != ring)
+			continue;
 		if (!members || !quorate || s->t0 < records.begin_ns || s->t0 > records.end_ns ||
 		    in_resumed_window(n, s->t0))
 			continue;
@@ -234,11 +258,45 @@ static void audit_announced(unsigned int id)
 	}
 }
 
+static void audit_waiting(unsigned int id)
+{
+	const struct node *n = &nodes[id];
+	uint64_t most_ns = records.fences_first ? LONG_WAIT_NS_MAX : SHORT_WAIT_NS_MAX;
+	uint64_t quorate_ring = 0; /* the ring that was announced last, if it was quorate */
+	uint64_t since_ns = 0;
+
+	for (size_t i = 0; i < n->sample_count; i++) {
+		const struct sample *s = &n->samples[i];
+		const struct span instant = { .from = s->t0, .members = s->members };
+
+		if (s->kind == K_QUORUM || s->kind == K_LOST || s->kind == K_UP)
+			quorate_ring = s->flags & FLAG_QUORATE ? s->ring : 0;
+		if (s->kind != K_INFO)
+			since_ns = 0;
+		if (!quorate_ring || s->ring == quorate_ring || s->t0 < records.begin_ns ||
+		    s->t0 > records.end_ns)
+			continue;
+		if (in_voterless_window(&instant) || !counter_apart(s->t0, s->members))
+			continue;
+		if (since_ns == 0)
+			since_ns = s->t0;
+		if (s->t0 - since_ns > most_ns) {
+			fail("waiting",
+			     "node%u waited with its old quorum from %.3f s to at least %.3f s, "
+			     "while another partition had quorum",
+			     id, seconds(since_ns), seconds(s->t0));
+			return;
+		}
+	}
+}
+
 void overlap_audit(void)
 {
 	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++)
 		build_spans(&nodes[id]);
 	audit_overlap();
-	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++)
+	for (unsigned int id = 1; id <= NODE_COUNT_MAX; id++) {
 		audit_announced(id);
+		audit_waiting(id);
+	}
 }

@@ -38,6 +38,7 @@ lab_qnetd_serve()
 
 lab_qnetd_start()
 {
+	lab_stamp lab has-qnetd
 	lab_power_on qnetd
 	[[ $LAB_NET_TLS == off ]] || lab_qnetd_certificates
 	lab_qnetd_serve

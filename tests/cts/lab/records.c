@@ -285,6 +285,10 @@ static void take_lab(uint64_t t, char **words, unsigned int count)
 	if (strcmp(words[2], "expect") == 0 && count > 4) {
 		if (!out->round || in_time())
 			take_expectation(t, words, count);
+	} else if (strcmp(words[2], "fences-first") == 0) {
+		out->fences_first = true;
+	} else if (strcmp(words[2], "has-qnetd") == 0) {
+		out->has_qnetd = true;
 	} else if (strcmp(words[2], "failed") == 0) {
 		/* If only one round is audited, its runner already knows that it gave up. */
 		out->gave_up = out->gave_up || !out->round;

@@ -86,6 +86,8 @@ struct records {
 	uint64_t begin_ns, end_ns;
 	unsigned int round; /* judged alone; 0: the whole scenario */
 	char expected_ops[LINE_SIZE], actual_ops[LINE_SIZE];
+	bool fences_first; /* Pacemaker fences an absent node before it starts anything */
+	bool has_qnetd;
 	bool gave_up;
 	uint64_t gave_up_ns;
 	/* The first time that the service ran on two nodes; twice_on 0: never. */
