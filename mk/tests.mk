@@ -239,7 +239,7 @@ demo-witness: host-free
 	$(call build,demo-build witness)
 	@tests/cts/demo --witness
 
-BENCHMARKS := bench-readme bench-failover bench-outage bench-qnetd bench-idle bench-compare bench-cost bench-scale
+BENCHMARKS := bench-readme bench-failover bench-outage bench-qnetd bench-dropin bench-idle bench-compare bench-cost bench-scale
 $(BENCHMARKS): bench-%: host-free
 	$(call build,lab-build $(BUILD)/release/bench/standin)
 	@tests/bench/$*

@@ -32,7 +32,7 @@ bench_usage()
 	cat <<-END
 		usage: tests/cts/$bench_name [--rounds N] [--columns A,B] [--at-once N] [--csv FILE] [--report]
 		  --rounds N      rounds a column (default $bench_rounds); $bench_text
-		  --at-once N     clusters that run side by side (default $bench_at_once)
+		  --at-once N     clusters that run side by side (default $bench_at_once); --jobs is the same
 		  --columns A,B   of: ${bench_order[*]}
 		                  (default ${bench_columns[*]})
 		  --csv FILE      default \$BUILD/$bench_name.csv; rounds found there are not repeated
@@ -45,11 +45,11 @@ bench_options()
 	bench_only_report=''
 	while (($# > 0)); do
 		case $1 in
-		--rounds | --columns | --at-once | --csv)
+		--rounds | --columns | --at-once | --jobs | --csv)
 			(($# > 1)) || bench_die "$1 needs a value"
 			case $1 in
 			--rounds) bench_rounds=$2 ;;
-			--at-once) bench_at_once=$2 ;;
+			--at-once | --jobs) bench_at_once=$2 ;;
 			--columns) IFS=, read -r -a bench_columns <<<"$2" ;;
 			--csv) bench_csv=$2 ;;
 			esac

@@ -305,7 +305,8 @@ lab_device_start()
 		lab_bridge_start "$1"
 		;;
 	net)
-		lab_bg "$1" qdevice.out corosync-qdevice -f
+		# shellcheck disable=SC2086
+		lab_bg "$1" qdevice.out corosync-qdevice -f $LAB_QDEVICE_OPTIONS
 		lab_stamp "$1" device start
 		;;
 	esac

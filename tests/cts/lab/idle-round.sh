@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 #
-# One round of bench-idle, run as a scenario: a cluster without Pacemaker does nothing, and nothing looks at it.
+# One round of bench-idle or bench-dropin, run as a scenario: a cluster does nothing, and nothing looks at it.
 SCENARIO_TEXT="one round of the benchmark of an idle cluster"
 LAB_PACEMAKER=no
 LAB_FENCING=no
@@ -57,6 +57,10 @@ scenario()
 		lab_device_start "$n"
 	done
 	lab_require 90 "all nodes have the vote" all_vote
+	for n in $(lab_node_names); do
+		lab_pacemaker_start "$n"
+	done
+	[[ $LAB_PACEMAKER == no ]] || lab_require 90 "the service runs" lab_service_runs "$LAB_SERVICE_NODE"
 	[[ -z $LAB_REST_MS ]] || lab_require 90 "node1 rests" lab_rest_is node1 resting
 	gate_pass starting
 	# The flight recorder saves the start after 10 s.

@@ -108,6 +108,7 @@ lab_defaults()
 	LAB_ROUNDS=1
 	LAB_REBOOTS=no          # yes: a node that ends by itself boots again
 	LAB_QNETD_OPTIONS=      # more options of corosync-qnetd
+	LAB_QDEVICE_OPTIONS=    # and of corosync-qdevice
 	LAB_NET_LINES=          # more lines of net { }
 	LAB_NET_ALGORITHM=lms   # lms | ffsplit
 	LAB_NET_TLS=off         # off | on | required, for the nodes and the server

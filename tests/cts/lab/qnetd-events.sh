@@ -48,15 +48,65 @@ event_end()
 {
 	lab_wait "$@" || :
 	lab_stamp lab event end
+	event_figures >>"$LAB_DIR/figures"
+}
+
+# One line about the last event: its name, and words KEY=NUMBER.
+#	services   on how many nodes the service runs at the end
+#	stops      of the service
+#	fenced     fencings of a node whose corosync ran
+#	losses     of quorum, on the node that serves at the end
+#	back_ms    until the last start of the service, if there was one
+#	quorum_ms  until a node had quorum alone, if one got it. It counts from the last start of a device or of the qnetd
+event_figures()
+{
+	{
+		cat "$LAB_DIR/events"
+		awk '$1 == "Q" { node = FILENAME; sub(/.*\//, "", node); print $2, node, $1, $3, $5 }' "$LAB_DIR"/samples/node[12]
+	} | sort -s -n -k 1,1 | awk '
+		$3 == "event" && $4 == "begin" {
+			name = $5
+			began = from = $1
+			back = quorum = ""
+			stops = fenced = losses["node1"] = losses["node2"] = 0
+		}
+		$3 ~ /^(device|server)$/ && $4 == "start" { from = $1; quorum = "" }
+		$3 == "corosync" { up[$2] = 1 }
+		$3 == "corosync-exit" { up[$2] = quorate[$2] = 0 }
+		$3 == "power" && $4 == "off" { up[$2] = quorate[$2] = runs[$2] = 0 }
+		$3 == "bmc" && ($4 == "reset" || $5 == 0) { fenced += up[$2] }
+		$3 == "service" && $4 == "stop" { runs[$2] = 0; stops++ }
+		$3 == "service" && $4 == "start" { runs[$2] = 1; back = sprintf(" back_ms=%d", ($1 - began) / 1e6) }
+		$3 == "Q" && $4 == "quorate=0" { losses[$2] += quorate[$2]; quorate[$2] = 0 }
+		$3 == "Q" && $4 == "quorate=1" {
+			quorate[$2] = 1
+			if ($5 !~ /,/ && quorum == "")
+				quorum = sprintf(" quorum_ms=%d", ($1 - from) / 1e6)
+		}
+		END {
+			printf "%s services=%d stops=%d fenced=%d losses=%d%s%s\n", name, runs["node1"] + runs["node2"], stops,
+				fenced, losses[runs["node1"] ? "node1" : "node2"], back, quorum
+		}'
+}
+
+event_play()
+{
+	lab_require 40 "one node serves before the event $1" stays_served
+	"event_${1//-/_}"
 }
 
 await_boots() { ((SECONDS >= boots_from)) || sleep $((boots_from - SECONDS)); }
 
-# A fenced node has power again, but does not start the cluster by itself.
-start_peer()
+await_peer_boot()
 {
 	lab_require 20 "$peer has power" lab_has_power "$peer"
 	lab_require 20 "$peer has booted" test ! -e "$LAB_DIR/state/$peer.switched-on"
+}
+
+# A fenced node has power again, but does not start the cluster by itself.
+start_peer()
+{
+	await_peer_boot
 	lab_cluster_start_once "$peer"
 }
 
@@ -155,13 +205,16 @@ event_client_killed()
 
 end_is_recorded() { [[ $(tail -n 1 "$LAB_DIR/samples/$1") == "L "* ]]; }
 
-# The serving node is stopped last, and stays off.
+# The serving node is stopped last, and stays off. Its peer boots, so no fence bridge remembers anything.
 event_lone_start()
 {
 	await_boots
+	await_peer_boot
 	lab_cluster_stop "$peer"
 	lab_cluster_stop "$serving"
 	lab_require 10 "the end of corosync on $serving is recorded" end_is_recorded "$serving"
+	lab_power_off "$peer"
+	lab_power_on "$peer"
 	event_begin lone-start
 	start_peer
 	event_end 90 serves "$peer"
@@ -174,4 +227,41 @@ event_blind_stop()
 	event_begin blind-stop
 	lab_cluster_stop "$peer"
 	event_end 60 scene_service_stopped "$serving"
+}
+
+stays_served_alone() { lab_has_quorum_alone "$serving" && stays_served; }
+
+# The qnetd is away for 25 s, and a command takes the standby away meanwhile: standby_leaves EVENT COMMAND
+standby_leaves()
+{
+	make_whole
+	event_begin "$1"
+	lab_isolate qnetd
+	event_at 2
+	"$2" "$peer"
+	event_at 25
+	lab_heal
+	event_at 29
+	event_end 90 stays_served_alone
+}
+
+event_standby_dies() { standby_leaves standby-dies lab_power_off; }
+
+event_standby_stops() { standby_leaves standby-stops lab_cluster_stop; }
+
+switch_is_over() { { lab_peers_online node2 || lab_has_quorum_alone node1 || lab_has_quorum_alone node2; } && stays_served; }
+
+# The only switch is away for 20 s. The qnetd is back 2 s before the link between the nodes. The BMCs stay reachable.
+event_switch()
+{
+	make_whole
+	[[ $serving == node2 ]] || lab_fail "the service must run on the node that tie_breaker does not favour"
+	event_begin switch
+	lab_split 1 2 "$(lab_id_of qnetd)"
+	event_at 18
+	lab_split 1 2
+	event_at 20
+	lab_heal
+	event_at 29
+	event_end 90 switch_is_over
 }

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 #
-# One round of bench-qnetd, run as a scenario: the events of LAB_EVENTS happen to one pair, one after the other.
-# Each begins where the one before has left the service. What happens is recorded, not judged.
+# One round of bench-qnetd or bench-dropin, run as a scenario: the events of LAB_EVENTS happen to one pair, one after
+# the other. What happens is recorded, not judged.
 SCENARIO_TEXT="one round of the benchmark with a stock qnetd"
 LAB_EVENTS=death # with commas
 LAB_DC=node1
@@ -15,7 +15,8 @@ LAB_NET_ALGORITHM=ffsplit
 . "$LAB_HOME/qnetd-events.sh"
 
 # No node boots until all clusters have had their first event: a corosync that starts takes a CPU for a second.
-FIRST_EVENTS_SECONDS=30
+LAB_FIRST_EVENTS_SECONDS=30
+LAB_TURN_SECONDS=2
 
 scenario_audit() { :; }
 
@@ -26,11 +27,10 @@ scenario()
 	lab_in node1 crm_attribute --name startup-fencing --update true
 	scene_both_vote
 	gate_pass starting
-	sleep $((2 * LAB_TURN))
-	boots_from=$((SECONDS + FIRST_EVENTS_SECONDS))
+	sleep $((LAB_TURN_SECONDS * LAB_TURN))
+	boots_from=$((SECONDS + LAB_FIRST_EVENTS_SECONDS))
 	for event in ${LAB_EVENTS//,/ }; do
-		lab_require 40 "one node serves before the event $event" stays_served
-		"event_${event//-/_}"
+		event_play "$event"
 	done
 	gate_pass measuring
 }

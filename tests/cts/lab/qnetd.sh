@@ -33,6 +33,7 @@ lab_qnetd_serve()
 {
 	# shellcheck disable=SC2086
 	lab_bg qnetd qnetd.out corosync-qnetd -f -s "${LAB_NET_TLS/required/req}" $LAB_QNETD_OPTIONS
+	lab_stamp qnetd server start
 	lab_require 30 "the qnetd listens" lab_qnetd_serves
 }
 

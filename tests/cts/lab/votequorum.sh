@@ -23,6 +23,9 @@ lab_corosync_await()
 # Has libquorum announced a ring of these members last? lab_ring_is_active NODE MEMBERS
 lab_ring_is_active() { [[ $(grep -s '^Q ' "$LAB_DIR/samples/$1" | tail -n 1) == *" members=$2" ]]; }
 
+# Has libquorum announced quorum for a ring of this node alone, and does that still hold?
+lab_has_quorum_alone() { lab_is_quorate "$1" && lab_members_are "$1" "${1#node}" && lab_ring_is_active "$1" "${1#node}"; }
+
 lab_corosync_ended() { grep -q "^[0-9]* $1 corosync-exit" "$LAB_DIR/events"; }
 
 # Cut the cable between two nodes and run COMMAND. Return this many ms before NODE forms its next ring, which
