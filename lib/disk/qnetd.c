@@ -2,7 +2,6 @@
 #include "disk/qnetd.h"
 
 #include <errno.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -11,36 +10,35 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "disk/diagnose.h"
+#include "disk/dial.h"
 #include "sys/clock.h"
 
 enum {
-	QNETD_LOOK_MS = 50,	  /* how often a waiting call asks must_end() */
-	QNETD_AGAIN_MS = 500,	  /* the kernel would repeat its first packet only after seconds */
-	QNETD_RESOLVE_MS = 10000, /* the name service may hang, so known addresses come first */
-	/* Attempt i is for address i / 2. The first of the two stays, for a line that is slow. */
-	QNETD_ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX,
+	QNETD_LOOK_MS = 50,	   /* how often a waiting call asks must_end() */
+	QNETD_FIRST_LOOKUP_MS = 5, /* how often it looks for the first address */
+	/* For each round trip of the greeting. connect_timeout is meant for TCP, and can only
+	 * lengthen this time. */
+	QNETD_ANSWER_MS = 8000,
+	QNETD_TLS_ROUND_TRIPS = 2,
 };
-
-static void qnetd_reset(int fd)
-{
-	static const struct linger none = { .l_onoff = 1, .l_linger = 0 };
-
-	if (fd < 0)
-		return;
-	(void)setsockopt(fd, SOL_SOCKET, SO_LINGER, &none, sizeof(none));
-	(void)close(fd);
-}
 
 void qnetd_close(struct qnetd *q)
 {
 	if (q->tls != NULL)
 		gnutls_deinit(q->tls);
-	qnetd_reset(q->fd);
+	dial_reset(&q->fd);
 	q->tls = NULL;
-	q->fd = -1;
 	q->input_size = 0;
 	q->certificate_untried = false;
+}
+
+int qnetd_detach(struct qnetd *q)
+{
+	int fd = q->fd;
+
+	q->fd = -1;
+	qnetd_close(q);
+	return fd;
 }
 
 /* returns: RC_IO. */
@@ -57,139 +55,72 @@ static enum rc qnetd_fail(struct qnetd *q, enum arbiter_failure failure, const c
 	return RC_IO;
 }
 
-/* Wait a moment for these descriptors.  returns: RC_OK | RC_IO: it is end_ms | RC_GONE. */
-static enum rc qnetd_wait(struct qnetd *q, struct pollfd *p, size_t count, uint64_t end_ms)
+static bool qnetd_must_end(const struct qnetd *q)
 {
-	bool ends = q->must_end != NULL && q->must_end(q->context);
-
-	if (!ends && clock_now_ms() < end_ms) {
-		(void)poll(p, count, QNETD_LOOK_MS);
-		return RC_OK;
-	}
-	(void)qnetd_fail(q, FAILURE_NO_ANSWER,
-			 q->fd < 0 ? diagnose_connect("", ETIMEDOUT).text
-				   : "no answer in time, although the port is open");
-	return ends ? RC_GONE : RC_IO;
+	return q->must_end != NULL && q->must_end(q->context);
 }
 
+static uint64_t qnetd_deadline_ms(const struct qnetd *q, uint64_t round_trips)
+{
+	return clock_now_ms() +
+	       round_trips * max_u32(q->config->net.connect_timeout_ms, QNETD_ANSWER_MS);
+}
+
+/* Wait a moment for the socket.  returns: RC_OK | RC_IO: it is end_ms | RC_GONE. */
 static enum rc qnetd_wait_for(struct qnetd *q, short events, uint64_t end_ms)
 {
-	return qnetd_wait(q, &(struct pollfd){ .fd = q->fd, .events = events }, 1, end_ms);
+	if (qnetd_must_end(q)) {
+		qnetd_close(q);
+		return RC_GONE;
+	}
+	if (clock_now_ms() >= end_ms)
+		return qnetd_fail(q, FAILURE_NO_ANSWER,
+				  "no answer in time, although the port is open");
+	(void)poll(&(struct pollfd){ .fd = q->fd, .events = events }, 1, QNETD_LOOK_MS);
+	return RC_OK;
 }
 
 /* ---- TCP ---- */
 
-struct dial {
-	struct pollfd attempt[QNETD_ATTEMPTS_MAX];
-	int error[WITNESS_ADDRESSES_MAX]; /* why an address was given up, or 0 */
-};
-
-static enum rc qnetd_resolve(struct qnetd *q)
+/* returns: RC_OK | RC_AGAIN | RC_IO. */
+static enum rc qnetd_advance_dial(struct qnetd *q, struct dial *d)
 {
-	struct witness_address a = { .host_count = 1 };
+	const struct witness_hosts *hosts = &q->lookup.hosts;
+	bool persists = q->on_outage != NULL;
+	struct diagnosis cause;
 
-	if (q->hosts.count != 0 &&
-	    (q->failure == FAILURE_NONE || clock_now_ms() < q->resolved_ms + QNETD_RESOLVE_MS))
+	if (persists || hosts->count == 0)
+		lookup_advance(&q->lookup, q->config->net.host);
+	if (hosts->count == 0 && q->lookup.ended_ms == 0) {
+		clock_sleep_ms(QNETD_FIRST_LOOKUP_MS);
+		return RC_AGAIN;
+	}
+	dial_follow(d, hosts);
+	q->fd = dial_advance(d, QNETD_LOOK_MS, q->address);
+	if (q->fd >= 0)
 		return RC_OK;
-	(void)snprintf(a.host[0], sizeof(a.host[0]), "%s", q->config->net.host);
-	witness_resolve(&a, &q->hosts);
-	q->resolved_ms = clock_now_ms();
-	return q->hosts.count != 0 ? RC_OK : qnetd_fail(q, q->hosts.failure, q->hosts.why);
+	if (hosts->count == 0)
+		cause = (struct diagnosis){ hosts->failure, hosts->why };
+	else
+		cause = dial_diagnose(d);
+	if (cause.failure == FAILURE_NONE)
+		return RC_AGAIN;
+	if (!persists)
+		return qnetd_fail(q, cause.failure, cause.text);
+	q->on_outage(q->context, cause.failure, cause.text);
+	return RC_AGAIN;
 }
 
-static void dial_begin(const struct qnetd *q, struct dial *d, uint32_t i)
+static enum rc qnetd_dial(struct qnetd *q)
 {
-	static const int families[] = { [0] = AF_UNSPEC, [4] = AF_INET, [6] = AF_INET6 };
-	const struct addrinfo hints = { .ai_family = families[q->config->net.ip_version],
-					.ai_socktype = SOCK_STREAM,
-					.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV };
-	struct pollfd *p = &d->attempt[i];
-	struct addrinfo *to = NULL;
-	char port[16];
+	enum rc rc = RC_AGAIN;
+	struct dial d;
 
-	qnetd_reset(p->fd);
-	p->fd = -1;
-	(void)snprintf(port, sizeof(port), "%u", q->config->net.port);
-	if (getaddrinfo(q->hosts.address[i / 2], port, &hints, &to) != 0) {
-		d->error[i / 2] = EAFNOSUPPORT;
-		return;
-	}
-	p->fd = socket(to->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	if (p->fd < 0 || (connect(p->fd, to->ai_addr, to->ai_addrlen) != 0 && errno != EINPROGRESS))
-		d->error[i / 2] = errno;
-	freeaddrinfo(to);
-}
-
-/* Take the first attempt that has succeeded, and drop those that have failed.
- * returns: whether any is still under way. */
-static bool dial_collect(struct qnetd *q, struct dial *d)
-{
-	bool under_way = false;
-
-	for (uint32_t i = 0; i < 2 * q->hosts.count && q->fd < 0; i++) {
-		struct pollfd *p = &d->attempt[i];
-		int *error = &d->error[i / 2];
-
-		if (*error == 0 && p->revents != 0)
-			(void)getsockopt(p->fd, SOL_SOCKET, SO_ERROR, error,
-					 &(socklen_t){ sizeof(*error) });
-		if (*error != 0) {
-			qnetd_reset(p->fd);
-			p->fd = -1;
-		} else if (p->revents != 0) {
-			memcpy(q->address, q->hosts.address[i / 2], sizeof(q->address));
-			q->fd = p->fd;
-			p->fd = -1;
-		}
-		under_way = under_way || p->fd >= 0;
-	}
-	return under_way;
-}
-
-/* Report the first address of a family that may be used, so that the text stays the same. */
-static enum rc dial_explain(struct qnetd *q, const struct dial *d)
-{
-	for (uint32_t i = 0; i < q->hosts.count; i++) {
-		struct diagnosis cause = diagnose_connect(q->hosts.address[i], d->error[i]);
-
-		if (cause.failure == FAILURE_NOT_LISTENING)
-			cause.text = "connection refused, so no corosync-qnetd is listening";
-		if (d->error[i] != EAFNOSUPPORT)
-			return qnetd_fail(q, cause.failure, cause.text);
-	}
-	return qnetd_fail(q, FAILURE_NO_NAME,
-			  "the host has no address that force_ip_version and this node allow");
-}
-
-/* Try all addresses at once, and keep the one that answers first. */
-static enum rc qnetd_dial(struct qnetd *q, uint64_t end_ms)
-{
-	const int on = 1;
-	uint64_t again_ms = clock_now_ms() + QNETD_AGAIN_MS;
-	struct dial d = { .error = { 0 } };
-	enum rc rc = RC_OK;
-
-	for (uint32_t i = 0; i < QNETD_ATTEMPTS_MAX; i++)
-		d.attempt[i] = (struct pollfd){ .fd = -1, .events = POLLOUT };
-	for (uint32_t i = 0; i < q->hosts.count; i++)
-		dial_begin(q, &d, 2 * i);
-	while (rc == RC_OK && dial_collect(q, &d) && q->fd < 0) {
-		if (clock_now_ms() >= again_ms) {
-			again_ms = clock_now_ms() + QNETD_AGAIN_MS;
-			for (uint32_t i = 0; i < q->hosts.count; i++)
-				if (d.error[i] == 0)
-					dial_begin(q, &d, 2 * i + 1);
-		}
-		rc = qnetd_wait(q, d.attempt, QNETD_ATTEMPTS_MAX, end_ms);
-	}
-	for (uint32_t i = 0; i < QNETD_ATTEMPTS_MAX; i++)
-		qnetd_reset(d.attempt[i].fd);
-	if (rc != RC_OK)
-		return rc;
-	if (q->fd < 0)
-		return dial_explain(q, &d);
-	(void)setsockopt(q->fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-	return RC_OK;
+	dial_begin(&d, &q->config->net);
+	while (rc == RC_AGAIN)
+		rc = qnetd_must_end(q) ? RC_GONE : qnetd_advance_dial(q, &d);
+	dial_end(&d);
+	return rc;
 }
 
 /* ---- messages ---- */
@@ -282,8 +213,9 @@ static enum rc qnetd_explain_handshake(struct qnetd *q, int error)
 	return qnetd_fail(q, FAILURE_BAD_CERTIFICATE, text);
 }
 
-static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate, uint64_t end_ms)
+static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 {
+	uint64_t end_ms = qnetd_deadline_ms(q, QNETD_TLS_ROUND_TRIPS);
 	char why[WITNESS_WHY_SIZE];
 	enum rc rc;
 	int error;
@@ -314,8 +246,9 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate, uint64_t
 	return RC_OK;
 }
 
-static enum rc qnetd_greet(struct qnetd *q, uint64_t end_ms)
+static enum rc qnetd_greet(struct qnetd *q)
 {
+	uint64_t end_ms = qnetd_deadline_ms(q, 1);
 	enum net_tls own = q->config->net.tls;
 	struct qnet_request preinit = { .type = QNET_PREINIT };
 	struct qnet_reply reply = { 0 };
@@ -337,21 +270,17 @@ static enum rc qnetd_greet(struct qnetd *q, uint64_t end_ms)
 		return qnetd_fail(q, FAILURE_TLS_DIFFERS, "it requires TLS, but net.tls is off");
 	if (reply.tls == QNET_TLS_OFF || own == NET_TLS_OFF)
 		return RC_OK;
-	return qnetd_start_tls(q, reply.wants_certificate, end_ms);
+	return qnetd_start_tls(q, reply.wants_certificate);
 }
 
 enum rc qnetd_open(struct qnetd *q)
 {
-	uint64_t end_ms;
 	enum rc rc;
 
 	qnetd_close(q);
-	rc = qnetd_resolve(q);
-	end_ms = clock_now_ms() + q->config->net.connect_timeout_ms;
+	rc = qnetd_dial(q);
 	if (rc == RC_OK)
-		rc = qnetd_dial(q, end_ms);
-	if (rc == RC_OK)
-		rc = qnetd_greet(q, end_ms);
+		rc = qnetd_greet(q);
 	if (rc == RC_OK)
 		q->failure = FAILURE_NONE;
 	return rc;

@@ -6,8 +6,8 @@
 #ifndef QARB_DISK_QNETD_H
 #define QARB_DISK_QNETD_H
 
+#include "disk/lookup.h"
 #include "disk/nssdb.h"
-#include "disk/witness.h"
 #include "wire/qnetwire.h"
 
 struct qnetd {
@@ -15,14 +15,17 @@ struct qnetd {
 	const struct config *config;
 	const char *nssdb_dir;
 	bool (*must_end)(void *context); /* called while qnetd_open() waits; may be NULL */
+	/* With this function, qnetd_open() does not fail while the server cannot be reached. It
+	 * reports the cause again and again, goes on trying, and follows a changed address. A
+	 * thread may then use this struct until the process ends. */
+	void (*on_outage)(void *context, enum arbiter_failure failure, const char *why);
 	void *context;
 
 	int fd;			      /* -1: not connected */
 	enum arbiter_failure failure; /* of the last call that failed */
 	char why[WITNESS_WHY_SIZE];
 	char address[WITNESS_ADDRESS_SIZE]; /* that the last connection was made to */
-	struct witness_hosts hosts;
-	uint64_t resolved_ms;
+	struct lookup lookup;
 	gnutls_certificate_credentials_t credentials; /* kept until a login fails */
 	gnutls_session_t tls;			      /* NULL without TLS */
 	bool certificate_untried; /* the server has sent nothing since the handshake */
@@ -30,12 +33,13 @@ struct qnetd {
 	size_t input_size;
 };
 
-/* End the present connection, make a new one, and agree on TLS. This takes at most the configured
- * connect_timeout, and the time that the name service takes.
- * returns: RC_OK | RC_IO | RC_GONE: must_end() was true. Both come with `failure` and `why`. */
+/* End the present connection, make a new one, and agree on TLS.
+ * returns: RC_OK | RC_IO, with `failure` and `why` | RC_GONE: must_end() was true. */
 RC_MUST_CHECK enum rc qnetd_open(struct qnetd *q);
 /* Data that the server has not got yet is dropped. */
 void qnetd_close(struct qnetd *q);
+/* Forget the connection without ending it.  returns: its socket, for dial_reset(). */
+int qnetd_detach(struct qnetd *q);
 
 /* returns: RC_OK | RC_IO: the connection is closed. */
 RC_MUST_CHECK enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request);

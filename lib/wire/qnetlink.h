@@ -7,6 +7,10 @@
  * and all else are sent by the rules, which also decide when a connection has been silent for too
  * long. The worker never connects again by itself.
  *
+ * While the server cannot be reached, an attempt to open goes on until the next order. A silent
+ * connection that the rules end is reset just before the next QNET_OPENED, or after a second
+ * without an attempt. Until then the server may still get what was sent on it.
+ *
  * There is at most one connection. The decider gives each a number that it has not used before,
  * also after a restart. Orders and news for any other number are dropped.
  */

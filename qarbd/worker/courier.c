@@ -7,12 +7,18 @@
 #include <string.h>
 
 #include "base/util.h"
+#include "disk/dial.h"
 #include "disk/qnetd.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "sys/clock.h"
 
-enum { COURIER_ECHOES = 16 }; /* whose round trips can be measured at once */
+enum {
+	COURIER_ECHOES = 16, /* whose round trips can be measured at once */
+	COURIER_SILENT_MS =
+		200, /* without an answer for so long, a reset might not arrive either */
+	COURIER_REOPEN_MS = 1000, /* rules that want another connection order it within this time */
+};
 
 struct courier {
 	struct shm *m;
@@ -21,6 +27,11 @@ struct courier {
 	struct config config;
 	struct qnetd qnetd;
 	uint64_t connection; /* 0: none */
+	/* A silent connection that the rules have ended, or -1. If its reset were lost, the server
+	 * would keep the session and refuse the next login. So the reset waits for a path that
+	 * works. */
+	int silent_fd;
+	uint64_t closed_ms; /* when the last connection ended, or the attempt to open it */
 	struct {
 		uint32_t number;
 		uint64_t sent_us; /* 0: answered */
@@ -64,6 +75,7 @@ static bool courier_tell(struct courier *c, enum qnet_news_type type,
 static void courier_forget(struct courier *c)
 {
 	qnetd_close(&c->qnetd);
+	c->closed_ms = clock_now_ms();
 	c->connection = c->unanswered_ms = 0;
 	memset(c->echo, 0, sizeof(c->echo));
 	atomic_store(&c->m->qnet_connection, 0);
@@ -85,26 +97,28 @@ static void courier_fail(struct courier *c)
 /* The rules end a connection that is silent, and also a sound one, to begin anew. */
 static void courier_close(struct courier *c)
 {
-	if (c->unanswered_ms != 0 &&
-	    clock_now_ms() >= c->unanswered_ms + c->config.policy.hold_ms / 2)
+	uint64_t silent_ms = c->unanswered_ms != 0 ? clock_now_ms() - c->unanswered_ms : 0;
+
+	if (silent_ms >= COURIER_SILENT_MS)
+		c->silent_fd = qnetd_detach(&c->qnetd);
+	if (silent_ms >= c->config.policy.hold_ms / 2)
 		courier_report(c, FAILURE_NO_ANSWER, "no answer in time");
 	courier_forget(c);
 }
 
 static void courier_open(struct courier *c, uint64_t connection)
 {
-	uint64_t start_ms = clock_now_ms();
 	enum rc rc;
 
 	courier_close(c);
 	c->connection = connection;
 	atomic_store(&c->m->qnet_connection, connection);
 	rc = qnetd_open(&c->qnetd);
-	if (rc == RC_GONE && clock_now_ms() < start_ms + c->config.policy.hold_ms / 2)
-		courier_end(c); /* too soon to say that the server is silent */
-	else if (rc != RC_OK)
+	if (rc == RC_OK)
+		dial_reset(&c->silent_fd);
+	if (rc == RC_IO)
 		courier_fail(c);
-	else if (!courier_tell(c, QNET_OPENED, NULL))
+	else if (rc == RC_GONE || !courier_tell(c, QNET_OPENED, NULL))
 		courier_end(c);
 }
 
@@ -212,6 +226,24 @@ static void courier_take_replies(struct courier *c)
 		courier_fail(c);
 }
 
+static void courier_take_config(struct courier *c)
+{
+	if (LATEST_TAKE(&c->m->config, c->config_count, &c->config))
+		proc_schedule(&c->config, &c->m->warned);
+}
+
+static void courier_on_outage(void *context, enum arbiter_failure failure, const char *why)
+{
+	courier_report(context, failure, why);
+	courier_take_config(context);
+}
+
+/* returns: when the silent connection is reset although no other one has replaced it. */
+static uint64_t courier_reset_due_ms(const struct courier *c)
+{
+	return c->silent_fd >= 0 ? c->closed_ms + COURIER_REOPEN_MS : UINT64_MAX;
+}
+
 /* While a connection is being opened, the only orders are those that end it. */
 static bool courier_must_end(void *context)
 {
@@ -229,7 +261,7 @@ static bool courier_wait(struct courier *c)
 		{ .fd = c->qnetd.fd, .events = POLLIN },
 	};
 
-	shm_wait(p, ARRAY_SIZE(p), UINT64_MAX);
+	shm_wait(p, ARRAY_SIZE(p), courier_reset_due_ms(c));
 	return p[1].revents == 0 && atomic_load(&c->m->ending) == 0;
 }
 
@@ -239,25 +271,31 @@ void courier_run(struct shm *m)
 	struct courier *c = &courier;
 
 	c->m = m;
+	c->silent_fd = -1;
 	c->diskio = &m->diskio[0];
 	c->config_count = LATEST_GET(&m->config, &c->config);
 	c->qnetd = (struct qnetd){ .config = &c->config,
 				   .nssdb_dir = NSSDB_DIR,
 				   .must_end = courier_must_end,
+				   .on_outage = courier_on_outage,
 				   .context = c,
 				   .fd = -1 };
 	shm_keep_buffers(m, 0, ARBITERS_MAX);
 	proc_realtime(&c->config, &m->warned);
 	proc_lock_mappings(true);
 	(void)LATEST_GET(&c->diskio->trouble, &c->trouble);
+	memcpy(c->qnetd.address, c->trouble.address, sizeof(c->qnetd.address));
+	lookup_remember(&c->qnetd.lookup, c->qnetd.address);
 	/* The connection of the previous worker has ended with it. */
 	c->connection = atomic_load(&m->qnet_connection);
 	if (c->connection != 0)
 		courier_end(c);
 	do {
-		if (LATEST_TAKE(&m->config, c->config_count, &c->config))
-			proc_schedule(&c->config, &m->warned);
+		courier_take_config(c);
 		courier_take_orders(c);
 		courier_take_replies(c);
+		if (clock_now_ms() >= courier_reset_due_ms(c))
+			dial_reset(&c->silent_fd);
 	} while (courier_wait(c));
+	dial_reset(&c->silent_fd);
 }
