@@ -108,13 +108,12 @@ static const char *arbiter_key(const struct cluster_config *cfg, const char *key
 	return device_key(cfg, key);
 }
 
-/* Without a section qarb, qarbd ranks the sides of a split as corosync-qdevice does. */
-static bool has_section_qarb(const struct config_items *items)
+/* With a qnetd, the file does not show which program is the device. Only a pair can have qarbd. */
+static bool device_is_qarb(const struct cluster_config *cfg)
 {
-	for (uint32_t i = 0; i < items->count; i++)
-		if (text_starts_with(items->item[i].key, "quorum.device.qarb."))
-			return true;
-	return false;
+	if (config_uses_qnetd(cfg->corosync))
+		return corosync_key(cfg, QNETD_NODES_MAX, "nodeid") == NULL;
+	return config_model_is_supported(cfg->corosync);
 }
 
 static void read_device(struct cluster_config *cfg)
@@ -134,10 +133,9 @@ static void read_device(struct cluster_config *cfg)
 	for (ARRAY_EACH(n, cfg->node))
 		if (n->id == number_of(tie))
 			cfg->tie_node = n->id;
-	cfg->qarb = strcmp(cfg->model, "qarb") == 0 ||
-		    (config_model_is_net(cfg->corosync) && has_section_qarb(cfg->corosync));
+	cfg->qarb = device_is_qarb(cfg);
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
-	cfg->workload_auto = cfg->qarb && text_is_one_of(device_key(cfg, "workload"), "auto");
+	cfg->workload_auto = cfg->qarb && config_workload_is_auto(cfg->corosync);
 	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");
 	cfg->watchdog_resets = cfg->qarb && text_starts_with(device_key(cfg, "watchdog"), "/") &&
 			       !text_is_one_of(device_key(cfg, "on_poison"), "stop");

@@ -5,10 +5,16 @@
 
 static bool has_heuristic(const struct cluster_config *cfg)
 {
+	const char *mode = config_find(cfg->corosync, "quorum.device.heuristics.mode");
+	bool runs_execs = config_uses_qnetd(cfg->corosync) &&
+			  text_is_one_of(mode, "on", "yes", "1", "sync");
+
 	for (uint32_t i = 0; i < cfg->corosync->count; i++) {
 		const char *key = cfg->corosync->item[i].key;
 
 		if (text_is_one_of(key, "quorum.device.qarb.gateway"))
+			return true;
+		if (runs_execs && text_starts_with(key, "quorum.device.heuristics.exec_"))
 			return true;
 		if (text_starts_with(key, "quorum.device.qarb.heuristics.") &&
 		    g_str_has_suffix(key, ".program"))

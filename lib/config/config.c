@@ -74,7 +74,6 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 		     struct config_problems *problems)
 {
 	struct config_parser p = { .items = items, .c = c, .problems = problems };
-	uint32_t workload;
 
 	memset(c, 0, sizeof(*c));
 	problems->count = problems->votes = 0;
@@ -83,9 +82,8 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	for (enum config_key_id id = 0; id < KEY_COUNT; id++)
 		if (config_keys[id].member != NULL)
 			config_take(&p, id);
-	workload = config_value(&p, KEY_workload_source);
-	c->policy.workload = workload != WORKLOAD_OFF;
-	c->policy.workload_auto = workload == WORKLOAD_AUTO;
+	c->policy.workload = config_value(&p, KEY_workload_source) != WORKLOAD_OFF;
+	c->policy.workload_auto = config_workload_is_auto(items);
 	c->evict_action_is_set = config_find(items, config_keys[KEY_evict_action].name) != NULL;
 	c->model_net = config_model_is_net(items);
 	if (config_uses_qnetd(items))

@@ -53,6 +53,9 @@ bool config_model_is_supported(const struct config_items *items);
 /* returns: whether the model is net, and the section qarb names no arbiter. Then the arbiter is the
  * corosync-qnetd of the section net. */
 bool config_uses_qnetd(const struct config_items *items);
+/* returns: whether `workload` is auto. With a qnetd that is the default, unless tie_breaker shows
+ * that the owner has chosen a winner. crm writes `lowest` into every file. */
+bool config_workload_is_auto(const struct config_items *items);
 /* returns: whether the device has no votes, which is how `qarbctl alone` leaves it. */
 bool config_is_alone(const struct config_items *items);
 /* Iterate over the distinct NAMEs of the keys prefix.NAME.anything, in the order of the items.

@@ -45,6 +45,18 @@ bool config_uses_qnetd(const struct config_items *items)
 	return config_model_is_net(items);
 }
 
+bool config_workload_is_auto(const struct config_items *items)
+{
+	const char *workload = config_find(items, QARB "workload");
+	const char *tie_breaker = config_find(items, DEVICE "net.tie_breaker");
+
+	if (workload != NULL)
+		return strcmp(workload, "auto") == 0;
+	if (!config_uses_qnetd(items))
+		return false;
+	return tie_breaker == NULL || strcmp(tie_breaker, "lowest") == 0;
+}
+
 /* in: third, the word for NET_THIRD, or NULL. */
 static enum net_switch net_switch(struct config_parser *p, enum config_key_id id, const char *third,
 				  enum net_switch fallback)

@@ -67,6 +67,25 @@ static void setup_refuse_options(const struct conf *f)
 	}
 }
 
+/* For a cluster with Pacemaker whose file does not set `workload`. */
+static void setup_note_winner(struct conf *f, const struct config *c)
+{
+	if (!config_workload_is_auto(&f->items)) {
+		config_problem(
+			&f->notes,
+			"tie_breaker decides a split, as with corosync-qdevice. To let the node "
+			"that serves win, run afterwards: qarbctl set workload=auto gateway=auto");
+		return;
+	}
+	config_problem(&f->notes,
+		       "the node that serves will win a split. To let the lowest ID win, as with "
+		       "corosync-qdevice, run afterwards: qarbctl set workload=off");
+	if (c->heuristics.count == 0)
+		config_problem(&f->notes,
+			       "it also wins if clients cannot reach it. If a default router "
+			       "answers pings, run afterwards: qarbctl set gateway=auto");
+}
+
 /* qarbd takes the place of corosync-qdevice, and the file stays. */
 static int setup_take_over(const struct change_options *o, struct conf *f)
 {
@@ -80,11 +99,8 @@ static int setup_take_over(const struct change_options *o, struct conf *f)
 				      "qarbd uses a qnetd only for two nodes, so corosync-qdevice "
 				      "goes on: for %u nodes, run 'qarbctl setup witness:HOST'",
 				      file.cluster.nodes.count);
-	if (config_find(&f->items, QARB "workload") == NULL)
-		config_problem(&f->notes,
-			       "the same node wins a split as with corosync-qdevice. To let the "
-			       "node that serves win, run afterwards: qarbctl set workload=auto "
-			       "gateway=auto");
+	if (config_find(&f->items, QARB "workload") == NULL && CHANGE_ASK("crm_node", "--version"))
+		setup_note_winner(f, &file.config);
 	f->taken_over = true;
 	return change_apply(o, f);
 }

@@ -13,7 +13,8 @@ static bool weighs_without_heuristics(const struct health *h)
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		if (h->node[i].peer->weight != 0)
 			return true;
-	return p->workload_auto;
+	/* With a qnetd, that is the default even where there is no Pacemaker. */
+	return p->workload_auto && !p->qnetd;
 }
 
 /* Votes rank before weights, so a replica would take over, and lose what it has not received. */

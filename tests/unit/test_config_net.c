@@ -177,6 +177,28 @@ static void test_three_nodes_need_a_witness(void **state)
 	refused("nodelist.node = (3 nodes)", "qarbctl setup witness:");
 }
 
+static void test_the_serving_node_wins_unless_the_file_chooses(void **state)
+{
+	static const struct {
+		const char *tie_breaker, *workload;
+		bool automatic;
+	} rows[] = {
+		{ NULL, NULL, true },	{ "lowest", NULL, true },    { "highest", NULL, false },
+		{ "1", NULL, false },	{ "highest", "auto", true }, { NULL, "agent", false },
+		{ NULL, "off", false },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		(void)start_net(state);
+		if (rows[i].tie_breaker != NULL)
+			set(NET "tie_breaker", rows[i].tie_breaker);
+		if (rows[i].workload != NULL)
+			set(QARB "workload", rows[i].workload);
+		accepted();
+		assert_int_equal(config.policy.workload_auto, rows[i].automatic);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -189,6 +211,7 @@ int main(void)
 		cmocka_unit_test_setup(test_all_heuristics_must_pass, start_net),
 		cmocka_unit_test_setup(test_a_wrong_key_is_named, start_net),
 		cmocka_unit_test_setup(test_three_nodes_need_a_witness, start_net),
+		cmocka_unit_test(test_the_serving_node_wins_unless_the_file_chooses),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

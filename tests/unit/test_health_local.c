@@ -114,12 +114,26 @@ static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
 	}
 }
 
+static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void **state)
+{
+	(void)state;
+	ask_without_bridge();
+	fencer = RC_NOTFOUND;
+	shown.status.arb.policy.qnetd = true;
+	shown.status.arb.policy.workload = shown.status.arb.policy.workload_auto = true;
+	assert_false(health_has(health_examine(&shown), PROBLEM_NO_BRIDGE));
+	assert_false(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
+	shown.status.arb.disk[0].peer[1].weight = 1;
+	assert_true(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_file_that_the_next_start_would_refuse_is_a_risk),
 		cmocka_unit_test(the_bridge_is_missed_only_where_it_has_work),
 		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),
+		cmocka_unit_test(a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

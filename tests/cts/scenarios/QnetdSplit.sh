@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="With a qnetd and an unchanged file, tie_breaker decides a split as it does for corosync-qdevice, wherever the service runs"
+SCENARIO_TEXT="With a qnetd, a tie_breaker other than lowest decides a split as it does for corosync-qdevice, wherever the service runs"
 lab_qnetd_pair
 LAB_TIE=highest
 

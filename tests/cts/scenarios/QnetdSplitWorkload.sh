@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="With a qnetd and workload: auto, the serving node wins a split against tie_breaker"
+SCENARIO_TEXT="With a qnetd and an unchanged file, the serving node wins a split against the lowest id"
 lab_qnetd_pair
-LAB_TIE=highest
-LAB_QARB="workload: auto"
+LAB_SERVICE_NODE=node2
 
 scenario()
 {
 	scene_both_vote
-	scene_health 'HEALTHY.*node1 wins' node1 node2
+	scene_health 'HEALTHY.*node2 wins' node1 node2
 	lab_expect service
-	scene_qnetd_split node1 node2
+	scene_qnetd_split node2 node1
 }

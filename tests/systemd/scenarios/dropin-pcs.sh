@@ -7,7 +7,7 @@
 . "${here:?}/lab/dropin.sh"
 
 in_and_out() {
-	step "setup names the keys that let the serving node win" eval "change setup | grep 'qarbctl set workload=auto gateway=auto'"
+	step "setup names the winner of a split" eval "change setup | grep 'the node that serves will win'"
 	step "qarbd votes on both nodes" within 5 both qarbd_votes
 	step "no file has changed, and nothing was restarted" is_untouched
 	step "pcs shows the device" shows pcs quorum device status --full
@@ -21,7 +21,7 @@ in_and_out() {
 }
 
 with_settings() {
-	step "set adds a section" change set workload=auto
+	step "set adds a section" change set workload=off
 	step "both nodes keep the vote" throughout 3 both qarbd_votes
 	step "arbiter names the way to a witness" eval "change arbiter add witness:$third | grep \"'qarbctl setup ARBITER'\""
 }
