@@ -14,6 +14,7 @@
 #define SERVICES                                                                                   \
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
 	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
+#define PRIMARIES SERVICES "[@role='Promoted' or @role='Master']"
 #define DRBD_PRIMARIES SERVICES "[contains(@resource_agent, ':linbit:drbd')]"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
 
@@ -188,6 +189,24 @@ static void check_replication(struct health *h, xmlXPathContext *x)
 	xmlXPathFreeObject(found);
 }
 
+static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char *services)
+{
+	return holds(x, root_of(x), status_text("%s[node/@id='%u']", services, n->node_id));
+}
+
+/* Beside corosync-qdevice no weight counts, and that of the peer is not even known. */
+static void check_mixed_pair(struct health *h, xmlXPathContext *x)
+{
+	const char *deciding = holds(x, root_of(x), PRIMARIES) ? PRIMARIES : SERVICES;
+	const struct health_node *winner = health_winner(h);
+
+	if (winner == NULL || runs_any(x, winner, deciding))
+		return;
+	FOR_EACH_SLOT (i, h->members)
+		if (runs_any(x, &h->node[i], deciding))
+			PROBLEM_RAISE(h, MIXED_IDLE_WINS, .node = winner, .what = h->node[i].name);
+}
+
 static void check_state(struct health *h, xmlXPathContext *x)
 {
 	uint64_t in_maintenance = check_nodes(h, x);
@@ -205,6 +224,8 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	xmlXPathFreeObject(found);
 	check_bans(h, x);
 	check_replication(h, x);
+	if (h->s->arb.peer_client == CLIENT_STOCK && h->s->arb.policy.workload_auto)
+		check_mixed_pair(h, x);
 }
 
 /* returns: the state of the cluster, or NULL. It is kept for the next calls. */

@@ -241,6 +241,34 @@ static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
 	free(l);
 }
 
+static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
+{
+	static const struct {
+		bool warned;
+		const char *state;
+	} cases[] = {
+		{ false, STATE("", "") },
+		{ false, STATE("", MANAGED("db", "1")) },
+		{ true, STATE("", MANAGED("db", "2")) },
+		{ true, STATE("", MANAGED("web", "1") PROMOTED("2")) },
+		{ false, STATE("", MANAGED("web", "2") PROMOTED("1")) },
+	};
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.bridge = shown.status.arb.evict.known = true;
+	shown.status.arb.evict.fencer = shown.status.arb.evict.fencing_enabled = true;
+	shown.status.arb.policy.workload_auto = true;
+	shown.status.arb.peer_client = CLIENT_STOCK;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		crm_mon = cases[i].state;
+		assert_int_equal(health_has(health_examine(&shown), PROBLEM_MIXED_IDLE_WINS),
+				 cases[i].warned);
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -248,6 +276,7 @@ int main(void)
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
 		cmocka_unit_test(a_missing_successor_is_reported_once_and_without_crm_mon),
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
+		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

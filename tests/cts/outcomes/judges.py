@@ -29,12 +29,20 @@ class Finding:
     excess: float = 0  # of worse/slower: the seconds beyond what the judge allows
 
 
+def loses_tie_as_warned(story: Story, run: Outcome) -> bool:
+    """Beside corosync-qdevice, qarbd cannot choose the winner. It can only warn."""
+    warning = f"wins a split although node{story.primary} serves"
+    return "tie-is-against-primary" in tags_of(story) and warning in run.health_first
+
+
 def judge_safety(story: Story, run: Outcome) -> Iterator[Finding]:
     for (a, a_begin, a_end), (b, b_begin, b_end) in itertools.combinations(run.reigns, 2):
         both = min(a_end, b_end) - max(a_begin, b_begin)
         if a != b and both > 0:
             yield Finding("safe/two-primaries", f"node{a} and node{b} were both primaries for {both:.1f} s")
     for node, count, last in run.losses:
+        if node == story.primary and loses_tie_as_warned(story, run):
+            continue
         if not any(harmed == node and at <= last + 1 for at, harmed in run.harms):
             yield Finding("safe/commits-lost", f"{count} commits are lost, which the healthy node{node} acknowledged")
 
