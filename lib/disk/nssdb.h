@@ -10,14 +10,14 @@
 #include <gnutls/gnutls.h>
 #include <stdbool.h>
 
-#define NSSDB_DIR "/etc/corosync/qdevice/net/nssdb"
-#define NSSDB_SERVER_NAME "Qnetd Server" /* in the certificate of every qnetd */
+#include "disk/qdevice_options.h"
 
 /* One process can have one database open.
- * in: dir, without a single quote; own, whether this node's certificate is needed.
+ * in: own, whether this node's certificate is needed.
  * out: why, if it fails.
  * returns: the authorities of the database, and this node's certificate and key; or NULL. */
-gnutls_certificate_credentials_t nssdb_open(const char *dir, bool own, char *why, size_t size);
+gnutls_certificate_credentials_t nssdb_open(const struct qdevice_options *o, bool own, char *why,
+					    size_t size);
 /* No session may use the credentials any more. */
 void nssdb_close(gnutls_certificate_credentials_t credentials);
 

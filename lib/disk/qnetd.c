@@ -205,11 +205,16 @@ static enum rc qnetd_explain_handshake(struct qnetd *q, int error)
 	else if (status & (GNUTLS_CERT_EXPIRED | GNUTLS_CERT_NOT_ACTIVATED))
 		(void)snprintf(text, sizeof(text),
 			       "its certificate has expired, or this node's clock is wrong");
-	else
+	else if (status == (GNUTLS_CERT_INVALID | GNUTLS_CERT_UNEXPECTED_OWNER))
 		(void)snprintf(text, sizeof(text),
-			       "its certificate is not from the authority in %s: it may have been "
-			       "set up anew",
-			       q->nssdb_dir);
+			       "its certificate is not for the name '%.255s' (net_nss_qnetd_cn)",
+			       q->options.server_name);
+	else
+		(void)snprintf(
+			text, sizeof(text),
+			"its certificate is not from the authority in %.255s: it may have been "
+			"set up anew",
+			q->options.nssdb_dir);
 	return qnetd_fail(q, FAILURE_BAD_CERTIFICATE, text);
 }
 
@@ -220,8 +225,8 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 	enum rc rc;
 	int error;
 
-	if (q->credentials == NULL)
-		q->credentials = nssdb_open(q->nssdb_dir, wants_certificate, why, sizeof(why));
+	if (q->credentials == NULL && qdevice_options_load(&q->options, why, sizeof(why)))
+		q->credentials = nssdb_open(&q->options, wants_certificate, why, sizeof(why));
 	if (q->credentials == NULL)
 		return qnetd_fail(q, FAILURE_NO_KEY, why);
 	rc = qnetd_send(q, &(struct qnet_request){ .type = QNET_STARTTLS });
@@ -232,7 +237,7 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 	    gnutls_set_default_priority(q->tls) < 0 ||
 	    gnutls_credentials_set(q->tls, GNUTLS_CRD_CERTIFICATE, q->credentials) < 0)
 		return qnetd_fail(q, FAILURE_OTHER, "GnuTLS cannot begin a session");
-	gnutls_session_set_verify_cert(q->tls, NSSDB_SERVER_NAME, 0);
+	gnutls_session_set_verify_cert(q->tls, q->options.server_name, 0);
 	gnutls_transport_set_int(q->tls, q->fd);
 	while ((error = gnutls_handshake(q->tls)) < 0) {
 		if (gnutls_error_is_fatal(error))

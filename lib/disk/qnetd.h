@@ -13,7 +13,6 @@
 struct qnetd {
 	/* The caller sets these, and `fd` to -1. All else begins as zero. */
 	const struct config *config;
-	const char *nssdb_dir;
 	bool (*must_end)(void *context); /* called while qnetd_open() waits; may be NULL */
 	/* With this function, qnetd_open() does not fail while the server cannot be reached. It
 	 * reports the cause again and again, goes on trying, and follows a changed address. A
@@ -26,6 +25,7 @@ struct qnetd {
 	char why[WITNESS_WHY_SIZE];
 	char address[WITNESS_ADDRESS_SIZE]; /* that the last connection was made to */
 	struct lookup lookup;
+	struct qdevice_options options;		      /* read with the credentials */
 	gnutls_certificate_credentials_t credentials; /* kept until a login fails */
 	gnutls_session_t tls;			      /* NULL without TLS */
 	bool certificate_untried; /* the server has sent nothing since the handshake */

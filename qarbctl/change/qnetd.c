@@ -45,7 +45,7 @@ const char *qnetd_why_unusable(const struct config *c)
 	static struct qnetd q;
 	enum rc rc;
 
-	q = (struct qnetd){ .config = c, .nssdb_dir = NSSDB_DIR, .fd = -1 };
+	q = (struct qnetd){ .config = c, .fd = -1 };
 	rc = qnetd_open(&q);
 	qnetd_close(&q);
 	if (q.credentials != NULL)

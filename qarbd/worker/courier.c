@@ -275,7 +275,6 @@ void courier_run(struct shm *m)
 	c->diskio = &m->diskio[0];
 	c->config_count = LATEST_GET(&m->config, &c->config);
 	c->qnetd = (struct qnetd){ .config = &c->config,
-				   .nssdb_dir = NSSDB_DIR,
 				   .must_end = courier_must_end,
 				   .on_outage = courier_on_outage,
 				   .context = c,

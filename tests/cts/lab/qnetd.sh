@@ -69,6 +69,17 @@ lab_qnetd_certificates()
 	} >>"$LAB_DIR/log/certutil.log" 2>&1
 }
 
+# Replace the server's certificate by one of the same authority: lab_qnetd_recertify NAME [OPTION-OF-CERTUTIL]...
+lab_qnetd_recertify()
+{
+	local own=(-d "$QNETD_NSSDB" -f "$QNETD_NSSDB/pwdfile.txt" -n 'QNetd Cert')
+	{
+		lab_in qnetd certutil -F "${own[@]}"
+		lab_in qnetd certutil -S "${own[@]}" -z "$QNETD_NSSDB/noise.txt" -c 'QNet CA' -t u,u,u -s "CN=$1" "${@:2}"
+	} >>"$LAB_DIR/log/certutil.log" 2>&1
+	lab_qnetd_restart TERM 0
+}
+
 # End the server with a signal, and start it again after some seconds: lab_qnetd_restart SIGNAL SECONDS
 lab_qnetd_restart()
 {

@@ -35,10 +35,11 @@ step "node1 has its certificates elsewhere" on node1 sh -c "mv $nssdb $nssdb.own
 	echo 'COROSYNC_QDEVICE_OPTIONS=\"-S net_nss_db_dir=$nssdb.own\"' >/etc/default/corosync-qdevice"
 step "corosync-qdevice restarts" unit node1 restart
 step "it votes" within 60 stock_votes node1
-declines node1 "could not use the qnetd: $nssdb"
-step "they are also in the usual place" on node1 cp -a $nssdb.own $nssdb
+step "they get lost" on node1 mv $nssdb.own $nssdb.lost
+declines node1 "could not use the qnetd: $nssdb.own"
+step "they are back" on node1 mv $nssdb.lost $nssdb.own
 
-step "qarbd will lack the certificates on node1" break_qarbd node1 InaccessiblePaths=$nssdb
+step "qarbd will lack the certificates on node1" break_qarbd node1 InaccessiblePaths=$nssdb.own
 step "it will lack the network on node2" break_qarbd node2 RestrictAddressFamilies= RestrictAddressFamilies=AF_UNIX
 step "the device of node2 is stopped" unit node2 stop
 step "node2 gets the package" install_package node2
