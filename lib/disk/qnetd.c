@@ -2,11 +2,13 @@
 #include "disk/qnetd.h"
 
 #include <errno.h>
+#include <gnutls/x509.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/util.h"
@@ -202,9 +204,6 @@ static enum rc qnetd_explain_handshake(struct qnetd *q, int error)
 		return qnetd_lost(q);
 	if (error != GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR)
 		(void)snprintf(text, sizeof(text), "TLS has failed: %s", gnutls_strerror(error));
-	else if (status & (GNUTLS_CERT_EXPIRED | GNUTLS_CERT_NOT_ACTIVATED))
-		(void)snprintf(text, sizeof(text),
-			       "its certificate has expired, or this node's clock is wrong");
 	else if (status == (GNUTLS_CERT_INVALID | GNUTLS_CERT_UNEXPECTED_OWNER))
 		(void)snprintf(text, sizeof(text),
 			       "its certificate is not for the name '%.255s' (net_nss_qnetd_cn)",
@@ -216,6 +215,34 @@ static enum rc qnetd_explain_handshake(struct qnetd *q, int error)
 			"set up anew",
 			q->options.nssdb_dir);
 	return qnetd_fail(q, FAILURE_BAD_CERTIFICATE, text);
+}
+
+static bool qnetd_is_out_of_date(const gnutls_datum_t *der)
+{
+	gnutls_x509_crt_t certificate;
+	bool out_of_date = false;
+
+	if (gnutls_x509_crt_init(&certificate) < 0)
+		return false;
+	if (gnutls_x509_crt_import(certificate, der, GNUTLS_X509_FMT_DER) >= 0)
+		out_of_date = time(NULL) < gnutls_x509_crt_get_activation_time(certificate) ||
+			      time(NULL) > gnutls_x509_crt_get_expiration_time(certificate);
+	gnutls_x509_crt_deinit(certificate);
+	return out_of_date;
+}
+
+bool qnetd_certificate_is_out_of_date(const struct qnetd *q)
+{
+	const gnutls_datum_t *chain;
+	unsigned int count = 0;
+
+	if (q->tls == NULL)
+		return false;
+	chain = gnutls_certificate_get_peers(q->tls, &count);
+	for (unsigned int i = 0; i < count; i++)
+		if (qnetd_is_out_of_date(&chain[i]))
+			return true;
+	return false;
 }
 
 static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
@@ -237,7 +264,10 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 	    gnutls_set_default_priority(q->tls) < 0 ||
 	    gnutls_credentials_set(q->tls, GNUTLS_CRD_CERTIFICATE, q->credentials) < 0)
 		return qnetd_fail(q, FAILURE_OTHER, "GnuTLS cannot begin a session");
-	gnutls_session_set_verify_cert(q->tls, q->options.server_name, 0);
+	/* Like corosync-qdevice, do not let a date or a wrong clock take the vote. */
+	gnutls_session_set_verify_cert(q->tls, q->options.server_name,
+				       GNUTLS_VERIFY_DISABLE_TIME_CHECKS |
+					       GNUTLS_VERIFY_DISABLE_TRUSTED_TIME_CHECKS);
 	gnutls_transport_set_int(q->tls, q->fd);
 	while ((error = gnutls_handshake(q->tls)) < 0) {
 		if (gnutls_error_is_fatal(error))

@@ -36,6 +36,8 @@ struct qnetd {
 /* End the present connection, make a new one, and agree on TLS.
  * returns: RC_OK | RC_IO, with `failure` and `why` | RC_GONE: must_end() was true. */
 RC_MUST_CHECK enum rc qnetd_open(struct qnetd *q);
+/* Whether a certificate that the server has sent has expired, or is not valid yet. */
+bool qnetd_certificate_is_out_of_date(const struct qnetd *q);
 /* Data that the server has not got yet is dropped. */
 void qnetd_close(struct qnetd *q);
 /* Forget the connection without ending it.  returns: its socket, for dial_reset(). */

@@ -223,6 +223,8 @@ static void check_next_start(const struct scope *w)
 
 	if (warning[0] != 0 && bucketaddr_is(w->device->device))
 		ADD(w, CREDENTIALS_AT_RISK, w->s->arb.node_id, warning);
+	else if (warning[0] != 0 && w->s->arb.policy.qnetd)
+		ADD(w, QNETD_EXPIRED, 0, warning);
 	else if (warning[0] != 0)
 		ADD(w, KEY_UNUSABLE, 0, warning);
 	if (w->device->failure_code == FAILURE_HEADER_LOST)

@@ -47,6 +47,9 @@ static void courier_report(struct courier *c, enum arbiter_failure failure, cons
 
 	(void)snprintf(now.failure, sizeof(now.failure), "%.399s", why);
 	(void)snprintf(now.address, sizeof(now.address), "%s", c->qnetd.address);
+	if (qnetd_certificate_is_out_of_date(&c->qnetd))
+		(void)snprintf(now.key_warning, sizeof(now.key_warning),
+			       "its certificate has expired, or this node's clock is wrong");
 	if (memcmp(&now, &c->trouble, sizeof(now)) == 0)
 		return;
 	/* The causes of one outage take turns, so only a new kind of failure is logged. */
@@ -54,6 +57,8 @@ static void courier_report(struct courier *c, enum arbiter_failure failure, cons
 		log_info("arbiter=%s device=%s: works again", a->name, a->device);
 	else if (failure != c->trouble.code)
 		log_err("arbiter=%s device=%s: %s; trying again quietly", a->name, a->device, why);
+	if (now.key_warning[0] != 0 && failure == FAILURE_NONE)
+		log_warning("arbiter=%s device=%s: %s", a->name, a->device, now.key_warning);
 	c->trouble = now;
 	LATEST_PUT(&c->diskio->trouble, &now);
 }
