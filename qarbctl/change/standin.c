@@ -272,12 +272,18 @@ static bool standin_update(void)
 static bool standin_leave(void)
 {
 	const struct standin_file *f = standin_read();
-	bool runs = standin_unit_runs("qarbctl");
+	/* After `qarbctl setup`, qarbd also starts without this unit. */
+	bool runs = standin_unit_runs("qarbctl") || (f->qnetd && takeover_has_vote());
 
 	if (!node_mark(UNIT_TRIAL, false) || !unit_remove_dropin() ||
 	    !CHANGE_RUN("systemctl", "daemon-reload"))
 		return false;
-	if (!runs || unit_is_standin())
+	if (unit_is_standin())
+		return true;
+	/* At the next start, it would take the place of corosync-qdevice. */
+	if (f->qnetd && !CHANGE_RUN("systemctl", "disable", "qarbd"))
+		return false;
+	if (!runs)
 		return true;
 	if (!f->qnetd)
 		return CHANGE_RUN("systemctl", "stop", QDEVICE);

@@ -110,7 +110,8 @@ bool task_stop(const struct job *job)
 	return CHANGE_RUN("systemctl", "mask", "qarbd");
 }
 
-/* The unit corosync-qdevice stays enabled or disabled as it is, and starts qarbd. */
+/* The unit corosync-qdevice stays enabled or disabled as it is. It may be disabled, so qarbd must
+ * also start with corosync. */
 static bool start_with_qnetd(const struct job *job)
 {
 	/* task_enable() was for the arbiters of the other file. */
@@ -118,7 +119,8 @@ static bool start_with_qnetd(const struct job *job)
 		return false;
 	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
 	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
-	       CHANGE_RUN("systemctl", "start", "qarbd");
+	       CHANGE_RUN("systemctl", "start", "qarbd") &&
+	       CHANGE_RUN("systemctl", "enable", "qarbd");
 }
 
 static bool start_qdevice(const struct job *job)

@@ -25,20 +25,43 @@ static void check_bridge(struct health *h)
 		PROBLEM_RAISE(h, NO_BRIDGE, .node = h->this_node);
 }
 
-/* A disabled qarbd is still started by the stand-in for corosync-qdevice, so `systemctl is-enabled`
- * would be the wrong question. */
+static const struct child_options systemd_options = { .drop_stderr = true,
+						      .timeout_ms = SYSTEMD_WAIT_MS };
+
+/* returns: the exit status of systemctl, which is 0 for yes and 1 for no. */
+static int ask_is_enabled(const char *unit)
+{
+	const char *const argv[] = { "systemctl", "is-enabled", unit, NULL };
+	char *output = NULL;
+	int status = child_run(argv, &systemd_options, &output);
+
+	free(output);
+	return status;
+}
+
+/* If the cluster does not start at boot, pcs and crm start the stand-in with it. */
+static bool boots_without_standin(void)
+{
+	return ask_is_enabled("corosync-qdevice") == 1 &&
+	       (ask_is_enabled("corosync") == 0 || ask_is_enabled("pacemaker") == 0);
+}
+
+/* A disabled qarbd is still started by the stand-in for corosync-qdevice, if that is started. */
 static bool nothing_starts_qarbd(void)
 {
 	static const char *const argv[] = { "systemctl", "show",
 					    "--property=LoadState,WantedBy,RequiredBy", "qarbd",
 					    NULL };
-	const struct child_options options = { .drop_stderr = true, .timeout_ms = SYSTEMD_WAIT_MS };
 	char *unit = NULL;
-	bool unwanted = child_run(argv, &options, &unit) == 0 &&
-			strstr(unit, "LoadState=loaded\n") != NULL &&
-			strstr(unit, "WantedBy=\n") != NULL &&
-			strstr(unit, "RequiredBy=\n") != NULL;
+	bool unwanted = false;
 
+	if (child_run(argv, &systemd_options, &unit) == 0 &&
+	    strstr(unit, "LoadState=loaded\n") != NULL && strstr(unit, "RequiredBy=\n") != NULL) {
+		if (strstr(unit, "WantedBy=corosync-qdevice.service\n") != NULL)
+			unwanted = boots_without_standin();
+		else
+			unwanted = strstr(unit, "WantedBy=\n") != NULL;
+	}
 	free(unit);
 	return unwanted;
 }

@@ -30,7 +30,7 @@ static void install_package(int node)
 {
 	mock_put(node, MOCK_PACKAGE, "Wants=qarbd.service");
 	mock->node[node].qdevice = false;
-	mock->node[node].qarbd = true;
+	mock->node[node].qarbd = mock->node[node].enabled = true;
 }
 
 /* Whether both nodes ask the qnetd with one of the two programs, also after a reboot. */
@@ -40,7 +40,7 @@ static bool program_is(bool qarbd)
 		const struct mock_node *n = &mock->node[i];
 
 		if (!mock_has_qnetd(i) || n->qarbd != qarbd || n->qdevice == qarbd || n->masked ||
-		    n->enabled || (strstr(mock_unit(i), "Wants=") != NULL) != qarbd ||
+		    n->enabled != qarbd || (strstr(mock_unit(i), "Wants=") != NULL) != qarbd ||
 		    mock_text(i, NODE_SAVED_OLD) != NULL)
 			return false;
 	}

@@ -23,6 +23,7 @@ enum rc __wrap_peer_find(const char *name, int32_t *pid)
 }
 
 static const char *unit = "";
+static const char *enabled = ""; /* units, each followed by a blank */
 static uint32_t unit_asked;
 
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
@@ -33,6 +34,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	assert_in_range(o->timeout_ms, 1, 1000);
 	unit_asked++;
 	*output = strdup(unit);
+	if (strcmp(argv[1], "is-enabled") == 0)
+		return strstr(enabled, status_text("%s ", argv[2])) != NULL ? 0 : 1;
 	return unit[0] != 0 ? 0 : 1;
 }
 
@@ -127,6 +130,29 @@ static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void *
 	assert_true(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
 }
 
+static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
+{
+	static const struct {
+		const char *enabled;
+		bool warned;
+	} rows[] = {
+		{ "corosync ", true },
+		{ "pacemaker ", true },
+		{ "corosync corosync-qdevice ", false },
+		{ "", false },
+	};
+
+	(void)state;
+	ask_without_bridge();
+	unit = "RequiredBy=\nWantedBy=corosync-qdevice.service\nLoadState=loaded\n";
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		enabled = rows[i].enabled;
+		slept_ms += HEALTH_KEEP_MS;
+		assert_int_equal(health_has(health_examine(&shown), PROBLEM_NOT_ENABLED),
+				 rows[i].warned);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -134,6 +160,7 @@ int main(void)
 		cmocka_unit_test(the_bridge_is_missed_only_where_it_has_work),
 		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),
 		cmocka_unit_test(a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics),
+		cmocka_unit_test(a_disabled_standin_does_not_start_qarbd_at_boot),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -11,6 +11,7 @@ in_and_out() {
 	step "qarbd votes on both nodes" within 5 both qarbd_votes
 	step "no file has changed, and nothing was restarted" is_untouched
 	step "pcs shows the device" shows pcs quorum device status --full
+	step "qarbd starts with corosync, and its bridge runs" both starts_at_boot
 	"$@"
 	step "remove goes back" change remove
 	step "corosync-qdevice votes on both nodes" both stock_votes
