@@ -8,11 +8,13 @@
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/limit.h"
+#include "qarbctl/change/model.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/unit.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
@@ -265,6 +267,8 @@ bool task_check(const struct job *job)
 	survey_require_votequorum(job);
 	if (job->after.qnetd && job->flags.pause)
 		refuse_unusable_qnetd(job);
+	else if (job->flags.pause && (model_has_pcs() || job->after.config.model_net))
+		unit_refuse_foreign_whole();
 	if (job_resizes(job))
 		refuse_resize_without_quorum(job);
 	refuse_conflict_with_sbd(job);

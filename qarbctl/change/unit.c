@@ -50,10 +50,16 @@ bool unit_is_standin(void)
 	return CHANGE_ASK("systemctl", "cat", QDEVICE) && strstr(change_output, UNIT_SIGN) != NULL;
 }
 
+void unit_refuse_foreign_whole(void)
+{
+	if (access(UNIT_WHOLE, F_OK) == 0 && !unit_is_standin())
+		COMMAND_FAIL(COMMAND_FAILED, UNIT_WHOLE
+			     " is in the way of qarb's stand-in for that unit: move it elsewhere");
+}
+
 bool unit_install_whole(void)
 {
-	if (access(UNIT_WHOLE, F_OK) == 0)
-		COMMAND_FAIL(COMMAND_FAILED, "copy qarb's " QDEVICE ".service to " UNIT_WHOLE);
+	unit_refuse_foreign_whole();
 	return unit_copy(QDEVICE ".service", UNIT_WHOLE);
 }
 

@@ -23,6 +23,8 @@
 /* returns: a property as `systemctl show` has it, or ""; valid until the next program runs. */
 const char *unit_property(const char *name);
 bool unit_is_standin(void);
+/* End the command if unit_install_whole() would have to replace a file of the administrator. */
+void unit_refuse_foreign_whole(void);
 bool unit_install_whole(void);
 /* Replace the whole unit of an earlier release. That of 0.1.0 does not start qarbd, and those of
  * 0.2.0 and 0.3.0 need a script that is gone. */

@@ -219,6 +219,15 @@ static void the_model_suits_the_tool(void **state)
 	}
 }
 
+static void a_copy_of_the_unit_is_found_before_any_change(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	mock_put(1, UNIT_WHOLE, "ExecStart=/usr/sbin/corosync-qdevice -f -d");
+	demand(run(setup, "--yes", "witness:w1") == COMMAND_FAILED && said("is in the way"));
+	demand(file_is_untouched() && !change_is_unfinished());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -230,6 +239,7 @@ int main(void)
 		cmocka_unit_test(the_commands_work_beside_the_package),
 		cmocka_unit_test(both_ways_survive_a_fault_at_any_point),
 		cmocka_unit_test(the_model_suits_the_tool),
+		cmocka_unit_test(a_copy_of_the_unit_is_found_before_any_change),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
