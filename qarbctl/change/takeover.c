@@ -15,17 +15,23 @@
 
 /* How long a node that starts waits for its peer. Pacemaker waits twice as long by default. */
 enum { TAKEOVER_PEER_MS = 10000 };
+/* Enough for a second login, after the server has refused the first heartbeat. */
+enum { TAKEOVER_FAILURE_MS = 3000 };
 
 bool takeover_is_on_trial(void)
 {
 	return access(UNIT_TRIAL, F_OK) == 0;
 }
 
+/* in: s, NULL if qarbd does not answer. */
+static bool takeover_votes(const struct ipc_status *s, struct quorumstate state)
+{
+	return s != NULL && status_has_vote(s) && state.device_votes;
+}
+
 bool takeover_has_vote(void)
 {
-	const struct ipc_status *s = change_ask_qarbd();
-
-	return s != NULL && status_has_vote(s) && quorumstate_ask().device_votes;
+	return takeover_votes(change_ask_qarbd(), quorumstate_ask());
 }
 
 void takeover_decline(const char *why)
@@ -90,24 +96,31 @@ static bool takeover_is_stopped(void)
 	return sigpending(&pending) == 0 && sigismember(&pending, SIGTERM) == 1;
 }
 
-static const char *takeover_why_no_vote(void)
+/* in: s, NULL if qarbd does not answer. */
+static const char *takeover_why_no_vote(const struct ipc_status *s)
 {
-	const struct ipc_status *s = change_ask_qarbd();
-
 	if (s == NULL)
 		return "qarbd is not running";
+	if (s->disk[0].failure_code != FAILURE_NONE)
+		return status_text("qarbd cannot use the qnetd: %s", s->disk[0].failure);
 	return status_text("no vote: %s", status_reason(s->arb.reason));
 }
 
-/* No wait cures that, and meanwhile the node would not survive the loss of its peer. */
-static bool takeover_lacks_certificate(void)
+/* How long to wait for the vote. Meanwhile the node would not survive the loss of its peer. */
+static uint64_t takeover_limit_ms(const struct policy *p, const struct ipc_status *s, bool serves)
 {
-	const struct ipc_status *s = change_ask_qarbd();
+	enum arbiter_failure failure = s != NULL ? s->disk[0].failure_code : FAILURE_OTHER;
 
-	if (s == NULL)
-		return false;
-	return s->disk[0].failure_code == FAILURE_NO_KEY ||
-	       s->disk[0].failure_code == FAILURE_BAD_CERTIFICATE;
+	if (failure == FAILURE_NO_KEY || failure == FAILURE_BAD_CERTIFICATE ||
+	    failure == FAILURE_OLD_SERVER)
+		return 0;
+	/* These refusals end when the server has dropped corosync-qdevice, or when qarbd has found
+	 * out which algorithm its peer uses. */
+	if (failure == FAILURE_NONE || failure == FAILURE_SAME_NODE ||
+	    failure == FAILURE_SETTINGS_DIFFER)
+		return task_vote_limit_ms(p);
+	/* On a node that boots, qarbd and the network may just be late. */
+	return serves ? TAKEOVER_FAILURE_MS : TAKEOVER_PEER_MS;
 }
 
 const char *takeover_judge(const struct policy *p, bool serves)
@@ -118,20 +131,19 @@ const char *takeover_judge(const struct policy *p, bool serves)
 	while (!takeover_is_stopped()) {
 		uint64_t waited_ms = clock_now_ms() - began_ms;
 		struct quorumstate state = quorumstate_ask();
+		const struct ipc_status *s = change_ask_qarbd();
 
-		if (takeover_has_vote()) {
+		if (takeover_votes(s, state)) {
 			(void)node_mark(UNIT_TRIAL, false);
 			break;
 		}
-		if (takeover_lacks_certificate())
-			return "a certificate is missing or was refused";
 		if (state.quorate || waited_ms >= TAKEOVER_PEER_MS)
 			must_have_quorum = true;
 		/* A node that is alone gets the vote sooner with corosync-qdevice. */
 		if (must_have_quorum && state.answers && !state.quorate)
 			return TAKEOVER_NEEDED;
-		if (waited_ms >= task_vote_limit_ms(p))
-			return takeover_why_no_vote();
+		if (waited_ms >= takeover_limit_ms(p, s, serves))
+			return takeover_why_no_vote(s);
 		clock_sleep_ms(TASK_POLL_MS);
 	}
 	return NULL;

@@ -234,6 +234,9 @@ static bool waits_in_vain(const struct job *job)
 
 uint64_t task_vote_limit_ms(const struct policy *p)
 {
+	/* Two members wait for no lease of a qnetd. */
+	if (p->qnetd)
+		return TASK_SPARE_MS;
 	return 2 * timing_own_takeover_ms(p) + TASK_SPARE_MS;
 }
 

@@ -46,8 +46,8 @@ step "node2 gets the package" install_package node2
 step "its device starts" unit node2 start
 step "the package goes back on node1" package_says node1 'qarbd got NO vote'
 step "corosync-qdevice votes there as soon as that ends" stock_votes node1
-step "it has not waited for the time limit" logged node1 corosync-qdevice "a certificate is missing"
-step "node2 goes back, too" within 60 stock_votes node2
+step "the log names the cause" logged node1 corosync-qdevice "cannot use the qnetd: $nssdb.own"
+step "node2 goes back, too" within 15 stock_votes node2
 step "a restart would not start qarbd" both is_switched_off
 step "the cause is removed" both repair_qarbd
 step "the package is removed" both remove_package
