@@ -31,7 +31,7 @@ void qnetd_close(struct qnetd *q)
 	dial_reset(&q->fd);
 	q->tls = NULL;
 	q->input_size = 0;
-	q->certificate_untried = false;
+	q->sent_certificate = q->certificate_untried = false;
 }
 
 int qnetd_detach(struct qnetd *q)
@@ -277,7 +277,7 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 		if (rc != RC_OK)
 			return rc;
 	}
-	q->certificate_untried = wants_certificate;
+	q->sent_certificate = q->certificate_untried = wants_certificate;
 	return RC_OK;
 }
 

@@ -28,6 +28,7 @@ struct qnetd {
 	struct qdevice_options options;		      /* read with the credentials */
 	gnutls_certificate_credentials_t credentials; /* kept until a login fails */
 	gnutls_session_t tls;			      /* NULL without TLS */
+	bool sent_certificate;
 	bool certificate_untried; /* the server has sent nothing since the handshake */
 	uint8_t input[QNETWIRE_SIZE_MAX];
 	size_t input_size;

@@ -73,6 +73,7 @@ static char *socket_status(bool verbose)
 		(void)LATEST_GET(&m->report, &f->arb);
 		(void)LATEST_GET(&m->voter, &f->voter);
 		(void)LATEST_GET(&m->fitness, &f->fitness);
+		(void)LATEST_GET(&m->qnet_login, &f->login);
 		f->polled_ms = atomic_load(&m->polled_ms);
 		f->polled_yes = atomic_load(&m->polled_yes);
 		f->now_ms = clock_now_ms();

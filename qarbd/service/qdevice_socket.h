@@ -28,6 +28,7 @@ struct qdevice_facts {
 	struct arb_status arb;
 	struct voter_report voter;
 	struct fitness fitness;
+	struct shm_qnet_login login;
 	uint64_t polled_ms; /* 0: never */
 	bool polled_yes;
 	uint64_t now_ms;

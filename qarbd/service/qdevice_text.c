@@ -2,7 +2,7 @@
 /*
  * The status as corosync-qdevice words it. Programs read these lines by their labels: crmsh takes
  * "Sync HB interval", and Proxmox VE takes Model, Algorithm, Tie-breaker, QNetd host, State and
- * Last poll call. Lines about that program's own timers and connection are left out.
+ * Last poll call. The intervals of that program's own timers are left out.
  */
 #include "qarbd/service/qdevice_socket.h"
 
@@ -105,6 +105,31 @@ static const char *text_heuristics_result(const struct fitness *fitness)
 	return fitness->fit ? "Pass" : "Fail";
 }
 
+static const char *text_keep_active(const struct policy *p)
+{
+	if (p->algorithm == ALGORITHM_LMS)
+		return "Algorithm hard-coded";
+	return p->keep_active ? "Enabled" : "Disabled";
+}
+
+static const char *text_poll_timer(const struct qdevice_facts *f)
+{
+	if (f->polled_ms == 0 || f->now_ms > f->polled_ms + f->config.policy.timeout_ms)
+		return "No";
+	return f->polled_yes ? "Yes (cast vote)" : "Yes";
+}
+
+static void text_print_connection(FILE *out, const struct qdevice_facts *f)
+{
+	(void)fprintf(out, "TLS active:\t\t%s%s\n", f->login.tls ? "Yes" : "No",
+		      f->login.sent_certificate ? " (client certificate sent)" : "");
+	(void)fputs("Connected since:\t", out);
+	text_print_time(out, f, f->login.at_ms);
+	(void)fputs("\nEcho reply received:\t", out);
+	text_print_time(out, f, f->arb.now_ms - f->arb.disk[0].beat_age_ms);
+	(void)fputs("\n", out);
+}
+
 static void text_print_net(FILE *out, const struct qdevice_facts *f, bool verbose)
 {
 	static const char *const tls_words[] = { [NET_TLS_OFF] = "Unsupported",
@@ -115,16 +140,24 @@ static void text_print_net(FILE *out, const struct qdevice_facts *f, bool verbos
 	(void)fprintf(out, "\nQdevice-net information\n----------------------\n");
 	(void)fprintf(out, "Cluster name:\t\t%s\n", c->cluster_name);
 	text_print_hosts(out, c);
+	if (verbose && c->net.ip_version != 0)
+		(void)fprintf(out, "Force IP version:\t%u\n", c->net.ip_version);
 	if (verbose && c->policy.qnetd)
 		(void)fprintf(out, "Connect timeout:\t%ums\nTLS:\t\t\t%s\n",
 			      c->net.connect_timeout_ms, tls_words[c->net.tls]);
 	(void)fprintf(out, "Algorithm:\t\t%s\n",
 		      c->policy.algorithm == ALGORITHM_FFSPLIT ? "Fifty-Fifty split" : "LMS");
 	text_print_tie_breaker(out, &c->policy);
+	if (verbose && c->policy.qnetd)
+		(void)fprintf(out, "KAP Tie-breaker:\t%s\n", text_keep_active(&c->policy));
+	if (verbose)
+		(void)fprintf(out, "Poll timer running:\t%s\n", text_poll_timer(f));
 	(void)fprintf(out, "State:\t\t\t%s\n",
 		      text_is_connected(&f->arb) ? "Connected" : "Connect failed");
 	if (c->heuristics.count != 0)
 		(void)fprintf(out, "Heuristics result:\t%s\n", text_heuristics_result(&f->fitness));
+	if (verbose && c->policy.qnetd && text_is_connected(&f->arb))
+		text_print_connection(out, f);
 }
 
 void qdevice_text_print(FILE *out, const struct qdevice_facts *f, bool verbose)

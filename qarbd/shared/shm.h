@@ -83,6 +83,12 @@ struct shm_disk {
 	char label[NAME_SIZE];
 };
 
+/* The last login to a qnetd. */
+struct shm_qnet_login {
+	uint64_t at_ms;
+	bool tls, sent_certificate;
+};
+
 /* Written for the status. The reasons are empty if all is well. */
 struct shm_trouble {
 	char failure[IPCWIRE_WHY_SIZE];
@@ -212,6 +218,7 @@ struct shm {
 	QUEUE_OF(1 << 14, qnet_orders);
 	QUEUE_OF(1 << 14, qnet_news);
 	_Atomic uint64_t qnet_connection; /* worker: the one whose end it has not reported yet */
+	LATEST_OF(struct shm_qnet_login, qnet_login);
 	LATEST_OF(struct pair_hello, pair_hello); /* decider, to the service's cluster thread */
 	QUEUE_OF(1 << 14, pair_hellos);		  /* struct pair_heard, the other way */
 	_Atomic uint32_t pair_sync;		  /* decider: enum pair_sync */

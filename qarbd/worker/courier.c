@@ -179,6 +179,15 @@ static const char *courier_error_text(uint32_t error)
 	return NULL;
 }
 
+static void courier_publish_login(const struct courier *c)
+{
+	struct shm_qnet_login login = { .at_ms = clock_now_ms(),
+					.tls = c->qnetd.tls != NULL,
+					.sent_certificate = c->qnetd.sent_certificate };
+
+	LATEST_PUT(&c->m->qnet_login, &login);
+}
+
 static void courier_note_login(struct courier *c, const struct qnet_reply *reply)
 {
 	enum arbiter_failure refusal = qnetlink_refusal(reply);
@@ -188,6 +197,7 @@ static void courier_note_login(struct courier *c, const struct qnet_reply *reply
 
 	if (refusal == FAILURE_NONE) {
 		courier_report(c, refusal, "");
+		courier_publish_login(c);
 		memcpy(disk.path, c->config.arbiter[0].device, sizeof(disk.path));
 		LATEST_PUT(&c->diskio->disk, &disk);
 	} else if (refusal == FAILURE_OLD_SERVER) {

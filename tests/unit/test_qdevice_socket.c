@@ -158,6 +158,8 @@ static void the_tool_gets_the_lines_of_corosync_qdevice(void **state)
 	assert_non_null(strstr(ask("status verbose\n"), "\nSync HB interval:\t1500ms\n"));
 	assert_non_null(strstr(text, "\nRing ID:\t\t1.1a\n"));
 	assert_non_null(strstr(text, "\nLast poll call:\t\tNever\n"));
+	assert_non_null(strstr(text, "\nPoll timer running:\tNo\n"));
+	assert_non_null(strstr(text, "\nTLS active:\t\tNo\n"));
 }
 
 static void the_state_follows_the_majority_of_the_arbiters(void **state)
@@ -167,6 +169,7 @@ static void the_state_follows_the_majority_of_the_arbiters(void **state)
 	facts.polled_yes = true;
 	assert_true(prints(" (cast vote)\n"));
 	facts.arb.disk[0].beat_age_ms = 1;
+	assert_false(prints("TLS active"));
 	assert_true(prints("State:\t\t\tConnect failed\n"));
 	facts.arb.arbiter_count = 3;
 	facts.arb.disk[1] = (struct disk_status){ .phase = DISK_BEATING, .shared = true };

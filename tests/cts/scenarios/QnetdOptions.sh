@@ -26,4 +26,6 @@ scenario()
 	use_own_names node1 /etc/default
 	use_own_names node2 /etc/sysconfig
 	scene_health ': HEALTHY' node1 node2
+	lab_answers node1 0 'TLS active:.*Yes .client certificate sent' corosync-qdevice-tool -sv
+	lab_answers node1 0 'Poll timer running:.Yes .cast vote' corosync-qdevice-tool -sv
 }
