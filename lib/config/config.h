@@ -42,6 +42,8 @@ struct config_problems {
 
 /* Add a key, or replace its value. */
 void config_add(struct config_items *items, const char *key, const char *value);
+/* Add each missing nodeid that corosync derives. This may wait for the name service. */
+void config_derive_node_ids(struct config_items *items);
 /* returns: the value, NULL if the key is not given. */
 const char *config_find(const struct config_items *items, const char *key);
 /* returns: whether a quorum device of any model is configured. */

@@ -244,6 +244,8 @@ enum rc confile_read(const char *path, struct config_items *items, char *error, 
 	rc = confile_parse(text, size, items, fault, sizeof(fault));
 	if (rc != RC_OK)
 		(void)snprintf(error, error_size, "%s: %s", path, fault);
+	else
+		config_derive_node_ids(items);
 	free(text);
 	return rc;
 }

@@ -22,7 +22,8 @@ RC_MUST_CHECK enum rc confile_read(const char *path, struct config_items *items,
 RC_MUST_CHECK enum rc confile_load(const char *path, char **text, size_t *size, char *error,
 				   size_t error_size);
 
-/* As confile_read(), for a text in memory. The error begins with the line number. */
+/* As confile_read(), for a text in memory, and without config_derive_node_ids(). The error begins
+ * with the line number. */
 RC_MUST_CHECK enum rc confile_parse(const char *text, size_t size, struct config_items *items,
 				    char *error, size_t error_size);
 

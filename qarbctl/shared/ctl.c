@@ -47,6 +47,7 @@ void ctl_scan(const char *name, const char *text, size_t size, struct config_ite
 
 	if (confile_parse(text, size, items, error, sizeof(error)) != RC_OK)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", name, error);
+	config_derive_node_ids(items);
 }
 
 const char *ctl_read(const char *path, struct config_items *items)

@@ -16,10 +16,11 @@ enum { CONFMAP_HELD_BACK_US = 10000, CONFMAP_HELD_BACK_TRIES = 5 };
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {
-	"totem.cluster_name",  "totem.token",	     "totem.token_coefficient",
-	"totem.consensus",     "totem.transport",    "runtime.votequorum.this_node_id",
-	CONFMAP_RELOAD_STATUS, CONFMAP_READING,	     CONFMAP_WAIT_FOR_ALL,
-	CONFMAP_FORCE_GATHER,  CONFMAP_SYNC_TIMEOUT, CONFMAP_STRETCH,
+	"totem.cluster_name",	     "totem.token",	   "totem.token_coefficient",
+	"totem.consensus",	     "totem.transport",	   "runtime.votequorum.this_node_id",
+	CONFMAP_RELOAD_STATUS,	     CONFMAP_READING,	   CONFMAP_WAIT_FOR_ALL,
+	CONFMAP_FORCE_GATHER,	     CONFMAP_SYNC_TIMEOUT, CONFMAP_STRETCH,
+	"totem.clear_node_high_bit",
 };
 
 static cmap_handle_t confmap_handle;
@@ -248,7 +249,10 @@ enum rc confmap_read(struct config_items *items)
 		rc = confmap_add_all(items, confmap_prefixes[i]);
 	for (size_t i = 0; rc == RC_OK && i < ARRAY_SIZE(confmap_keys); i++)
 		rc = confmap_add(items, confmap_keys[i]);
-	return rc == RC_OK ? confmap_no_reload() : rc;
+	if (rc != RC_OK)
+		return rc;
+	config_derive_node_ids(items);
+	return confmap_no_reload();
 }
 
 enum rc confmap_set(const char *key, uint32_t value)

@@ -228,6 +228,21 @@ static void a_copy_of_the_unit_is_found_before_any_change(void **state)
 	demand(file_is_untouched() && !change_is_unfinished());
 }
 
+static void a_file_without_ids_stays_without(void **state)
+{
+	/* These addresses give the ids of the mock nodes. */
+	static const char file[] =
+		"totem {\n cluster_name: lab\n transport: udpu\n}\nnodelist {\n"
+		" node {\n  ring0_addr: 0.0.0.1\n }\n node {\n  ring0_addr: 0.0.0.2\n }\n"
+		"}\nquorum {\n provider: corosync_votequorum\n" NET "}\n";
+
+	(void)state;
+	mock_reset(file);
+	demand(run(setup, "--yes") == 0 && program_is(true));
+	demand(run(setup, "--yes", "witness:w1") == 0 && !loaded("nodeid"));
+	demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, file));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -240,6 +255,7 @@ int main(void)
 		cmocka_unit_test(both_ways_survive_a_fault_at_any_point),
 		cmocka_unit_test(the_model_suits_the_tool),
 		cmocka_unit_test(a_copy_of_the_unit_is_found_before_any_change),
+		cmocka_unit_test(a_file_without_ids_stays_without),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

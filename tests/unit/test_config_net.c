@@ -199,6 +199,30 @@ static void test_the_serving_node_wins_unless_the_file_chooses(void **state)
 	}
 }
 
+static void test_a_missing_id_is_derived_as_by_corosync(void **state)
+{
+	static const char *const rows[][4] = {
+		{ "udpu", "no", "192.0.2.1", "3221225985" },
+		{ "udp", "yes", "192.0.2.1", "1073742337" },
+		{ "udpu", "no", "2001:db8::1", NULL },
+		{ "knet", "no", "192.0.2.1", NULL },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		(void)start_net(state);
+		drop("nodelist.node.0.nodeid");
+		set("totem.transport", rows[i][0]);
+		set("totem.clear_node_high_bit", rows[i][1]);
+		set("nodelist.node.0.ring0_addr", rows[i][2]);
+		config_derive_node_ids(&items);
+		if (rows[i][3] != NULL)
+			assert_string_equal(config_find(&items, "nodelist.node.0.nodeid"),
+					    rows[i][3]);
+		else
+			assert_null(config_find(&items, "nodelist.node.0.nodeid"));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -212,6 +236,7 @@ int main(void)
 		cmocka_unit_test_setup(test_a_wrong_key_is_named, start_net),
 		cmocka_unit_test_setup(test_three_nodes_need_a_witness, start_net),
 		cmocka_unit_test(test_the_serving_node_wins_unless_the_file_chooses),
+		cmocka_unit_test(test_a_missing_id_is_derived_as_by_corosync),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

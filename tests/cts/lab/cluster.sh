@@ -27,7 +27,7 @@ lab_corosync_conf()
 		cat <<-END
 			    node {
 			        name: $n$LAB_NAME_END
-			        nodeid: $(lab_nodeid_of "$n")
+			$([[ $LAB_WRITES_IDS == no ]] || echo "        nodeid: $(lab_nodeid_of "$n")")
 			        ring0_addr: $(lab_addr "$n")
 			$([[ $LAB_SECOND_LINK == no ]] || echo "        ring1_addr: 10.78.0.$(lab_id_of "$n")")
 			$([[ -z $LAB_NODE_VOTES ]] || echo "        quorum_votes: ${votes[$(lab_id_of "$n") - 1]}")

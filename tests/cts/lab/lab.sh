@@ -70,6 +70,7 @@ lab_defaults()
 	LAB_LISTED=             # nodes in corosync.conf and on the disk; empty: all
 	LAB_TOKEN=3000          # totem token, ms
 	LAB_REALTIME=yes        # no: corosync runs without real-time priority
+	LAB_WRITES_IDS=yes      # no: corosync.conf has no nodeid, and LAB_ID_BASE must be the address of the network
 	LAB_TRANSPORT=knet      # knet takes node ids below 65536 only; udpu takes all
 	LAB_SECOND_LINK=no      # yes: corosync also uses the network of the fence devices
 	LAB_SLOW_NODE=          # the node whose cable can delay frames (lab_cable_slow)
