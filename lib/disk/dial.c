@@ -152,7 +152,8 @@ struct diagnosis dial_diagnose(const struct dial *d)
 		struct diagnosis cause = diagnose_connect(d->hosts.address[i], error);
 
 		if (cause.failure == FAILURE_NOT_LISTENING)
-			cause.text = "connection refused, so no corosync-qnetd is listening";
+			cause.text = "connection refused, so no corosync-qnetd is listening, or a "
+				     "firewall rejects the port";
 		if (error != EAFNOSUPPORT)
 			return cause;
 	}

@@ -28,7 +28,7 @@ scenario()
 	votes_return
 
 	lab_fault_signal qnetd TERM corosync-qnetd
-	scene_health 'problem: the qnetd is not running.* do: .*systemctl start corosync-qnetd' node1 node2
+	scene_health 'problem: the qnetd is not running, or a firewall.* do: .*systemctl start corosync-qnetd' node1 node2
 	lab_in qnetd sh -e -c "mv $QNETD_NSSDB $QNETD_NSSDB.old; corosync-qnetd-certutil -i" >/dev/null 2>&1
 	lab_qnetd_serve
 	scene_health 'problem: a certificate keeps node1 from the qnetd.*set up anew' node1
