@@ -22,6 +22,7 @@ scenario()
 	lab_demand 20 reported "node1 says whom corosync waits for" wait_is_shown
 	sleep 2
 	lab_not_quorate node1 || lab_fail "node1 is quorate, though wait_for_all waits"
+	scene_health "last resort.* run 'corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'" node1
 	lab_in node1 corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
 	lab_require 10 "node1 is quorate" lab_is_quorate node1
 	lab_require 10 "node1 says that the wait is over" wait_is_over
