@@ -121,7 +121,7 @@ lab_cib()
 		    <nvpair id="lab-action" name="stonith-action" value="$LAB_STONITH_ACTION"/>
 		    <nvpair id="lab-startup" name="startup-fencing" value="$([[ -z $LAB_DC ]] && echo true || echo false)"/>
 		    <nvpair id="lab-dc-deadtime" name="dc-deadtime" value="2s"/>
-		    <nvpair id="lab-watchdog" name="have-watchdog" value="false"/>
+		    $(lab_sbd_properties)
 		$([[ -z $LAB_TRANSITION_DELAY ]] || echo "    <nvpair id=\"lab-delay\" name=\"transition-delay\" value=\"$LAB_TRANSITION_DELAY\"/>")
 		   </cluster_property_set>
 		  </crm_config>
@@ -200,6 +200,7 @@ lab_configure()
 		rm -f /var/lib/corosync/ringid_* /var/lib/pacemaker/cib/* /var/lib/pacemaker/pengine/*
 		cp /run/lab/corosync.conf /etc/corosync/corosync.conf
 		install -o hacluster -g haclient -m 600 /run/lab/cib.xml /var/lib/pacemaker/cib/cib.xml'
+	[[ $LAB_SBD == no ]] || lab_sbd_configure "$node"
 }
 
 # Give every node with power the configuration that the LAB_ variables describe now, and make corosync read it:
@@ -314,8 +315,13 @@ lab_device_start()
 
 lab_pacemaker_start()
 {
+	local settings=()
 	[[ $LAB_PACEMAKER == yes ]] || return 0
-	lab_bg "$1" pacemakerd.out env PCMK_logfile=/var/log/pacemaker/pacemaker.log pacemakerd -f
+	if [[ $LAB_SBD == yes ]]; then
+		lab_sbd_start "$1"
+		mapfile -t settings < <(lab_sbd_settings)
+	fi
+	lab_bg "$1" pacemakerd.out env "${settings[@]}" PCMK_logfile=/var/log/pacemaker/pacemaker.log pacemakerd -f
 	lab_stamp "$1" pacemaker start
 }
 

@@ -21,6 +21,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/nodes.sh"
 # shellcheck source=bmc.sh
 . "$LAB_HOME/bmc.sh"
+# shellcheck source=sbd.sh
+. "$LAB_HOME/sbd.sh"
 # shellcheck source=disk.sh
 . "$LAB_HOME/disk.sh"
 # shellcheck source=witness.sh
@@ -116,6 +118,7 @@ lab_defaults()
 	LAB_NET_QARBD=          # which nodes run qarbd in place of corosync-qdevice
 	LAB_PACEMAKER=yes
 	LAB_FENCING=yes
+	LAB_SBD=no              # yes: sbd without a disk runs with Pacemaker (lab_sbd_only)
 	LAB_STONITH_ACTION=reboot
 	LAB_TRANSITION_DELAY=   # transition-delay; empty: left out
 	LAB_SERVICE_NODE=node1  # where the service prefers to start

@@ -95,6 +95,21 @@ event_play()
 	"event_${1//-/_}"
 }
 
+# Play an event, and judge its figures. The scenario goes on after a figure that is too large: event_judge EVENT KEY=MOST...
+event_judge()
+{
+	local figures limit value
+	event_play "$1"
+	figures=$(tail -n 1 "$LAB_DIR/figures")
+	scene_note "$figures"
+	[[ $figures == *" services=1 "* ]] || lab_blame outcome "$1: not exactly one node serves at the end"
+	for limit in "${@:2}"; do
+		if ! value=$(lab_field "$figures" "${limit%=*}") || ((value > ${limit#*=})); then
+			echo "FAIL outcome: $1: ${limit%=*} is ${value:-missing}, and must be at most ${limit#*=}" >>"$LAB_DIR/blamed"
+		fi
+	done
+}
+
 await_boots() { ((SECONDS >= boots_from)) || sleep $((boots_from - SECONDS)); }
 
 await_peer_boot()
@@ -197,9 +212,7 @@ event_client_killed()
 	start_peer
 	sleep 5
 	event_begin client-killed
-	# qarbd has several processes. They may end with the first one, before they get the signal.
-	# shellcheck disable=SC2016
-	lab_in "$serving" sh -c 'pids=$(pgrep "^(qarbd|corosync-qdevic)") || exit 1; kill -KILL $pids 2>/dev/null || :'
+	lab_client_kill "$serving"
 	event_end 90 serves_alone "$peer" "$serving"
 }
 
@@ -264,4 +277,39 @@ event_switch()
 	lab_heal
 	event_at 29
 	event_end 90 switch_is_over
+}
+
+# The last node's qnetd is away for longer than any lease.
+event_long_outage()
+{
+	event_begin long-outage
+	lab_qnetd_restart KILL 40
+	event_end 90 stays_served_alone
+}
+
+# The last node's client is killed, and is started again as by the service manager.
+event_client_restarted()
+{
+	event_begin client-restarted
+	lab_client_kill "$serving"
+	sleep 0.2
+	LAB_BRIDGE=no lab_device_start "$serving"
+	# By then the last vote of the killed client has run out.
+	event_at 10
+	event_end 90 stays_served_alone
+}
+
+# The last node is cut off, the qnetd restarts and so forgets it, and its peer boots.
+forget_last_node()
+{
+	lab_split "${serving#node}" "${peer#node},$(lab_id_of qnetd)"
+	lab_qnetd_restart KILL 0
+	start_peer
+}
+
+event_amnesia()
+{
+	event_begin amnesia
+	forget_last_node
+	event_end 120 serves "$peer"
 }

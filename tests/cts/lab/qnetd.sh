@@ -26,6 +26,15 @@ lab_qnetd_pair()
 	LAB_SYNC_TIMEOUT=
 }
 
+# After lab_qnetd_pair: the settings of QnetdDiesAndReturns, which a user chose for a fast failover.
+# shellcheck disable=SC2034
+lab_qnetd_tuned()
+{
+	LAB_TOKEN=1000 LAB_TOTEM="    heartbeat_failures_allowed: 3" LAB_TIMEOUT=500 LAB_SYNC_TIMEOUT=3000
+	LAB_NET_ALGORITHM=lms LAB_QNETD_OPTIONS="-S heartbeat_interval_min=200"
+	LAB_QDEVICE_OPTIONS="-S net_heartbeat_interval_min=200"
+}
+
 lab_qnetd_serves() { lab_in qnetd ss -Hltn 'sport = :5403' | grep -q LISTEN; }
 
 # Start the server on its machine, which has power.
@@ -87,6 +96,14 @@ lab_qnetd_restart()
 	lab_require 10 "the qnetd ends" lab_not_running qnetd corosync-qnetd
 	sleep "$2"
 	lab_qnetd_serve
+}
+
+# Kill corosync-qdevice, or every process of qarbd.
+lab_client_kill()
+{
+	# qarbd has several processes. They may end with the first one, before they get the signal.
+	# shellcheck disable=SC2016
+	lab_in "$1" sh -c 'pids=$(pgrep "^(qarbd|corosync-qdevic)") || exit 1; kill -KILL $pids 2>/dev/null || :'
 }
 
 # The pair is cut apart, and this node must win: scene_qnetd_split WINNER LOSER

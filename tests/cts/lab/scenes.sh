@@ -27,6 +27,28 @@ scene_health()
 	done
 }
 
+# The audits of labaudit, for a scenario that judges some things itself: scene_audit_except 'AUDIT|AUDIT'
+scene_audit_except()
+{
+	local said
+	said=$("$LAB_BIN/labaudit" "$LAB_DIR" 2>&1 | grep -v -E "^FAIL ($1):")
+	grep -v '^audits ' <<<"$said"
+	grep -q '^audits ' <<<"$said" && ! grep -q '^FAIL ' <<<"$said"
+}
+
+lab_reports_fences_first() { lab_status "$1" | jq -e --argjson is "$2" 'any(.. | objects; .fences_first == $is)' >/dev/null; }
+
+# scene_fences_first NODE true|false
+scene_fences_first() { lab_demand 10 reported "status on $1 has fences_first: $2" lab_reports_fences_first "$@"; }
+
+# libquorum has announced no loss since then. Unlike the audit "steady", this allows a frozen sampler:
+# scene_kept_quorum NODE SINCE "when"
+scene_kept_quorum()
+{
+	awk -v since="$2" '$2 >= since && /^(L |Q .* quorate=0)/ { exit 1 }' "$LAB_DIR/samples/$1" ||
+		lab_blame steady "$1 lost quorum $3"
+}
+
 # node2 loses power, is fenced and stays without a cluster, so node1 is the sole survivor.
 scene_sole()
 {

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The holder of the vote runs this build, and its peer the previous release: they never both have quorum when the holder loses the qnetd, and the rolling upgrade keeps quorum"
+SCENARIO_SECONDS=900
+lab_qnetd_pair
+LAB_EARLIER=$LAB_PREVIOUS_RELEASE
+# shellcheck source=tests/cts/lab/qnetd-apart.sh
+. "$LAB_HOME/qnetd-apart.sh"
+
+scenario_prepare() { lab_earlier_build; }
+
+scenario_boot()
+{
+	lab_install node1 earlier
+	lab_install node2 earlier
+}
+
+scenario()
+{
+	apart_releases node1 node2
+}

@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="Without fencing, a lone holder loses the qnetd: for 25 s, for good, and while the qnetd restarts. The two nodes never both have quorum"
+SCENARIO_SECONDS=900
+lab_qnetd_pair
+LAB_PACEMAKER=no LAB_FENCING=no LAB_BRIDGE=no
+# shellcheck source=tests/cts/lab/qnetd-apart.sh
+. "$LAB_HOME/qnetd-apart.sh"
+
+scenario()
+{
+	apart_outage
+	apart_winner_cut
+	apart_amnesia
+	scene_fences_first "$other" false
+}
