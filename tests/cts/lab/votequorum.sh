@@ -24,7 +24,10 @@ lab_corosync_await()
 lab_ring_is_active() { [[ $(grep -s '^Q ' "$LAB_DIR/samples/$1" | tail -n 1) == *" members=$2" ]]; }
 
 # Has libquorum announced quorum for a ring of this node alone, and does that still hold?
-lab_has_quorum_alone() { lab_is_quorate "$1" && lab_members_are "$1" "${1#node}" && lab_ring_is_active "$1" "${1#node}"; }
+lab_has_quorum_alone()
+{
+	[[ $(grep -s '^[QU] ' "$LAB_DIR/samples/$1" | tail -n 1) == "Q "*" quorate=1 "*" members=${1#node}" ]] && lab_is_quorate "$1"
+}
 
 lab_corosync_ended() { grep -q "^[0-9]* $1 corosync-exit" "$LAB_DIR/events"; }
 
