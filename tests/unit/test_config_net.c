@@ -67,37 +67,40 @@ static void test_the_keys_mean_what_they_meant(void **state)
 }
 
 /* The daemon reads its own times back from cmap, and the file may have those of the old client. */
-static void test_the_times_follow_the_token_alone(void **state)
+static void test_only_a_longer_timeout_of_the_file_counts(void **state)
 {
 	struct config before;
 
 	(void)state;
 	accepted();
 	before = config;
-	set(DEVICE "timeout", "10000");
-	set(DEVICE "sync_timeout", "30000");
+	set(DEVICE "timeout", "500");
+	set(DEVICE "sync_timeout", "3000");
 	accepted();
 	assert_memory_equal(&before, &config, sizeof(config));
 	set(QARB "dead_ms", "8000");
+	set(DEVICE "timeout", "20000");
 	accepted();
-	assert_int_equal(config.policy.timeout_ms, 4000);
+	assert_int_equal(config.policy.timeout_ms, 20000);
 	assert_int_equal(config.policy.sync_timeout_ms, 8000);
 }
 
 static void test_a_survivor_keeps_quorum_or_the_token_is_named(void **state)
 {
+	static const char *const tokens[] = { "10000", "3000", "1000", "500" };
+
 	(void)state;
-	set("totem.token", "1000");
-	assert_int_equal(warning_count(), 0);
-	assert_true(timing_qnetd_takeover_ms(&config.policy) <=
-		    timing_quorum_kept_ms(&config.policy));
-	assert_int_equal(config.policy.qnetd_heartbeat_ms, QNETD_HEARTBEAT_MIN_MS);
-	set("totem.heartbeat_failures_allowed", "3");
-	assert_int_equal(warning_count(), 0);
-	assert_int_equal(config.policy.qnetd_heartbeat_ms, QNETD_HEARTBEAT_TUNED_MS);
-	assert_int_equal(config.policy.dead_ms, 750);
-	set(QARB "dead_ms", "2000");
-	assert_int_equal(warning_count(), 1);
+	for (size_t i = 0; i < sizeof(tokens) / sizeof(tokens[0]); i++) {
+		set("totem.token", tokens[i]);
+		accepted();
+		assert_true(timing_qnetd_takeover_ms(&config.policy) <=
+			    timing_ring_ms(&config.policy));
+	}
+	/* A status has the heartbeat that the server has allowed. */
+	config.policy.qnetd_heartbeat_ms = QNETD_HEARTBEAT_MIN_MS;
+	assert_false(config_warn_failover(&config.policy, &problems));
+	config.policy.qnetd_heartbeat_ms = QNETD_HEARTBEAT_STOCK_MS;
+	assert_true(config_warn_failover(&config.policy, &problems));
 	assert_non_null(strstr(problems.line[0], "the survivor loses quorum"));
 }
 
@@ -228,7 +231,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(test_the_file_of_pcs_needs_no_change, start_net),
 		cmocka_unit_test_setup(test_the_keys_mean_what_they_meant, start_net),
-		cmocka_unit_test_setup(test_the_times_follow_the_token_alone, start_net),
+		cmocka_unit_test_setup(test_only_a_longer_timeout_of_the_file_counts, start_net),
 		cmocka_unit_test_setup(test_a_survivor_keeps_quorum_or_the_token_is_named,
 				       start_net),
 		cmocka_unit_test_setup(test_a_named_arbiter_replaces_the_qnetd, start_net),

@@ -248,9 +248,11 @@ static void hellos_are_rare_while_nothing_is_open(void **state)
 	(void)state;
 	vote_together(0);
 	hear(pair.said);
-	now_ms += 29000;
-	polled(false);
-	assert_false(out.greets);
+	for (int i = 0; i < 29; i++) {
+		now_ms += 1000;
+		polled(false);
+		assert_false(out.greets);
+	}
 	tell((struct event){ .type = EVENT_WEIGHT, .u.weight = 1 });
 	assert_true(out.greets);
 }
