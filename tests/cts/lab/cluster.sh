@@ -187,8 +187,8 @@ lab_cib()
 }
 
 # Does Pacemaker, with the CIB of lab_cib, switch an absent node off before it starts anything? The audits go by this,
-# and not by what qarbd reports. LAB_DC turns startup-fencing off.
-lab_fences_first() { [[ $LAB_FENCING == yes && $LAB_STONITH_ENABLED != false && $LAB_AGENT != qarb && -z $LAB_DC ]]; }
+# and not by what qarbd reports.
+lab_fences_first() { [[ $LAB_FENCING == yes && $LAB_STONITH_ENABLED != false && $LAB_AGENT != qarb ]]; }
 
 # Write the configuration into a node that has power. This removes any earlier cluster state.
 lab_configure()
