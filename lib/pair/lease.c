@@ -2,8 +2,12 @@
 /* How long this node has the vote (doc/qnetd-protocol.md#the-lease). */
 #include "pair/rules.h"
 
-/* A common ring has quorum without the vote, so this time only shows that the decider lives. */
-enum { COMMON_LEASE_MS = 20000 };
+enum {
+	/* A common ring has quorum without the vote, so this only shows that the decider lives. */
+	COMMON_LEASE_MS = 20000,
+	OLD_LINK_LEASE_MS = QNETD_HEAD_START_MS * 3 / 4,
+	OLD_LINK_EXTRA_MS = 4000, /* the most that such leases add to a full one */
+};
 
 bool lease_has_claim(const struct pair *p)
 {
@@ -82,6 +86,20 @@ void lease_take_echo(struct pair *p, uint64_t sent_ms, uint32_t heartbeat_ms)
 		extend(p, from_ms, lone_lease_ms(p, heartbeat_ms));
 		p->held = true;
 	}
+}
+
+/* If only one TCP flow has died, the server refuses a new one until the lease is over. But that
+ * refusal shows that the peer has no ACK yet, and its head start is still to come. The refusals
+ * may also be those of a namesake, so they count only for a moment. */
+void lease_old_link_lives(struct pair *p, uint64_t asked_ms)
+{
+	uint64_t latest_ms = p->beat_ms + timing_qnetd_lease_ms(&p->policy) + OLD_LINK_EXTRA_MS;
+	uint64_t until_ms = min_u64(asked_ms + OLD_LINK_LEASE_MS, latest_ms);
+
+	if (!is_alone(p) || p->now_ms >= p->lease.vote_until_ms || !p->bridge.fences_first)
+		return;
+	p->lease.vote_until_ms = max_u64(p->lease.vote_until_ms, until_ms);
+	p->lease.claim_until_ms = max_u64(p->lease.claim_until_ms, until_ms);
 }
 
 void lease_suspend(struct pair *p)

@@ -91,6 +91,8 @@ static void take_refusal(struct pair *p, const struct qnet_reply *r, struct pair
 	pause_ms = refusal_ends_soon(p, r) ? RETRY_MS : REFUSED_RETRY_MS;
 	if (r->error == QNET_ERROR_HEARTBEAT)
 		login_heartbeat_refused(p);
+	if (r->error == QNET_ERROR_SAME_NODE_ID && RULE(a_kept_connection_keeps_the_vote))
+		lease_old_link_lives(p, p->link.heard_ms);
 	/* A stock client with lms is logged in, and has not waited for this node. */
 	if (r->error == QNET_ERROR_OTHER_ALGORITHM)
 		lease_suspend(p);

@@ -85,6 +85,8 @@ bool lease_has_claim(const struct pair *p);
 bool lease_outlasts_link(const struct pair *p);
 /* in: heartbeat_ms, the least that the server may have had for this node at that echo. */
 void lease_take_echo(struct pair *p, uint64_t sent_ms, uint32_t heartbeat_ms);
+/* The server has refused a login of asked_ms, because it still has an earlier connection. */
+void lease_old_link_lives(struct pair *p, uint64_t asked_ms);
 void lease_drop(struct pair *p);
 /* End a lone vote, but keep the claim. The next ACK and echo bring the vote back. */
 void lease_suspend(struct pair *p);

@@ -34,6 +34,7 @@ bool net_opened(struct world *w, uint32_t i)
 		if (c->at_client || c->at_server)
 			continue;
 		c->node = i;
+		c->dead = false;
 		c->at_client = c->at_server = true;
 		c->up.count = c->down.count = 0;
 		n->connection = c;
@@ -75,7 +76,7 @@ void net_send(struct world *w, struct connection *c, struct pipe *pipe, struct p
 
 bool net_receive(struct world *w, struct connection *c, struct pipe *pipe, struct packet *packet)
 {
-	if (pipe->count == 0 || w->node[c->node].cut ||
+	if (pipe->count == 0 || c->dead || w->node[c->node].cut ||
 	    !world_due(w, pipe->packet[pipe->first].at_ms))
 		return false;
 	*packet = pipe->packet[pipe->first];

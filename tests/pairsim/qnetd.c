@@ -221,7 +221,7 @@ void qnetd_run(struct world *w)
 		while (c->at_server && net_receive(w, c, &c->up, &p))
 			take_packet(w, c, &p);
 		/* Its node has lost power before the login. */
-		if (c->at_server && !c->at_client && c->up.count == 0 &&
+		if (c->at_server && !c->at_client && (c->up.count == 0 || c->dead) &&
 		    w->server.session[c->node].connection != c)
 			c->at_server = false;
 	}

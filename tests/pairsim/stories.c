@@ -164,6 +164,8 @@ static const struct story stories[] = {
 	{ "death-in-takeover", TWO, { FENCING, .stock = { true, true }, .lms = true, .step = {
 		ON(5000, STEADY, 2), ON(5000, SWAP, 2), ON(5000, STOP, 2), ON(5500, START, 2),
 		ON(6000, POWER_OFF, 1), AT(25000, END) } } },
+	{ "one-flow-dies", TWO, { FENCING, .step = {
+		RIVAL, ON(22000, FLOW_DIES, 2), AT(90000, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
 		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {

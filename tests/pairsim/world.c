@@ -176,7 +176,8 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 	struct node *n = &w->node[i];
 
 	world_say(w, i, "FAULT %s %u", words[s->fault], s->value);
-	w->disturbed |= s->fault == RESET || s->fault == SERVER_OFF || s->fault == SLOW ||
+	w->disturbed |= s->fault == RESET || s->fault == FLOW_DIES || s->fault == SERVER_OFF ||
+			s->fault == SLOW ||
 			(s->fault >= KILL && s->fault <= STALL_SERVICE && s->fault != START &&
 			 s->fault != STOP);
 	switch (s->fault) {
@@ -198,6 +199,10 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 	case RESET:
 		if (w->server.session[i].connection != NULL)
 			qnetd_drop(w, w->server.session[i].connection, false);
+		break;
+	case FLOW_DIES:
+		if (n->connection != NULL)
+			n->connection->dead = true;
 		break;
 	case SERVER_OFF:
 		qnetd_stop(w);

@@ -34,6 +34,7 @@ enum {
 	X(CUT, "cut") X(MEND, "mend") /* between a node and the server */ \
 	X(SLOW, "slow") /* that path takes `value` each way */ \
 	X(RESET, "reset") /* the server loses a node's connection, and the node is not told */ \
+	X(FLOW_DIES, "flow-dies") /* a firewall drops the present connection, but no new one */ \
 	X(SERVER_OFF, "server-off") X(SERVER_ON, "server-on") \
 	X(POWER_OFF, "power-off") X(POWER_ON, "power-on") \
 	X(FENCE, "fence") /* by the other node, if that has the vote alone */ \
@@ -100,6 +101,7 @@ struct pipe {
 struct connection {
 	uint32_t node;
 	bool at_client, at_server; /* that end is open */
+	bool dead;
 	struct pipe up, down;
 };
 
