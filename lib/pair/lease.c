@@ -50,7 +50,7 @@ static bool peer_cannot_start_alone(const struct pair *p)
 
 static bool peer_would_wait(const struct pair *p)
 {
-	return p->peer.client == CLIENT_QARBD || !RULE(only_a_qarbd_is_trusted_to_wait);
+	return beside_qarbd(p) || !RULE(only_a_qarbd_is_trusted_to_wait);
 }
 
 bool lease_outlasts_link(const struct pair *p)

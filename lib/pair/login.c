@@ -52,7 +52,7 @@ uint32_t login_holder_heartbeat_ms(const struct pair *p)
 	if (p->bridge.fences_first && RULE(the_server_keeps_the_lease))
 		return max_u32(usual_ms, lease_heartbeat_ms(p));
 	/* Otherwise a qarbd waits out the lease itself, from the moment of the drop. */
-	if (p->peer.client == CLIENT_QARBD)
+	if (beside_qarbd(p))
 		return usual_ms;
 	return QNETD_HEARTBEAT_STOCK_MS;
 }

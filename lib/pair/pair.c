@@ -43,17 +43,6 @@ bool pair_vote_outlasts_daemon(const struct pair *p)
 	return lease_outlasts_link(p);
 }
 
-/* If qarbd dies before a split, its node keeps the old quorum for all of sync_timeout. So without
- * fencing that time is short, unless the server needs 12 s to drop a dead stock client. */
-enum pair_sync pair_sync_wanted(const struct pair *p)
-{
-	if (p->bridge.fences_first || beside_stock(p))
-		return PAIR_SYNC_LONG;
-	if (p->peer.client == CLIENT_QARBD)
-		return PAIR_SYNC_SHORT;
-	return PAIR_SYNC_AS_IT_IS;
-}
-
 /* In another ring the nodes may have met, and that ends a claim. */
 static bool memory_applies(const struct pair *p, const struct pair_memory *m)
 {
@@ -126,6 +115,9 @@ static void take_bridge(struct pair *p, const struct bridge_facts *facts, struct
 {
 	if (facts->connected != p->bridge.connected)
 		pair_log(out, facts->connected ? LOG_BRIDGE_UP : LOG_BRIDGE_GONE, 0, 0);
+	/* Other timeouts are chosen when that hello comes back. */
+	if (facts->fences_first != p->bridge.fences_first)
+		p->hello_is_due = true;
 	stance_bridge(p, facts);
 }
 

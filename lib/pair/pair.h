@@ -15,8 +15,6 @@
 
 enum { PAIR_ORDERS_MAX = 8, PAIR_LOGS_MAX = 8 };
 
-enum pair_sync { PAIR_SYNC_AS_IT_IS = 0, PAIR_SYNC_SHORT, PAIR_SYNC_LONG };
-
 struct pair_output {
 	bool publishes; /* pair.publication has changed */
 	bool greets;	/* send `hello` to both nodes */
@@ -53,9 +51,6 @@ struct pair_memory pair_remember(const struct pair *p);
 
 /* May the daemon exit without a "no", so that the next one keeps a lone vote? */
 bool pair_vote_outlasts_daemon(const struct pair *p);
-
-/* The sync_timeout that votequorum should have. The rules use the one of their policy. */
-enum pair_sync pair_sync_wanted(const struct pair *p);
 
 void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s);
 

@@ -43,6 +43,7 @@ static void hear_peer(struct pair *p, const struct pair_hello *h, struct pair_ou
 	peer->absent_ms = 0;
 	peer->strange_ms = 0;
 	peer->fenced = false;
+	p->peer_may_be_stock = false;
 	p->peer_is_older = hello_is_older(h);
 	if (p->peer_is_older || h->asks)
 		p->hello_is_due = true;
@@ -100,12 +101,27 @@ static void hear_self(struct pair *p, const struct pair_heard *heard, struct pai
 	track(p, &peer->strange_ms, strange);
 	if (absent && stamp_ms >= peer->absent_ms + JOIN_MS && RULE(an_absent_peer_has_no_claim))
 		claim_peer_had_none(p, stamp_ms);
+	p->peer_may_be_stock = strange && stamp_ms >= peer->strange_ms + JOIN_MS;
 	if (strange && stamp_ms >= peer->strange_ms + stock_proof_ms(p) && !beside_stock(p)) {
 		peer_forget(p);
 		peer->client = CLIENT_STOCK;
 		p->peer_is_older = false;
 		pair_log(out, LOG_PEER_STOCK, peer_node_id(p), 0);
 	}
+}
+
+/* If qarbd dies, its node keeps a lone quorum for timeout, and a common one for sync_timeout after
+ * a split. Without fencing, the peer should not serve in those times. A qarbd waits out the first.
+ * A stock client does not, and the server needs 12 s to drop it. */
+static enum pair_timeouts wanted_timeouts(const struct pair *p)
+{
+	if (p->bridge.fences_first)
+		return PAIR_TIMEOUTS_LONG;
+	if (beside_stock(p) || p->peer_may_be_stock)
+		return PAIR_TIMEOUTS_SHORT_TIMEOUT;
+	if (beside_qarbd(p))
+		return PAIR_TIMEOUTS_SHORT_SYNC;
+	return p->timeouts;
 }
 
 void peer_hear(struct pair *p, const struct pair_heard *heard, struct pair_output *out)
@@ -118,6 +134,9 @@ void peer_hear(struct pair *p, const struct pair_heard *heard, struct pair_outpu
 		hear_peer(p, h, out);
 	else if (h->incarnation == p->incarnation)
 		hear_self(p, heard, out);
+	/* A new time makes votequorum send its vote, and forget votes that were set by hand. So
+	 * times change only here, in a common ring that works. */
+	p->timeouts = wanted_timeouts(p);
 }
 
 void peer_fenced(struct pair *p, const struct fencing_seen *fencing)

@@ -28,6 +28,11 @@ static inline bool beside_stock(const struct pair *p)
 	return p->peer.client == CLIENT_STOCK;
 }
 
+static inline bool beside_qarbd(const struct pair *p)
+{
+	return p->peer.client == CLIENT_QARBD && !p->peer_may_be_stock;
+}
+
 static inline bool is_silent(const struct pair *p)
 {
 	return p->silent_until_ms != 0;

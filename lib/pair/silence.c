@@ -32,7 +32,7 @@ void silence_end(struct pair *p)
 /* After an outage the winner waits for the ring, so the loser need not give up before that. */
 void silence_nack(struct pair *p)
 {
-	if (p->link.clear || p->peer.client != CLIENT_QARBD)
+	if (p->link.clear || !beside_qarbd(p))
 		silence_end(p);
 	else
 		p->silent_until_ms = min_u64(p->silent_until_ms, p->now_ms + silence_merge_ms(p));

@@ -72,6 +72,14 @@ struct pair_lease {
 	uint32_t length_ms; /* of the last renewal */
 };
 
+/* Which times votequorum should have (doc/qnetd-protocol.md#times). */
+enum pair_timeouts {
+	PAIR_TIMEOUTS_AS_THEY_ARE = 0,
+	PAIR_TIMEOUTS_LONG,
+	PAIR_TIMEOUTS_SHORT_SYNC,
+	PAIR_TIMEOUTS_SHORT_TIMEOUT,
+};
+
 /* What votequorum shows in addition to the ring. */
 struct pair_votequorum {
 	bool waits_for_all; /* wait_for_all is set, and this node has seen its peer */
@@ -126,6 +134,9 @@ struct pair {
 
 	struct pair_peer peer;
 	bool peer_is_older;	/* it last ran release 0.4.0, possibly before this node's boot */
+	bool peer_may_be_stock; /* something polls there without a qarbd, but that is no proof yet
+				 */
+	enum pair_timeouts timeouts;
 	struct pair_hello said; /* the last hello of this node */
 	bool said_came_back;
 	bool hello_is_due; /* before its usual time */

@@ -80,11 +80,12 @@ static void pairio_log(struct pairio *io)
 /* A restarted decider keeps the times of its predecessor until it knows the peer. */
 static void pairio_publish_needs(struct pairio *io)
 {
-	enum pair_sync sync = pair_sync_wanted(&io->pair);
+	enum pair_timeouts timeouts = io->pair.timeouts;
 	bool older = io->pair.peer_is_older;
 
 	atomic_store(&io->m->vote_ends_with_daemon, !pair_vote_outlasts_daemon(&io->pair));
-	if (sync != PAIR_SYNC_AS_IT_IS && atomic_exchange(&io->m->pair_sync, sync) != sync)
+	if (timeouts != PAIR_TIMEOUTS_AS_THEY_ARE &&
+	    atomic_exchange(&io->m->pair_timeouts, timeouts) != timeouts)
 		shm_wake(io->m, PROC_CLUSTER);
 	if (atomic_exchange(&io->m->peer_is_older, older) != older)
 		shm_wake(io->m, PROC_CLUSTER);

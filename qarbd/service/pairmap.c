@@ -50,9 +50,9 @@ bool pairmap_follow(struct pairmap *map, const struct shm *m)
 {
 	struct pairmap before = *map;
 
-	map->sync = atomic_load(&m->pair_sync);
+	map->timeouts = atomic_load(&m->pair_timeouts);
 	map->peer_is_older = atomic_load(&m->peer_is_older);
-	return map->sync != before.sync || map->peer_is_older != before.peer_is_older;
+	return map->timeouts != before.timeouts || map->peer_is_older != before.peer_is_older;
 }
 
 /* returns: the time that votequorum has now. */
@@ -66,18 +66,31 @@ static uint32_t pairmap_time(const struct config_items *items, enum config_key_i
 	return (uint32_t)ms;
 }
 
+/* Until a new daemon has met its peer, it goes on with the choice of the previous one. */
+static enum pair_timeouts pairmap_timeouts(const struct pairmap *map,
+					   const struct config_items *items, const struct policy *y)
+{
+	if (map->timeouts != PAIR_TIMEOUTS_AS_THEY_ARE)
+		return (enum pair_timeouts)map->timeouts;
+	if (pairmap_time(items, KEY_sync_timeout_ms) <= y->sync_timeout_ms)
+		return PAIR_TIMEOUTS_SHORT_SYNC;
+	if (pairmap_time(items, KEY_timeout_ms) == y->dead_ms / 2)
+		return PAIR_TIMEOUTS_SHORT_TIMEOUT;
+	return PAIR_TIMEOUTS_LONG;
+}
+
 void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct policy *y)
 {
-	bool is_long = pairmap_time(items, KEY_sync_timeout_ms) > y->sync_timeout_ms;
+	enum pair_timeouts timeouts = pairmap_timeouts(map, items, y);
 	uint32_t limit_ms = max_u32(sbdfile_sync_limit_ms(NULL), SYNC_LEAST_MS);
 
 	pairmap_record_peer(map->peer_is_older);
-	if (map->sync == PAIR_SYNC_LONG || (map->sync == PAIR_SYNC_AS_IT_IS && is_long))
+	if (timeouts != PAIR_TIMEOUTS_SHORT_SYNC)
 		y->sync_timeout_ms = max_u32(y->sync_timeout_ms, QNETD_LONG_SYNC_MS);
 	y->sync_timeout_ms = min_u32(y->sync_timeout_ms, limit_ms);
 	/* If the last poll of a killed daemon lasted longer, an older peer would take this node for
 	 * corosync-qdevice. */
-	if (map->peer_is_older)
+	if (timeouts == PAIR_TIMEOUTS_SHORT_TIMEOUT || map->peer_is_older)
 		y->timeout_ms = y->dead_ms / 2;
 }
 

@@ -113,7 +113,7 @@ bool hellocpg_peer_listens(void);
 
 /* What the decider has asked for. */
 struct pairmap {
-	uint32_t sync; /* enum pair_sync */
+	uint32_t timeouts; /* enum pair_timeouts */
 	bool peer_is_older;
 };
 

@@ -221,7 +221,7 @@ struct shm {
 	LATEST_OF(struct shm_qnet_login, qnet_login);
 	LATEST_OF(struct pair_hello, pair_hello); /* decider, to the service's cluster thread */
 	QUEUE_OF(1 << 14, pair_hellos);		  /* struct pair_heard, the other way */
-	_Atomic uint32_t pair_sync;		  /* decider: enum pair_sync */
+	_Atomic uint32_t pair_timeouts;		  /* decider: enum pair_timeouts */
 	/* pair.peer_is_older: from the service before the first configuration, then from the
 	 * decider. */
 	_Atomic bool peer_is_older;

@@ -23,7 +23,7 @@ static uint64_t world_ms(const struct world *w, uint32_t i, uint64_t at_ms)
 			      : ((max_u64(at_ms, BOOTED_MS) - BOOTED_MS) * 1000 + rate - 1) / rate;
 }
 
-static struct policy policy_of(const struct plan *plan, bool long_sync)
+static struct policy policy_of(const struct plan *plan, enum pair_timeouts timeouts)
 {
 	struct policy p = {
 		.qnetd = true,
@@ -39,7 +39,9 @@ static struct policy policy_of(const struct plan *plan, bool long_sync)
 
 	p.consensus_ms = p.token_ms * 6 / 5;
 	timing_derive(&p);
-	if (long_sync)
+	if (timeouts == PAIR_TIMEOUTS_SHORT_TIMEOUT)
+		p.timeout_ms = p.dead_ms / 2;
+	if (timeouts != PAIR_TIMEOUTS_SHORT_SYNC)
 		p.sync_timeout_ms = QNETD_LONG_SYNC_MS;
 	return p;
 }
@@ -172,11 +174,12 @@ static void feed_node(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 	struct daemon *d = &n->daemon;
-	enum pair_sync sync = pair_sync_wanted(&d->pair);
-	bool is_long = d->policy.sync_timeout_ms == QNETD_LONG_SYNC_MS;
+	enum pair_timeouts timeouts = d->pair.timeouts;
 
-	if (sync != PAIR_SYNC_AS_IT_IS && (sync == PAIR_SYNC_LONG) != is_long) {
-		d->policy = policy_of(w->plan, !is_long);
+	if (timeouts != PAIR_TIMEOUTS_AS_THEY_ARE && timeouts != n->corosync.timeouts) {
+		d->policy = policy_of(w->plan, timeouts);
+		n->corosync.timeouts = timeouts;
+		n->corosync.timeout_ms = d->policy.timeout_ms;
 		n->corosync.sync_timeout_ms = d->policy.sync_timeout_ms;
 		feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	}
@@ -362,7 +365,7 @@ void daemon_start(struct world *w, uint32_t i)
 	struct daemon *d = &w->node[i].daemon;
 
 	memset(d, 0, offsetof(struct daemon, poll));
-	d->policy = policy_of(w->plan, w->node[i].corosync.sync_timeout_ms == STOCK_SYNC_MS);
+	d->policy = policy_of(w->plan, w->node[i].corosync.timeouts);
 	d->joins_ms = w->now_ms + rng_below(&w->rng, 500);
 	daemon_start_decider(w, i);
 }

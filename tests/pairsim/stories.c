@@ -166,6 +166,14 @@ static const struct story stories[] = {
 		ON(6000, POWER_OFF, 1), AT(25000, END) } } },
 	{ "one-flow-dies", TWO, { FENCING, .step = {
 		RIVAL, ON(22000, FLOW_DIES, 2), AT(90000, END) } } },
+	{ "peer-goes-back-and-splits", TWO, { .step = {
+		ON(5000, SWAP, 2), ON(5000, STOP, 2), ON(5500, START, 2), AT(11000, SPLIT),
+		ON(20000, CUT, 1), AT(35000, END) } } },
+	{ "peer-goes-back-and-dies", ONE, { .step = {
+		ON(5000, STEADY, 1), ON(5000, SWAP, 2), ON(5000, STOP, 2), ON(5500, START, 2),
+		ON(14000, POWER_OFF, 2), AT(30000, END) } } },
+	{ "killed-beside-stock", TWO, { .stock[1] = true, .step = {
+		AT(20000, SPLIT), ON(30000, KILL, 1), ON(31200, NO_QUORUM, 1), AT(31200, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
 		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {

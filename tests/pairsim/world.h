@@ -141,6 +141,7 @@ struct corosync {
 	bool prolonged; /* a new ring has restarted the timer since the last poll */
 	uint64_t timer_ms;
 	uint32_t timeout_ms, sync_timeout_ms;
+	enum pair_timeouts timeouts; /* which a qarbd has chosen for those */
 	uint32_t unsent_count;
 	struct pair_hello unsent[HELLOS];
 };
