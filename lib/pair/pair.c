@@ -6,8 +6,7 @@
 
 enum { GOODBYE_MS = 1000 }; /* a broken ring does not delay a shutdown for longer */
 
-void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory,
-	       bool peer_is_older)
+void pair_init(struct pair *p, const struct identity *me, const struct pair_past *past)
 {
 	memset(p, 0, sizeof(*p));
 	p->node_id = me->node_id;
@@ -15,11 +14,11 @@ void pair_init(struct pair *p, const struct identity *me, const struct pair_memo
 	p->now_ms = me->now_ms;
 	p->deadline_ms = UINT64_MAX;
 	p->fitness.fit = true;
-	p->recalled = *memory;
-	p->peer_is_older = peer_is_older;
+	p->recalled = *past;
+	p->peer_is_older = past->peer_is_older;
 }
 
-struct pair_memory pair_remember(const struct pair *p)
+struct pair_past pair_remember(const struct pair *p)
 {
 	struct pair_memory memory = {
 		.host_life = is_alone(p) ? p->host_life : 0,
@@ -30,12 +29,12 @@ struct pair_memory pair_remember(const struct pair *p)
 		.held = p->held,
 	};
 
-	if (p->recalled.host_life != 0)
+	if (p->recalled.memory.host_life != 0)
 		return p->recalled;
 	/* The next decider has to connect again. */
 	if (p->link.acked_ms != 0 && !lease_outlasts_link(p))
 		memory.lease.vote_until_ms = 0;
-	return memory;
+	return (struct pair_past){ memory, p->silent_until_ms, p->peer_is_older };
 }
 
 bool pair_vote_outlasts_daemon(const struct pair *p)
@@ -53,17 +52,18 @@ static bool memory_applies(const struct pair *p, const struct pair_memory *m)
 
 static void recall(struct pair *p, struct pair_output *out)
 {
-	const struct pair_memory *m = &p->recalled;
+	const struct pair_memory *m = &p->recalled.memory;
 
 	if (memory_applies(p, m)) {
 		p->peer = m->peer;
 		p->lease = m->lease;
 		p->preferred = m->preferred;
 		p->held = m->held;
+		p->silent_until_ms = p->recalled.silent_until_ms;
 		if (p->now_ms < p->lease.vote_until_ms)
 			pair_log(out, LOG_LEASE_CARRIED, p->lease.vote_until_ms - p->now_ms, 0);
 	}
-	p->recalled.host_life = 0;
+	p->recalled.memory.host_life = 0;
 }
 
 static void take_view(struct pair *p, const struct view *view, struct pair_output *out)

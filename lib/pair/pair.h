@@ -26,10 +26,8 @@ struct pair_output {
 	struct log_event log[PAIR_LOGS_MAX];
 };
 
-/* in: memory, the last pair_remember() since this machine booted, or all zero;
- * peer_is_older, the last value of that member, which must outlast a boot. */
-void pair_init(struct pair *p, const struct identity *me, const struct pair_memory *memory,
-	       bool peer_is_older);
+/* in: past, the last pair_remember(). */
+void pair_init(struct pair *p, const struct identity *me, const struct pair_past *past);
 
 /* Events that concern slots, evictions or the watchdog are ignored. */
 void pair_event(struct pair *p, const struct event *e, struct pair_output *out);
@@ -47,7 +45,7 @@ static inline uint64_t pair_deadline_ms(const struct pair *p)
 }
 
 /* What the next decider needs in order to keep the vote. */
-struct pair_memory pair_remember(const struct pair *p);
+struct pair_past pair_remember(const struct pair *p);
 
 /* May the daemon exit without a "no", so that the next one keeps a lone vote? */
 bool pair_vote_outlasts_daemon(const struct pair *p);

@@ -98,6 +98,13 @@ struct pair_memory {
 	bool held;
 };
 
+/* What earlier deciders have left. All zero if there was none. */
+struct pair_past {
+	struct pair_memory memory; /* since this machine booted */
+	uint64_t silent_until_ms;  /* belongs to that memory */
+	bool peer_is_older;	   /* also from before the boot */
+};
+
 /* The last vote for a lone ring, for `qarbctl why`. */
 struct pair_verdict {
 	bool won;
@@ -110,8 +117,8 @@ struct pair {
 	uint64_t incarnation;
 	uint64_t now_ms;
 	uint64_t deadline_ms;
-	bool started;		     /* the predecessor's publication is known */
-	struct pair_memory recalled; /* until the first ring is known */
+	bool started;		   /* the predecessor's publication is known */
+	struct pair_past recalled; /* until the first ring is known */
 
 	struct policy policy;
 	struct nodelist nodes;

@@ -16,6 +16,7 @@
 struct pairio_file {
 	uint64_t layout;
 	LATEST_OF(struct pair_memory, memory);
+	_Atomic uint64_t silent_until_ms; /* the file of release 0.4.0 ends before it */
 };
 
 /* The file is on a tmpfs and its page is locked, so a write to the mapping does not block. */
@@ -44,12 +45,14 @@ void pairio_open(struct pairio *io, const char *path)
 
 void pairio_start(struct pairio *io, struct shm *m, const struct identity *me)
 {
-	struct pair_memory memory = { 0 };
+	struct pair_past past = { .peer_is_older = atomic_load(&m->peer_is_older) };
 
 	io->m = m;
-	if (io->file != NULL)
-		(void)LATEST_GET(&io->file->memory, &memory);
-	pair_init(&io->pair, me, &memory, atomic_load(&m->peer_is_older));
+	if (io->file != NULL) {
+		(void)LATEST_GET(&io->file->memory, &past.memory);
+		past.silent_until_ms = atomic_load(&io->file->silent_until_ms);
+	}
+	pair_init(&io->pair, me, &past);
 }
 
 static void pairio_send_orders(struct pairio *io)
@@ -94,10 +97,12 @@ static void pairio_publish_needs(struct pairio *io)
 /* Carry out a step, in the order that pair.h demands. */
 static void pairio_apply(struct pairio *io)
 {
-	struct pair_memory memory = pair_remember(&io->pair);
+	struct pair_past past = pair_remember(&io->pair);
 
-	if (io->file != NULL)
-		LATEST_PUT(&io->file->memory, &memory);
+	if (io->file != NULL) {
+		atomic_store(&io->file->silent_until_ms, past.silent_until_ms);
+		LATEST_PUT(&io->file->memory, &past.memory);
+	}
 	if (io->out.publishes)
 		shm_publish(io->m, &io->pair.publication);
 	pairio_send_orders(io);

@@ -235,10 +235,11 @@ void daemon_start_decider(struct world *w, uint32_t i)
 	struct publication left = d->publication;
 	struct emitter to = { w, i };
 
-	pair_init(&d->pair, &me, &n->memory, false);
+	pair_init(&d->pair, &me, &n->memory);
 	d->feed = (struct feed){ .emit = emit, .user = &to, .node_id = i + 1 };
 	d->decider_stall_ms = 0;
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);
+	feed_facts(w, i);
 	feed_start(&d->feed, NULL, &d->report, &left);
 	d->feed.user = NULL;
 }

@@ -174,6 +174,10 @@ static const struct story stories[] = {
 		ON(14000, POWER_OFF, 2), AT(30000, END) } } },
 	{ "killed-beside-stock", TWO, { .stock[1] = true, .step = {
 		AT(20000, SPLIT), ON(30000, KILL, 1), ON(31200, NO_QUORUM, 1), AT(31200, END) } } },
+	{ "restarts-in-the-silence", TWO, { FENCING, .step = {
+		ON(9000, STEADY, 2), AT(10000, SERVER_OFF), ON(10000, POWER_OFF, 1),
+		ON(19000, KILL_DECIDER, 2), ON(22000, STOP, 2), ON(23000, START, 2),
+		AT(30000, SERVER_ON), AT(35000, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
 		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {

@@ -151,7 +151,7 @@ static void power(struct world *w, uint32_t i, bool on)
 	}
 	kill_client(w, i);
 	corosync_end(w, i, false);
-	n->memory = (struct pair_memory){ 0 };
+	n->memory = (struct pair_past){ 0 };
 	n->forgotten_until_ms = 0;
 	n->voted_ms = 0;
 	n->doomed = false;

@@ -185,7 +185,7 @@ struct node {
 	uint32_t weight;
 	struct connection *connection;
 	uint64_t opens_ms, gives_up_ms; /* of an attempt to connect; 0: there is none */
-	struct pair_memory memory;
+	struct pair_past memory;
 	struct corosync corosync;
 	struct stock stock;
 	struct daemon daemon;

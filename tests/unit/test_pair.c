@@ -114,7 +114,7 @@ static int start(void **state)
 	(void)state;
 	now_ms = UINT32_MAX - 1;
 	memset(sent, 0, sizeof(sent));
-	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_memory){ 0 }, false);
+	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_past){ 0 });
 	configure();
 	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 } } });
 	tell((struct event){ .type = EVENT_COROSYNC, .u.host_life = 7 });
