@@ -260,12 +260,21 @@ static void voter_unregister(struct voter *v)
 	(void)!vq_unregister(session_device(v));
 }
 
+/* With a qnetd, the daemon that follows a crash takes over a lone vote or a silence. A yes that may
+ * still be queued must not be left, because it starts no timer when it comes back. */
+static bool voter_leaves_a_lone_vote(const struct voter *v)
+{
+	return v->qnetd && v->state.members.count == 1 && v->pub.answer != ANSWER_NO &&
+	       !vote_turning_on(&v->state) && atomic_load(&v->m->leaving) == 0 &&
+	       !atomic_load(&v->m->vote_ends_with_daemon);
+}
+
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
 	if (!v->connected)
 		return;
-	if (v->state.registered && !ring_none(&v->state.ring))
+	if (v->state.registered && !ring_none(&v->state.ring) && !voter_leaves_a_lone_vote(v))
 		(void)voter_poll(v, ANSWER_NO, true);
 	/* Also if no arbiter has recorded the shutdown: another device could not register. */
 	if (atomic_load(&v->m->leaving) != 0 && v->state.registered)
@@ -316,6 +325,7 @@ void voter_run(struct shm *m)
 	proc_realtime(&config, &m->warned);
 	v->start_ms = clock_now_ms();
 	v->node_id = config.own_node_id;
+	v->qnetd = config.policy.qnetd;
 	v->model_net = config.model_net;
 	v->hold_ms = config.policy.hold_ms;
 	v->poll_ms = config.policy.poll_ms;

@@ -29,6 +29,7 @@ struct voter {
 	uint64_t retry_ms; /* next attempt to connect or to register */
 	uint64_t start_ms;
 	uint32_t node_id;
+	bool qnetd;
 	bool model_net; /* as at the start: a reload cannot change it */
 	uint32_t hold_ms;
 	uint32_t poll_ms;
