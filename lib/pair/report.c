@@ -65,6 +65,9 @@ static bool qarbd_is_live(const struct pair *p, uint64_t now_ms)
 		return false;
 	if (now_ms < p->peer.heard_ms + HELLO_LATE_MS)
 		return true;
+	/* If its decider hangs, its voter polls "no" after the lease, and no hello reports that. */
+	if (p->peer.hello.votes && !p->votequorum.peer_votes)
+		return false;
 	return p->votequorum.peer_polls &&
 	       now_ms < p->peer.heard_ms + RARE_HELLO_MS + HELLO_LATE_MS;
 }

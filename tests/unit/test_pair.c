@@ -257,6 +257,20 @@ static void hellos_are_rare_while_nothing_is_open(void **state)
 	assert_true(out.greets);
 }
 
+static void a_peer_whose_vote_ends_without_a_hello_is_not_live(void **state)
+{
+	struct pair_votequorum shown = { .peer_polls = true, .peer_votes = true };
+
+	(void)state;
+	hear((struct pair_hello){ .node_id = 2, .ring = pair.view.ring, .votes = true });
+	now_ms += 20000;
+	pair_observe(&pair, &shown, now_ms, &out);
+	assert_true(status()->disk[0].peer[1].live);
+	shown.peer_votes = false;
+	pair_observe(&pair, &shown, now_ms, &out);
+	assert_false(status()->disk[0].peer[1].live);
+}
+
 static void hear_older_peer(bool votes, uint64_t stamp_ms)
 {
 	hear((struct pair_hello){ .node_id = 2,
@@ -414,6 +428,7 @@ int main(void)
 		cmocka_unit_test_setup(an_older_peer_never_gets_a_stamp_with_short_times, start),
 		cmocka_unit_test_setup(an_older_holder_is_waited_for_despite_fencing, start),
 		cmocka_unit_test_setup(the_memory_has_the_layout_of_0_4_0, start),
+		cmocka_unit_test_setup(a_peer_whose_vote_ends_without_a_hello_is_not_live, start),
 		cmocka_unit_test_setup(the_status_shows_the_wait, start),
 		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
