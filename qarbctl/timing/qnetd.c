@@ -50,8 +50,6 @@ void timing_qnetd_print(const struct timing_view *v)
 	print_time("takeover (X)", v->advance.takeover_ms,
 		   "1.5 times the heartbeat that qarbd has asked for: the qnetd has dropped a "
 		   "silent node");
-	(void)printf("results\n");
-	print_time("failover", v->advance.failover_ms, "the longer of detection and X");
 	(void)printf("if Pacemaker fences first\n");
 	print_time("undecided", QNETD_LONG_SYNC_MS,
 		   "a node that loses its peer serves on without the qnetd; less with sbd");
@@ -60,4 +58,6 @@ void timing_qnetd_print(const struct timing_view *v)
 	(void)printf("otherwise\n");
 	print_time("lone start", timing_clocks_ms((uint64_t)lease_ms + timing_qnetd_counted_ms(p)),
 		   "that node waits out the other's outage_ms and timeout");
+	(void)printf("results\n");
+	print_time("failover", v->advance.failover_ms, "the longer of detection and X");
 }
