@@ -107,7 +107,7 @@ static const struct story stories[] = {
 	{ "late-ack-of-the-common-ring", ONE, { .step = {
 		WITH(9000, SLOW, 2, 400), ON(10000, NEW_RING, 1), AT(10410, SHATTER),
 		ON(15000, NO_VOTE, 2), AT(15000, END) } } },
-	{ "unfit-holder-cannot-stop", TWO, { .stock[1] = true, .checks = true, .step = {
+	{ "unfit-holder-cannot-stop", TWO, { FENCING, .stock[1] = true, .checks = true, .step = {
 		AT(20000, SPLIT), WITH(30000, STALL_VOTER, 1, 5000), WITH(30000, FIT, 1, 0),
 		ON(34000, NO_VOTE, 2), AT(36000, END) } } },
 	{ "leaves-during-a-login", TWO, { .step = {

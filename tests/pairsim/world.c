@@ -51,7 +51,8 @@ void world_forgets(struct world *w, uint32_t i)
 {
 	enum { LEASE_AND_TIMEOUT_MS = 42000 };
 
-	if (!w->node[i].corosync.together)
+	/* A decider that hangs may have missed the common ring. */
+	if (!w->node[i].corosync.together || w->node[i].daemon.pair.view.members.count == 1)
 		w->node[i].forgotten_until_ms = w->now_ms + LEASE_AND_TIMEOUT_MS;
 }
 
