@@ -45,13 +45,15 @@ static uint32_t lease_heartbeat_ms(const struct pair *p)
 	return (uint32_t)min_u64(kept_ms * 2 / 3, HEARTBEAT_MAX_MS);
 }
 
+/* A qarbd that is older, or has no fencing, waits out the lease itself. It counts from the drop. */
 uint32_t login_holder_heartbeat_ms(const struct pair *p)
 {
 	uint32_t usual_ms = login_usual_heartbeat_ms(p);
 
+	if (p->peer_is_older && beside_qarbd(p))
+		return usual_ms;
 	if (p->bridge.fences_first && RULE(the_server_keeps_the_lease))
 		return max_u32(usual_ms, lease_heartbeat_ms(p));
-	/* Otherwise a qarbd waits out the lease itself, from the moment of the drop. */
 	if (beside_qarbd(p))
 		return usual_ms;
 	return QNETD_HEARTBEAT_STOCK_MS;

@@ -306,6 +306,9 @@ static void an_older_peer_never_gets_a_stamp_with_short_times(void **state)
 		assert_int_equal(t->short_ms + t->counted_ms, rows[i].short_wait_ms);
 		assert_int_equal(t->long_ms + t->counted_ms, 40225);
 	}
+	pacemaker_fences_first();
+	enter(8, (struct members){ 1, { 1 } });
+	vote(QNET_ACK);
 	assert_int_equal(last[QNET_SET_OPTION].heartbeat_ms, 1000);
 }
 
