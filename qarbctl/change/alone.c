@@ -34,6 +34,15 @@ enum {
 static struct conf before, edited, usual;
 static struct config config; /* of the usual file */
 
+/* More votes do not always end that wait. */
+static void alone_cancel_wait_for_all(void)
+{
+	const struct ipc_status *s = change_ask_qarbd();
+
+	if (s != NULL && s->wait_for_all == IPC_WFA_WAITING)
+		(void)CHANGE_ASK("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1");
+}
+
 /* Put the file in force, and wait for quorum. */
 static bool alone_switch(const struct conf *f)
 {
@@ -47,6 +56,8 @@ static bool alone_switch(const struct conf *f)
 		clock_sleep_ms(ALONE_POLL_MS);
 		if (CHANGE_ASK("corosync-quorumtool", "-s"))
 			return true;
+		if (f == &edited)
+			alone_cancel_wait_for_all();
 	}
 	return f == &before;
 }
