@@ -74,6 +74,7 @@ static char *socket_status(bool verbose)
 		(void)LATEST_GET(&m->voter, &f->voter);
 		(void)LATEST_GET(&m->fitness, &f->fitness);
 		(void)LATEST_GET(&m->qnet_login, &f->login);
+		f->answered_ms = m->diskio[0].read.end_ms;
 		f->polled_ms = atomic_load(&m->polled_ms);
 		f->polled_yes = atomic_load(&m->polled_yes);
 		f->now_ms = clock_now_ms();

@@ -29,7 +29,8 @@ struct qdevice_facts {
 	struct voter_report voter;
 	struct fitness fitness;
 	struct shm_qnet_login login;
-	uint64_t polled_ms; /* 0: never */
+	uint64_t answered_ms; /* the last message of a qnetd, usually an echo */
+	uint64_t polled_ms;   /* 0: never */
 	bool polled_yes;
 	uint64_t now_ms;
 	time_t wall; /* at now_ms */

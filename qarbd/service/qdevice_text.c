@@ -126,7 +126,7 @@ static void text_print_connection(FILE *out, const struct qdevice_facts *f)
 	(void)fputs("Connected since:\t", out);
 	text_print_time(out, f, f->login.at_ms);
 	(void)fputs("\nEcho reply received:\t", out);
-	text_print_time(out, f, f->arb.now_ms - f->arb.disk[0].beat_age_ms);
+	text_print_time(out, f, f->answered_ms);
 	(void)fputs("\n", out);
 }
 
