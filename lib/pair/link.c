@@ -5,7 +5,7 @@
 
 enum {
 	/* How long the server may be silent. */
-	OPEN_PATIENCE_MS = 120000, /* the worker gives up first, after net.connect_timeout */
+	OPEN_PATIENCE_MS = 120000, /* the worker keeps trying meanwhile */
 	LONG_PATIENCE_MS = 8000,
 	SHORT_PATIENCE_MS = 3000,
 	/* The pauses before the next connection. */

@@ -42,7 +42,7 @@ bool unit_restore_original(void);
 
 /* returns: the path of the program corosync-qdevice, or NULL. */
 const char *unit_find_qdevice(void);
-/* With a qnetd, qarbd has set shorter times in cmap, which corosync-qdevice would take for those of
+/* With a qnetd, qarbd has set its own times in cmap, which corosync-qdevice would take for those of
  * corosync.conf. Call this after qarbd has stopped, right before corosync-qdevice starts. */
 void unit_restore_times(const struct config_items *file);
 

@@ -41,7 +41,7 @@ qarbd_votes() {
 	votes "$1" && device_is_qdevice "$1" && on "$1" corosync-quorumtool -s | grep -E ' A,V,.*\(local\)' &&
 		! on "$1" pgrep -x corosync-qdevic
 }
-# The shorter times of qarbd must be gone from cmap.
+# The times of qarbd must be gone from cmap.
 stock_votes() { qnetd_votes "$1" && stopped "$1" qarbd && on "$1" corosync-qdevice-tool -sv | grep '^Sync HB interval:\s*30000ms'; }
 
 # shows COMMAND...: it has the lines that pcs, crmsh and Proxmox VE read.
