@@ -107,6 +107,11 @@ const char *health_foresee(const struct health *h)
 		return status_text("this node will lose the vote%s in %s",
 				   loses_quorum ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
+	if (a->publication.answer == ANSWER_SILENT && a->quorate && !status_current(h->s))
+		return status_text("corosync and Pacemaker wait for the arbiter, and without it "
+				   "this node will lose the vote%s in %s",
+				   loses_quorum ? " and quorum" : "",
+				   status_time(status_left(h->s, a->publication.until_ms)));
 	if (health_unfenced(h) != 0 && !health_has(h, PROBLEM_FENCING_FAILS))
 		return status_text("Pacemaker will fence %s, and only then recover the services",
 				   health_names(h, health_unfenced(h), false, "and"));
