@@ -112,6 +112,9 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	/* Until the split is decided, the other side shows the vote of the old membership. */
 	if (id == PROBLEM_SPLIT && n->vote == ANSWER_YES && h->s->arb.reason != REASON_UNDECIDED)
 		f.detail = "that side has the vote, and may fence this node";
+	else if (id == PROBLEM_SPLIT && h->s->arb.policy.qnetd &&
+		 h->s->arb.reason == REASON_NOT_GRANTED)
+		f.detail = "or it has just died, and the qnetd keeps its vote until its lease ends";
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
 		f.detail = status_reason(h->s->arb.reason);
 	else if (id == problem_of_unable(n->peer->unable))

@@ -49,6 +49,9 @@ static void with_a_qnetd_a_fenced_node_is_not_merely_absent(void **state)
 	assert_first("node-absent", "");
 	shown.status.arb.disk[0].peer[1].fenced = true;
 	assert_first("node-fenced", "");
+	shown.status.arb.reason = REASON_NOT_GRANTED;
+	assert_first("split", "");
+	assert_printed("or it has just died");
 	free(l);
 }
 
