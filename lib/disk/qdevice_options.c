@@ -65,7 +65,7 @@ static bool file_assigns_variable(const char *line)
 /* The last assignment counts. systemd ignores one that begins with `export`. */
 static void file_find_variable(const char *at, char value[QDEVICE_OPTIONS_FILE_SIZE])
 {
-	char other[QDEVICE_OPTIONS_FILE_SIZE];
+	char other[QDEVICE_OPTIONS_FILE_SIZE] = "";
 
 	value[0] = 0;
 	for (at += strspn(at, BLANKS LINE_ENDS); *at != 0; at += strspn(at, BLANKS LINE_ENDS)) {
