@@ -139,7 +139,7 @@ const char *takeover_judge(const struct policy *p, bool serves)
 		}
 		if (state.quorate || waited_ms >= TAKEOVER_PEER_MS)
 			must_have_quorum = true;
-		/* A node that is alone gets the vote sooner with corosync-qdevice. */
+		/* A node that is alone may get the vote sooner with corosync-qdevice. */
 		if (must_have_quorum && state.answers && !state.quorate)
 			return TAKEOVER_NEEDED;
 		if (waited_ms >= takeover_limit_ms(p, s, serves))

@@ -73,5 +73,5 @@ step "they stop Pacemaker" both on systemctl stop pacemaker
 step "they stop corosync" both on systemctl stop corosync
 step "node1 gets the package" install_package node1
 step "it starts alone" on node1 systemctl start corosync corosync-qdevice
-step "corosync-qdevice votes" within 60 stock_votes node1
-step "the log says why" logged node1 corosync-qdevice "needs the device's vote now"
+step "qarbd votes, because Pacemaker would fence first" within 60 qarbd_votes node1
+step "its trial has ended" within 10 on node1 test ! -e /var/lib/qarb/on-trial
