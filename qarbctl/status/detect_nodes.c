@@ -48,6 +48,20 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 	return PROBLEM_NODE_DOWN;
 }
 
+/* returns: NULL if nothing more is known. */
+static const char *detail_of_split(const struct health *h, const struct health_node *n)
+{
+	const struct arb_status *a = &h->s->arb;
+
+	if (a->policy.qnetd && a->reason == REASON_NOT_GRANTED)
+		return "the qnetd gives it the vote, but would do so until its lease ends if it "
+		       "has just died";
+	/* Until the split is decided, the other side shows the vote of the old membership. */
+	if (n->vote == ANSWER_YES && a->reason != REASON_UNDECIDED)
+		return "that side has the vote, and may fence this node";
+	return NULL;
+}
+
 static enum problem_id problem_of_unable(enum unable unable)
 {
 	switch (unable) {
@@ -109,12 +123,8 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	/* Without the arbiters, the silence of a node may be only theirs. */
 	if (id != PROBLEM_NODE_ABSENT && n->reached == 0 && n->lost_ms[0] != UINT64_MAX)
 		f.age_ms = n->peer->silent_ms;
-	/* Until the split is decided, the other side shows the vote of the old membership. */
-	if (id == PROBLEM_SPLIT && n->vote == ANSWER_YES && h->s->arb.reason != REASON_UNDECIDED)
-		f.detail = "that side has the vote, and may fence this node";
-	else if (id == PROBLEM_SPLIT && h->s->arb.policy.qnetd &&
-		 h->s->arb.reason == REASON_NOT_GRANTED)
-		f.detail = "or it has just died, and the qnetd keeps its vote until its lease ends";
+	if (id == PROBLEM_SPLIT)
+		f.detail = detail_of_split(h, n);
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
 		f.detail = status_reason(h->s->arb.reason);
 	else if (id == problem_of_unable(n->peer->unable))
