@@ -41,7 +41,7 @@ static inline bool hello_is_older(const struct pair_hello *h)
 /* A hello of either node, as it was delivered. */
 struct pair_heard {
 	struct pair_hello hello;
-	bool peer_listens; /* a qarbd of another node is in the CPG group */
+	bool peer_listens; /* a qarbd of another node is in the CPG group, or has just been */
 };
 
 #endif

@@ -4,7 +4,7 @@
 
 enum {
 	QUICK_HELLO_MS = 500,
-	/* A qarbd that starts may poll for a moment before it joins the CPG group. */
+	/* A qarbd cannot join the CPG group while corosync synchronises or its service restarts. */
 	JOIN_MS = 3000,
 };
 

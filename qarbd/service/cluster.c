@@ -288,8 +288,13 @@ static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 	return strcmp(waits, "0") == 0 ? IPC_WFA_ON : IPC_WFA_WAITING;
 }
 
-static void cluster_choose_pair_times(struct cluster *c, bool running)
+static void cluster_take_hello(const struct hello_record *r, void *user);
+
+static void cluster_prepare_pair(struct cluster *c, bool running)
 {
+	/* The peer takes a device that polls outside the group for corosync-qdevice. */
+	if (!c->group)
+		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
 	if (!running)
 		pairmap_recall_peer(c->m, cluster_ran_before(c));
 	(void)pairmap_follow(&c->pairmap, c->m);
@@ -348,7 +353,7 @@ static void cluster_take_config(struct cluster *c)
 	if (!running && cluster_waits_for_qdevice(c))
 		return;
 	if (c->next.policy.qnetd)
-		cluster_choose_pair_times(c, running);
+		cluster_prepare_pair(c, running);
 	if (!cluster_set_times(c, &c->next.policy))
 		return;
 	if (running && c->problems_logged != 0 && !c->votes)

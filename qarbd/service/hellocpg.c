@@ -24,6 +24,7 @@ static void (*hellocpg_take)(const struct hello_record *r, void *user);
 static void (*hellocpg_pair_take)(const struct pair_heard *heard, void *user);
 static void *hellocpg_user;
 static bool hellocpg_has_peer; /* the group has members on several nodes */
+static bool hellocpg_had_peer; /* a peer has joined since the last hello of a pair */
 
 static uint32_t hellocpg_version(const struct hello_record *r)
 {
@@ -82,9 +83,10 @@ static void hellocpg_walk_pair(struct codec *l, struct pair_hello *h)
 
 static void hellocpg_read_pair(uint32_t node_id, const void *message, size_t size)
 {
-	struct pair_heard heard = { .peer_listens = hellocpg_has_peer };
+	struct pair_heard heard = { .peer_listens = hellocpg_has_peer || hellocpg_had_peer };
 	struct codec l = codec_reader(message, size);
 
+	hellocpg_had_peer = false;
 	hellocpg_walk_pair(&l, &heard.hello);
 	if (!l.failed && heard.hello.node_id == node_id && hellocpg_pair_take != NULL)
 		hellocpg_pair_take(&heard, hellocpg_user);
@@ -104,6 +106,7 @@ static void hellocpg_on_members(cpg_handle_t handle, const struct cpg_name *grou
 	hellocpg_has_peer = false;
 	for (size_t i = 1; i < count; i++)
 		hellocpg_has_peer |= member[i].nodeid != member[0].nodeid;
+	hellocpg_had_peer |= hellocpg_has_peer;
 }
 
 static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,

@@ -329,7 +329,7 @@ static bool is_in_group(const struct world *w, uint32_t i)
 {
 	const struct node *n = &w->node[i];
 
-	return n->runs && !n->is_stock && w->now_ms >= n->daemon.joins_ms;
+	return n->runs && !n->is_stock;
 }
 
 void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello)
@@ -340,8 +340,10 @@ void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello)
 		return;
 	d->heard[d->heard_count++] = (struct pair_heard){
 		.hello = *hello,
-		.peer_listens = w->node[i].corosync.together && is_in_group(w, 1 - i),
+		.peer_listens = w->node[i].corosync.together &&
+				(is_in_group(w, 1 - i) || d->saw_join),
 	};
+	d->saw_join = false;
 }
 
 static void run_service(struct world *w, uint32_t i)
@@ -353,7 +355,7 @@ static void run_service(struct world *w, uint32_t i)
 		d->peer_listens = !d->peer_listens;
 		d->has_hello = d->hello.node_id != 0;
 	}
-	if (!d->has_hello || !world_due(w, max_u64(d->joins_ms, d->service_stall_ms)))
+	if (!d->has_hello || !world_due(w, d->service_stall_ms))
 		return;
 	d->has_hello = false;
 	if (c->life != 0 && !c->syncing && c->unsent_count < HELLOS)
@@ -367,7 +369,7 @@ void daemon_start(struct world *w, uint32_t i)
 
 	memset(d, 0, offsetof(struct daemon, poll));
 	d->policy = policy_of(w->plan, w->node[i].corosync.timeouts);
-	d->joins_ms = w->now_ms + rng_below(&w->rng, 500);
+	w->node[1 - i].daemon.saw_join = w->node[i].corosync.together;
 	daemon_start_decider(w, i);
 }
 

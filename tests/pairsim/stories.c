@@ -178,6 +178,8 @@ static const struct story stories[] = {
 		ON(9000, STEADY, 2), AT(10000, SERVER_OFF), ON(10000, POWER_OFF, 1),
 		ON(19000, KILL_DECIDER, 2), ON(22000, STOP, 2), ON(23000, START, 2),
 		AT(30000, SERVER_ON), AT(35000, END) } } },
+	{ "killed-twice", ONE, { .step = {
+		ON(8000, KILL, 2), ON(14000, START, 2), ON(14020, KILL, 2), AT(30000, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
 		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {

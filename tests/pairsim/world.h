@@ -158,8 +158,8 @@ struct daemon {
 	bool leaves;
 	uint64_t decider_ms, voter_ms; /* when each has to run next */
 	uint64_t decider_stall_ms, voter_stall_ms, service_stall_ms;
-	uint64_t joins_ms; /* when the service joins the CPG group */
-	uint64_t number;   /* of the connection */
+	bool saw_join;	 /* of the peer to the CPG group, since the last hello */
+	uint64_t number; /* of the connection */
 	bool has_hello;
 	bool peer_listens; /* when the last hello was sent */
 	struct pair_hello hello;
