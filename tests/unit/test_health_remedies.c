@@ -51,7 +51,7 @@ static void with_a_qnetd_a_fenced_node_is_not_merely_absent(void **state)
 	assert_first("node-fenced", "");
 	shown.status.arb.reason = REASON_NOT_GRANTED;
 	assert_first("split", "");
-	assert_printed("the qnetd gives it the vote");
+	assert_non_null(strstr(health_judge(&shown)->problems[0]->text, "if it has just died"));
 	free(l);
 }
 
