@@ -38,18 +38,25 @@ static void report_self(const struct pair *p, uint64_t now_ms, struct peer_statu
 	s->reach = p->link.phase == LINK_UP ? REACH_OK : REACH_CUT_OFF;
 }
 
+/* The rules wait for a proof. But a device that polls without a qarbd is almost always a stock
+ * client, unless a qarbd has just been there and has said no goodbye. */
+static bool seems_stock(const struct pair *p)
+{
+	if (p->peer.heard_ms != 0)
+		return p->peer.left && p->peer_may_be_stock;
+	return beside_stock(p) || p->peer.strange_ms != 0 || p->peer_may_be_stock;
+}
+
 /* Only votequorum shows a peer that sends no hellos. */
 static void report_stranger(const struct pair *p, struct peer_status *s)
 {
-	bool has_device = beside_stock(p) || p->peer.strange_ms != 0;
-
 	s->silent_ms = UINT64_MAX;
 	s->fit = true;
 	s->cast = CAST_UNKNOWN;
 	s->reach = REACH_UNKNOWN;
 	if (is_together(p))
 		s->ring = p->view.ring;
-	if (!has_device)
+	if (!seems_stock(p))
 		return;
 	s->state = SLOT_RUNNING;
 	s->live = s->available = s->registered;
@@ -102,7 +109,7 @@ static void report_peer(const struct pair *p, uint64_t now_ms, struct peer_statu
 {
 	s->same_view = is_together(p);
 	s->registered = is_together(p) && p->peer_registered;
-	if (p->peer.heard_ms == 0)
+	if (p->peer.heard_ms == 0 || seems_stock(p))
 		report_stranger(p, s);
 	else
 		report_qarbd(p, now_ms, s);
@@ -182,7 +189,7 @@ void pair_report(const struct pair *p, uint64_t now_ms, struct arb_status *s)
 	s->reason = p->reason;
 	s->policy = p->policy;
 	s->policy.qnetd_heartbeat_ms = login_usual_heartbeat_ms(p);
-	s->peer_client = p->peer.client;
+	s->peer_client = seems_stock(p) ? CLIENT_STOCK : p->peer.client;
 	s->evict.bridge = p->bridge.connected;
 	s->evict.fencer = p->bridge.fencer;
 	s->evict.known = p->bridge.known;

@@ -271,6 +271,15 @@ static void a_peer_whose_vote_ends_without_a_hello_is_not_live(void **state)
 	assert_false(status()->disk[0].peer[1].live);
 }
 
+static void a_stock_client_is_shown_before_it_is_trusted(void **state)
+{
+	(void)state;
+	pair_observe(&pair, &(struct pair_votequorum){ .peer_polls = true }, now_ms, &out);
+	pair_hear(&pair, &(struct pair_heard){ .hello = pair.said }, now_ms, &out);
+	assert_int_equal(status()->peer_client, CLIENT_STOCK);
+	assert_int_equal(pair.peer.client, CLIENT_UNKNOWN);
+}
+
 static void hear_older_peer(bool votes, uint64_t stamp_ms)
 {
 	hear((struct pair_hello){ .node_id = 2,
@@ -432,6 +441,7 @@ int main(void)
 		cmocka_unit_test_setup(an_older_holder_is_waited_for_despite_fencing, start),
 		cmocka_unit_test_setup(the_memory_has_the_layout_of_0_4_0, start),
 		cmocka_unit_test_setup(a_peer_whose_vote_ends_without_a_hello_is_not_live, start),
+		cmocka_unit_test_setup(a_stock_client_is_shown_before_it_is_trusted, start),
 		cmocka_unit_test_setup(the_status_shows_the_wait, start),
 		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
