@@ -207,6 +207,8 @@ class Admin:
             return self.change_desk(health)
         if "take load off the line" in health.advice:
             return self.repair("slow")
+        if "repair the network path from there" in health.advice:
+            return self.repair_path(health)
         return "run 'systemctl" in health.advice and self.type_commands(health)
 
     def repair(self, *kinds: str) -> bool:
