@@ -78,8 +78,12 @@ const char *status_reason(enum vote_reason reason)
 bool status_usable(const struct ipc_status *s, uint32_t index)
 {
 	const struct disk_status *d = &s->arb.disk[index];
+	uint64_t limit_ms = s->arb.policy.hold_ms;
 
-	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= s->arb.policy.hold_ms;
+	/* With a qnetd, no lease is lengthened for a slow line. */
+	if (s->arb.policy.qnetd)
+		limit_ms += min_u64(s->disk[index].answer_ms, status_answer_limit_ms(s));
+	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= limit_ms;
 }
 
 bool status_current(const struct ipc_status *s)
@@ -93,7 +97,13 @@ bool status_current(const struct ipc_status *s)
 
 uint32_t status_answer_limit_ms(const struct ipc_status *s)
 {
-	return s->arb.policy.hold_ms / 2;
+	const struct policy *p = &s->arb.policy;
+
+	/* A qnetd decides a split in three round trips, for which corosync must wait. */
+	if (p->qnetd)
+		return max_u32(p->hold_ms / 2,
+			       min_u32(p->sync_timeout_ms / 4, QNETD_HEAD_START_MS));
+	return p->hold_ms / 2;
 }
 
 /* Answers still come, but too late. A full line also loses packets, which looks like a wrong MTU.
