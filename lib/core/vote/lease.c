@@ -23,8 +23,18 @@ uint32_t lease_ms(const struct arb *a)
 	return max_u32(a->policy.hold_ms, extended_ms);
 }
 
-/* Has every node outside the grant certainly stopped? A member of this node's ring does not count
- * as stopped, because it is about to write its first block. */
+/* The loser of a split is fenced and boots. It then runs, but cold_start denies it the vote. */
+static bool is_barred(const struct arb *a, uint8_t i)
+{
+	const struct slot *s = &a->peer[i].slot;
+
+	return s->cast == CAST_NONE &&
+	       cold_bars(a, &a->reg.accepted, slot_bit(i), &s->view.members) &&
+	       RULE(a_barred_node_is_no_rival);
+}
+
+/* Is every node outside the grant barred, or has it certainly stopped? A member of this node's ring
+ * is a rival in any case, because it is about to write its first block. */
 static bool has_no_rival(const struct arb *a, uint64_t set)
 {
 	uint64_t others = slot_map_used(&a->map) & ~set;
@@ -35,7 +45,9 @@ static bool has_no_rival(const struct arb *a, uint64_t set)
 		if (!p->read || (members_contain(&a->view.members, a->map.node_id[i]) &&
 				 RULE(a_long_hold_is_for_a_lone_node)))
 			return false;
-		if (!peer_stopped(&p->slot) && a->now_ms < peer_replaceable_ms(a, i, set))
+		if (peer_stopped(&p->slot) || is_barred(a, i))
+			continue;
+		if (a->now_ms < peer_replaceable_ms(a, i, set))
 			return false;
 	}
 	return true;
