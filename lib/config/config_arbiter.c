@@ -287,9 +287,12 @@ void config_take_arbiters(struct config_parser *p)
 	for (at = 0; config_next_section(p, QARB "arbiter.", &at);)
 		config_take_arbiter(p);
 	config_sort(c->arbiter, c->policy.arbiter_count, sizeof(c->arbiter[0]));
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
 		if (witnessaddr_is(c->arbiter[i].device) || bucketaddr_is(c->arbiter[i].device))
 			c->policy.witnesses |= 1U << i;
+		if (bucketaddr_is(c->arbiter[i].device))
+			c->policy.buckets |= 1U << i;
+	}
 }
 
 void config_arbiters(const struct config_items *items, struct config *c)

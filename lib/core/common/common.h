@@ -92,6 +92,12 @@ static inline bool arbiter_is_witness(const struct arb *a, const struct arbiter 
 	return (a->policy.witnesses & arbiter_bit(a, s)) != 0;
 }
 
+/* Does s refuse a second daemon of a node while the first one runs? */
+static inline bool arbiter_refuses_twins(const struct arb *a, const struct arbiter *s)
+{
+	return arbiter_is_witness(a, s) && (a->policy.buckets & arbiter_bit(a, s)) == 0;
+}
+
 /* --- nodes.c */
 bool node_listed(const struct arb *a, uint32_t node_id);
 /* A node that is not in the node list has no votes. */

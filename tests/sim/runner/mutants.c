@@ -159,6 +159,8 @@ static const struct mutant_rule {
 	{ "a_holder_lives_for_its_hold", 0, 0, "outage-boot-cut-off" },
 	{ "a_restart_keeps_the_long_hold", 0, 0, "outage-restart" },
 	{ "a_shared_lease_ends_with_its_ring", 0, 0, "shared-split-death" },
+	{ "a_boot_ends_the_own_lease", 0, 0, "outage-holder-boots" },
+	{ "a_resting_twin_is_watched_for", 0, 0, "rest-holder-boots" },
 	{ "waits_at_a_start_overlap", 0, 0, "start-old" },
 	/* a slow line */
 	{ "a_whole_cluster_shares_a_lease", 0, 0, "slow-death" },
