@@ -27,21 +27,6 @@ static bool less_fit_than_peer(const struct arb *a)
 	return false;
 }
 
-/* Is this node's ring quorate without the device? With lms the device has one vote less than all
- * nodes together, and with ffsplit it has one vote. */
-static bool ring_suffices(const struct arb *a)
-{
-	uint64_t all = node_votes_total(a);
-	uint64_t quorum = a->policy.algorithm == ALGORITHM_LMS ? all : (all + 1) / 2 + 1;
-	uint64_t ring = 0;
-
-	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (members_contain(&a->view.members, a->nodes.node_id[i]))
-			ring += a->nodes.votes[i];
-	}
-	return ring >= quorum;
-}
-
 /* If the ring needs the device's votes, even an unfit node keeps them. That node may be Pacemaker's
  * DC, and if it lost quorum, the services of the fit nodes would stop too. */
 void fitness_run(struct arb *a)
@@ -49,7 +34,7 @@ void fitness_run(struct arb *a)
 	bool less_fit = less_fit_than_peer(a);
 
 	track_since(&a->less_fit_ms, less_fit, a->now_ms);
-	a->yields = less_fit && ring_suffices(a);
+	a->yields = less_fit && node_ring_suffices(a);
 }
 
 uint64_t fitness_patience_ms(const struct arb *a)
