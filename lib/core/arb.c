@@ -84,6 +84,17 @@ static void complete_round(struct step *st, const struct read *r)
 	round_end(a);
 }
 
+/* The service changes votequorum's times when a hello has gone round the ring. A calm node sends
+ * hellos of its own, unless it is alone. */
+static void send_hello(struct step *st, struct arbiter *s)
+{
+	const struct arb *a = st->a;
+	bool needed = !extras_same(arb_extras(a), policy_extras(&a->wanted));
+
+	if (!a->rest.calm || (needed && a->view.members.count == 1))
+		hello_send(st, s, needed);
+}
+
 static void take_read(struct step *st, struct arbiter *s, const struct event_io *io)
 {
 	struct arb *a = st->a;
@@ -112,9 +123,7 @@ static void take_read(struct step *st, struct arbiter *s, const struct event_io 
 			node_step_down(a);
 		if (round_cycle_done(a, s, &r))
 			complete_round(st, &r);
-		/* The service changes the stretch when a hello has gone round the ring. */
-		if (!a->rest.calm)
-			hello_send(st, s, stretch_asked_ms(a) != a->wanted.stretch_ms);
+		send_hello(st, s);
 		break;
 	}
 }
@@ -235,6 +244,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	times_run(a);
 	published_run(a);
 	stretch_run(a);
+	grace_run(a);
 	fitness_run(a);
 	standing_run(&st);
 	if (node_update_block(a))
@@ -246,7 +256,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	hello_run(&st);
 	cast_clear(a);
 	rest_run(a);
-	heartbeat_run(&st, (struct added_times){ cover_ms(a), a->stretch.ms });
+	heartbeat_run(&st,
+		      (struct added_times){ cover_ms(a), a->stretch.ms + grace_published_ms(a) });
 	rest_tell(&st);
 	leave_run(&st);
 #ifdef QARB_INVARIANTS
@@ -262,9 +273,9 @@ uint64_t arb_deadline_ms(const struct arb *a)
 		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
 }
 
-uint32_t arb_stretch_ms(const struct arb *a)
+struct extras arb_extras(const struct arb *a)
 {
-	return stretch_asked_ms(a);
+	return (struct extras){ .stretch_ms = stretch_asked_ms(a), .grace_ms = grace_asked_ms(a) };
 }
 
 /* After a split both rings may have the same sequence number, and a grant may be for the other. */

@@ -103,7 +103,7 @@ struct round {
 	uint64_t number;	  /* of that round */
 	uint64_t complete_number; /* of the last complete round */
 	uint64_t shared_number;	  /* of the last round whose block had a shared lease */
-	uint32_t stretch_ms;	  /* is added to the times of `written` on the arbiters */
+	uint32_t extra_ms;	  /* is added to the times of `written` on the arbiters */
 	uint32_t took_ms;	  /* the duration of the last complete round */
 	uint64_t changes;	  /* how many rounds had a block that was more than a heartbeat */
 	struct timings published; /* the shortest times written since the last complete round */
@@ -338,6 +338,18 @@ struct stretch {
 	uint64_t until_ms;    /* votequorum's timer may run with the stretch until then */
 };
 
+/* ---- vote/grace.c: a longer timeout under a long lease ---- */
+
+struct grace {
+	uint32_t ms;	      /* what new blocks add to their times */
+	uint64_t after_round; /* the last round whose block added less */
+	uint64_t ended_ms;    /* since when votequorum has no grace, and is not to get one */
+	uint64_t ended_round; /* the last round that had begun by then */
+	bool rearmed;	      /* a later poll has started votequorum's timer again */
+	bool ring_changed; /* since this daemon's start, or since its predecessor's last answer */
+	bool answered;	   /* a yes or a "no" for a ring was published */
+};
+
 /* ---- vote/vote.c: what the voter may poll ---- */
 
 struct vote {
@@ -491,6 +503,7 @@ struct arb {
 	struct times times;
 	struct pace pace;
 	struct stretch stretch;
+	struct grace grace;
 	struct rest rest;
 	struct vote vote;
 	struct evictor evictor;

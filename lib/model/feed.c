@@ -34,7 +34,7 @@ void feed_config(struct feed *f, const struct policy *policy, const struct nodel
 	if (f->watchdog_ms != 0 && watchdog_fires_ms(policy, watchdog_timeout_ms) > f->watchdog_ms)
 		feed_watchdog(f, policy, watchdog_timeout_ms);
 	if (normal_lease)
-		e.u.policy.outage_ms = 0;
+		e.u.policy.outage_ms = e.u.policy.grace_max_ms = 0;
 	f->emit(f->user, &e);
 	EMIT(f, EVENT_NODELIST, .u.nodelist = *nodes);
 }

@@ -134,6 +134,11 @@ uint32_t timing_long_lease_ms(const struct policy *p)
 	return p->outage_ms != 0 ? p->outage_ms + p->rest_ms : 0;
 }
 
+uint32_t timing_grace_ms(uint32_t outage_ms)
+{
+	return min_u32(outage_ms / 3, GRACE_MS);
+}
+
 uint64_t timing_sync_ms(const struct policy *p)
 {
 	return (uint64_t)p->sync_timeout_ms + p->stretch_ms;

@@ -21,6 +21,7 @@ enum {
 	RARE_HELLO_MS = 30000,
 	SLOW_ROUND_MS_MAX = 5000,
 	STRETCH_MS = 30000,	       /* the longest; corosync-qdevice has such a sync_timeout */
+	GRACE_MS = 10000,	       /* the longest; corosync-qdevice has such a timeout */
 	QNETD_HEARTBEAT_MIN_MS = 1000, /* unless the server was started with another limit */
 	QNETD_HEARTBEAT_TUNED_MS = 400,
 	/* The defaults of corosync-qdevice. */
@@ -55,6 +56,9 @@ struct policy timing_lengthened(const struct policy *p, uint32_t round_ms);
 
 /* The extended or shared lease, or 0. It outlasts an outage that begins at the end of a rest. */
 uint32_t timing_long_lease_ms(const struct policy *p);
+
+/* The grace that goes with an extended lease of outage_ms. */
+uint32_t timing_grace_ms(uint32_t outage_ms);
 
 /* How long corosync's synchronisation waits for the vote now. */
 uint64_t timing_sync_ms(const struct policy *p);

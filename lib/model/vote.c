@@ -170,6 +170,13 @@ bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64
 	return true;
 }
 
+/* A yes that may still be queued starts no timer when it comes back. */
+bool vote_may_be_left(const struct publication *p, const struct voter_state *s)
+{
+	return p->answer != ANSWER_NO && ring_same(&p->ring, &s->ring) && s->unconfirmed == 0 &&
+	       RULE(a_crash_leaves_the_yes);
+}
+
 bool vote_overran(const struct publication *p, uint64_t end_ms)
 {
 	return p->answer != ANSWER_YES || end_ms >= p->until_ms;

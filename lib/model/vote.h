@@ -97,6 +97,9 @@ bool vote_turning_on(const struct voter_state *s);
 bool vote_ahead(const struct publication *p, const struct voter_state *s, uint64_t now_ms,
 		struct ring_id *ring);
 
+/* The supervisor has died, and votequorum has a grace. May the voter end without a "no"? */
+bool vote_may_be_left(const struct publication *p, const struct voter_state *s);
+
 /* A poll of yes returned at end_ms. Must a "no" follow at once, because the lease has expired or
  * the answer has changed meanwhile? p is the publication as read again after the poll, so that a
  * slow poll is checked against the renewed lease. With the old publication, a needless "no" would

@@ -47,6 +47,7 @@ static void alone_cancel_wait_for_all(void)
 static bool alone_switch(const struct conf *f)
 {
 	uint64_t end_ms = clock_now_ms() + 20000 + timing_long_lease_ms(&config.policy) +
+			  timing_grace_ms(config.policy.outage_ms) +
 			  2 * timing_own_takeover_ms(&config.policy);
 
 	if (!change_write(CTL_CONFIG, f->text, 0644) || !reload_corosync())

@@ -240,6 +240,7 @@ static void watch_slot(struct disk_device *dev, const struct repair *r, uint32_t
 	/* If the owner was the last node, it may keep the vote for outage_ms after a rest. */
 	times.hold_ms = max_u32(times.hold_ms,
 				r->outage_ms + max_u32(r->rest_ms, r->found.rest_ms));
+	times.counted_ms += timing_grace_ms(r->outage_ms);
 	takeover_ms = timing_takeover_ms(&times);
 	end_ms = clock_now_ms() + takeover_ms;
 	(void)printf("watching it for the takeover time, %llu ms\n",

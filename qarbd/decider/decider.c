@@ -160,6 +160,14 @@ static void decider_put_sight(struct decider *d)
 	LATEST_PUT(&d->m->sight, &sight);
 }
 
+static void decider_put_extras(struct decider *d)
+{
+	struct extras wanted = arb_extras(&d->arb);
+
+	atomic_store(&d->m->stretch_wanted_ms, wanted.stretch_ms);
+	atomic_store(&d->m->grace_wanted_ms, wanted.grace_ms);
+}
+
 /* Step the core and carry out its actions. */
 static void decider_step(void *user, struct event *e)
 {
@@ -175,7 +183,7 @@ static void decider_step(void *user, struct event *e)
 	d->actions.log_events_dropped = 0;
 	arb_step(&d->arb, e, &d->actions);
 	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
-	atomic_store(&d->m->stretch_wanted_ms, arb_stretch_ms(&d->arb));
+	decider_put_extras(d);
 	if (d->config.policy.end_consensus && (e->type == EVENT_READ_DONE || e->type == EVENT_VIEW))
 		decider_put_sight(d);
 	tracer_step(&d->tracer, &d->arb, e, &d->actions);

@@ -90,12 +90,12 @@ static void cluster_put_config(struct cluster *c)
 }
 
 /* Change nothing else in the configuration in force. */
-static void cluster_put_stretch(struct cluster *c, uint32_t stretch_ms)
+static void cluster_put_extras(struct cluster *c, struct extras extras)
 {
-	if (stretch_ms == c->now.policy.stretch_ms)
+	if (extras_same(extras, policy_extras(&c->now.policy)))
 		return;
 	c->next = c->now;
-	c->next.policy.stretch_ms = stretch_ms;
+	policy_set_extras(&c->next.policy, extras);
 	cluster_put_config(c);
 }
 
@@ -317,7 +317,7 @@ static void cluster_take_config(struct cluster *c)
 {
 	bool changed = false;
 	bool running = LATEST_GET(&c->m->config, &c->now) != 0;
-	uint32_t stretch_ms;
+	struct extras extras;
 	enum rc rc;
 
 	/* A whole reload may have happened between two of the requests. */
@@ -326,10 +326,10 @@ static void cluster_take_config(struct cluster *c)
 		return;
 	}
 	c->read_ms = 0;
-	stretch_ms = stretchmap_take_out(&c->items);
+	extras = stretchmap_take_out(&c->items);
 	/* Without a device, votequorum keeps its old times. */
 	if (running && config_has_device(&c->items))
-		cluster_put_stretch(c, stretch_ms);
+		cluster_put_extras(c, extras);
 	atomic_store(&c->m->wait_for_all, cluster_wait_for_all(c));
 	if (cluster_ignores_map(c, running)) {
 		atomic_store(&c->m->config_refused, running);
@@ -365,9 +365,8 @@ static void cluster_take_config(struct cluster *c)
 		log_err("end_consensus stays off: %s", c->problems.line[0]);
 		c->next.policy.end_consensus = false;
 	}
-	c->next.policy.stretch_ms = stretch_ms;
-	if (!stretchmap_is_allowed(&c->next.policy))
-		c->next.policy.stretch_max_ms = 0;
+	policy_set_extras(&c->next.policy, extras);
+	stretchmap_limit(&c->next.policy);
 	cluster_check_force_gather(c);
 	/* A restarted service finds the configuration in force, but must compare the paths too. */
 	c->paths_ms = clock_now_ms();
@@ -482,19 +481,21 @@ static bool cluster_is_up_to_date(struct cluster *c)
 
 /* A write makes votequorum send its present vote, and a "yes" must not stay queued in a broken
  * ring. So write only when a hello has just gone round the ring, or when this node has left. */
-static void cluster_follow_stretch(struct cluster *c)
+static void cluster_follow_extras(struct cluster *c)
 {
-	uint32_t wanted_ms = atomic_load(&c->m->stretch_wanted_ms);
+	struct extras wanted = stretchmap_wanted(c->m);
+	struct policy before = c->now.policy;
 	bool ring_works = c->echoed && clock_now_ms() < c->sent_ms + CLUSTER_ECHO_MS;
 
 	c->echoed = false;
-	if (wanted_ms == c->now.policy.stretch_ms ||
+	if (extras_same(wanted, policy_extras(&before)) ||
 	    (!ring_works && atomic_load(&c->m->left) == 0) || !cluster_is_up_to_date(c))
 		return;
-	/* The decider must never assume a shorter time than votequorum has. */
-	cluster_put_stretch(c, max_u32(wanted_ms, c->now.policy.stretch_ms));
-	if (stretchmap_set(c->now.policy.sync_timeout_ms, wanted_ms))
-		cluster_put_stretch(c, wanted_ms);
+	cluster_put_extras(c, stretchmap_during(policy_extras(&before), wanted));
+	/* If the decider has stopped asking meanwhile, its slot may no longer publish the extras.
+	 */
+	if (extras_same(wanted, stretchmap_wanted(c->m)) && stretchmap_set(&before, wanted))
+		cluster_put_extras(c, wanted);
 	else
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 }
@@ -537,7 +538,7 @@ static void cluster_round(struct cluster *c)
 		c->read_ms = clock_now_ms();
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
-	cluster_follow_stretch(c);
+	cluster_follow_extras(c);
 	/* This looks up names, which may take long. */
 	if (c->paths_ms != 0 && clock_now_ms() >= c->paths_ms &&
 	    !gather_waits(&c->consensus.gather))

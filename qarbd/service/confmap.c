@@ -20,7 +20,7 @@ static const char *const confmap_keys[] = {
 	"totem.consensus",	     "totem.transport",	   "runtime.votequorum.this_node_id",
 	CONFMAP_RELOAD_STATUS,	     CONFMAP_READING,	   CONFMAP_WAIT_FOR_ALL,
 	CONFMAP_FORCE_GATHER,	     CONFMAP_SYNC_TIMEOUT, CONFMAP_STRETCH,
-	"totem.clear_node_high_bit",
+	"totem.clear_node_high_bit", CONFMAP_TIMEOUT,	   CONFMAP_GRACE,
 };
 
 static cmap_handle_t confmap_handle;

@@ -34,6 +34,8 @@ RC_MUST_CHECK enum rc cibwatch_start(struct shm *m);
 /* qarbd's own keys; see stretchmap.c. */
 #define CONFMAP_SYNC_TIMEOUT "runtime.qarb.sync_timeout"
 #define CONFMAP_STRETCH "runtime.qarb.stretch"
+#define CONFMAP_TIMEOUT "runtime.qarb.timeout"
+#define CONFMAP_GRACE "runtime.qarb.grace"
 
 RC_MUST_CHECK enum rc confmap_connect(void);
 void confmap_close(void);
@@ -48,13 +50,19 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
 
-/* stretchmap.c: what a slow line adds to votequorum's sync_timeout, through confmap.c. */
+/* stretchmap.c: what qarbd adds to votequorum's times, through confmap.c. */
 
-/* in and out: items, which get the configured sync_timeout.  returns: the stretch in cmap. */
-uint32_t stretchmap_take_out(struct config_items *items);
-bool stretchmap_is_allowed(const struct policy *y);
-/* This makes votequorum send its present vote to the ring.  returns: whether cmap has the sum. */
-bool stretchmap_set(uint32_t configured_ms, uint32_t stretch_ms);
+/* in and out: items, which get the configured times.  returns: what cmap has on top of them. */
+struct extras stretchmap_take_out(struct config_items *items);
+/* Set how much the core may ask for on this node. */
+void stretchmap_limit(struct policy *y);
+/* What the decider asks for. */
+struct extras stretchmap_wanted(const struct shm *m);
+/* What the decider must assume during a change from a to b. */
+struct extras stretchmap_during(struct extras a, struct extras b);
+/* This makes votequorum send its present vote to the ring.
+ * in: y, with what cmap has now.  returns: whether cmap has the new sums. */
+bool stretchmap_set(const struct policy *y, struct extras wanted);
 
 /* flowprobe.c: a connection that shows whether corosync holds back the requests of the connections
  * that were opened with it. */

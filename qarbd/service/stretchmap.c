@@ -1,18 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The stretch in cmap (doc/protocol.md#a-slow-line). Votequorum's sync_timeout is the sum of the
- * configured time and the stretch. Two keys outside `quorum.` record both parts, and outlive qarbd.
- * A reload brings back the value of the file, and then the record no longer adds up.
+ * The stretch and the grace in cmap (doc/protocol.md). Each of votequorum's two times is the sum of
+ * the configured time and an extra. Two keys outside `quorum.` record both parts, and outlive
+ * qarbd. A reload brings back the value of the file, and then the record no longer adds up.
  */
 #include "qarbd/service/service.h"
 
 #include <stdio.h>
 
 #include "base/number.h"
+#include "base/util.h"
 #include "model/config_key.h"
 #include "model/timing.h"
 
-#define SYNC_TIMEOUT (config_keys[KEY_sync_timeout_ms].name)
+struct sum {
+	enum config_key_id id;
+	const char *configured_key;
+	const char *extra_key;
+};
+
+static const struct sum sync_timeout = { KEY_sync_timeout_ms, CONFMAP_SYNC_TIMEOUT,
+					 CONFMAP_STRETCH };
+static const struct sum timeout = { KEY_timeout_ms, CONFMAP_TIMEOUT, CONFMAP_GRACE };
 
 /* returns: 0 if the key has no number. */
 static uint32_t stretchmap_number(const struct config_items *items, const char *key)
@@ -23,38 +32,79 @@ static uint32_t stretchmap_number(const struct config_items *items, const char *
 	return text != NULL && number_read(text, UINT32_MAX, &n) ? (uint32_t)n : 0;
 }
 
-uint32_t stretchmap_take_out(struct config_items *items)
+static uint32_t sum_take_out(const struct sum *sum, struct config_items *items)
 {
-	uint32_t configured_ms = stretchmap_number(items, CONFMAP_SYNC_TIMEOUT);
-	uint32_t stretch_ms = stretchmap_number(items, CONFMAP_STRETCH);
+	const char *key = config_keys[sum->id].name;
+	uint32_t configured_ms = stretchmap_number(items, sum->configured_key);
+	uint32_t extra_ms = stretchmap_number(items, sum->extra_key);
 	char text[16];
 
-	if (stretch_ms == 0)
+	if (extra_ms == 0)
 		return 0;
-	if (stretchmap_number(items, SYNC_TIMEOUT) != (uint64_t)configured_ms + stretch_ms) {
-		/* Otherwise a later file with just this sum would seem to be stretched. */
-		(void)!confmap_set(CONFMAP_STRETCH, 0);
+	if (stretchmap_number(items, key) != (uint64_t)configured_ms + extra_ms) {
+		/* Otherwise a later file with just this sum would seem to have the extra. */
+		(void)!confmap_set(sum->extra_key, 0);
 		return 0;
 	}
 	(void)snprintf(text, sizeof(text), "%u", configured_ms);
-	config_add(items, SYNC_TIMEOUT, text);
-	return stretch_ms;
+	config_add(items, key, text);
+	return extra_ms;
 }
 
-/* sbd follows the key, and resets a node whose synchronisation outlasts its watchdog. */
-bool stretchmap_is_allowed(const struct policy *y)
-{
-	return y->sync_timeout_ms < STRETCH_MS && !sbd_is_in_use();
-}
-
-/* An earlier stretch goes first, and then comes the record. So a sum is never taken for the
+/* An earlier extra goes first, and then comes the record. So a sum is never taken for the
  * configured time. */
-bool stretchmap_set(uint32_t configured_ms, uint32_t stretch_ms)
+static bool sum_set(const struct sum *sum, uint32_t configured_ms, uint32_t extra_ms)
 {
-	if (stretch_ms != 0 && confmap_set(SYNC_TIMEOUT, configured_ms) != RC_OK)
+	const char *key = config_keys[sum->id].name;
+
+	if (confmap_set(key, configured_ms) != RC_OK)
 		return false;
-	if (stretch_ms != 0 && (confmap_set(CONFMAP_SYNC_TIMEOUT, configured_ms) != RC_OK ||
-				confmap_set(CONFMAP_STRETCH, stretch_ms) != RC_OK))
+	if (extra_ms == 0)
+		return true;
+	if (confmap_set(sum->configured_key, configured_ms) != RC_OK ||
+	    confmap_set(sum->extra_key, extra_ms) != RC_OK)
 		return false;
-	return confmap_set(SYNC_TIMEOUT, configured_ms + stretch_ms) == RC_OK;
+	return confmap_set(key, configured_ms + extra_ms) == RC_OK;
+}
+
+struct extras stretchmap_take_out(struct config_items *items)
+{
+	struct extras e;
+
+	e.stretch_ms = sum_take_out(&sync_timeout, items);
+	e.grace_ms = sum_take_out(&timeout, items);
+	return e;
+}
+
+void stretchmap_limit(struct policy *y)
+{
+	if (y->qnetd)
+		return;
+	if (y->timeout_ms < GRACE_MS)
+		y->grace_max_ms = timing_grace_ms(y->outage_ms);
+	/* sbd follows the key, and resets a node whose synchronisation outlasts its watchdog. */
+	if (y->sync_timeout_ms >= STRETCH_MS || sbd_is_in_use())
+		y->stretch_max_ms = 0;
+}
+
+struct extras stretchmap_wanted(const struct shm *m)
+{
+	return (struct extras){ .stretch_ms = atomic_load(&m->stretch_wanted_ms),
+				.grace_ms = atomic_load(&m->grace_wanted_ms) };
+}
+
+/* The decider must never publish a shorter time than votequorum has. */
+struct extras stretchmap_during(struct extras a, struct extras b)
+{
+	return (struct extras){ .stretch_ms = max_u32(a.stretch_ms, b.stretch_ms),
+				.grace_ms = max_u32(a.grace_ms, b.grace_ms) };
+}
+
+bool stretchmap_set(const struct policy *y, struct extras wanted)
+{
+	if (wanted.grace_ms != y->grace_ms && !sum_set(&timeout, y->timeout_ms, wanted.grace_ms))
+		return false;
+	if (wanted.stretch_ms == y->stretch_ms)
+		return true;
+	return sum_set(&sync_timeout, y->sync_timeout_ms, wanted.stretch_ms);
 }

@@ -272,14 +272,15 @@ static bool supervisor_explain_stop(const struct supervisor *s)
 	return false;
 }
 
-/* Once this node has left, the service takes the stretch back at once. */
+/* Once this node has left, the service takes the extras back at once. */
 static void supervisor_await_unstretch(struct supervisor *s)
 {
 	uint64_t until = clock_now_ms() + SUPERVISOR_UNSTRETCH_MS;
 	struct config config;
 
 	while (atomic_load(&s->m->left) != 0 && LATEST_GET(&s->m->config, &config) != 0 &&
-	       config.policy.stretch_ms != 0 && clock_now_ms() < until)
+	       !extras_same(policy_extras(&config.policy), (struct extras){ 0 }) &&
+	       clock_now_ms() < until)
 		supervisor_wait_a_step(s, 100);
 }
 
@@ -291,6 +292,16 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
 	atomic_store(&s->m->unwatched, 0); /* discard an answer that predates this request */
 	supervisor_wait_for_decider(s, &s->m->unwatched, until, 10);
 	supervisor_disarm_watchdog(s);
+}
+
+/* The next holder must wait for the times that this node's slot shows, even after both nodes have
+ * rebooted. So give up the extended lease and the grace, unless services depend on them. */
+static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
+{
+	if (self_fence_find("pacemakerd") != 0)
+		return;
+	atomic_store(&s->m->normal_lease_wanted, 1);
+	supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
 }
 
 /* Exit without giving up the vote, as if all processes had been killed. This is safe, because
@@ -336,10 +347,7 @@ static bool supervisor_stop(struct supervisor *s)
 	atomic_store(&s->m->halting,
 		     unlink("/run/qarb/halting") == 0 && self_fence_find("pacemakerd") == 0);
 	if (supervisor_sole_holder(s)) {
-		/* The next holder must wait for the lease that this node's slot shows, even after
-		 * both nodes have rebooted. So shorten the extended lease to the normal one. */
-		atomic_store(&s->m->normal_lease_wanted, 1);
-		supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
+		supervisor_shorten_times(s, until);
 		supervisor_retire_watchdog(s, until);
 		/* Another node may have joined meanwhile. */
 		if (supervisor_sole_holder(s)) {

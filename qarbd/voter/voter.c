@@ -269,12 +269,20 @@ static bool voter_leaves_a_lone_vote(const struct voter *v)
 	       !atomic_load(&v->m->vote_ends_with_daemon);
 }
 
+/* If the supervisor has died, a yes with a grace is left to the next daemon. */
+static bool voter_leaves_its_yes(const struct voter *v)
+{
+	return v->has_grace && atomic_load(&v->m->leaving) == 0 &&
+	       vote_may_be_left(&v->pub, &v->state);
+}
+
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
 	if (!v->connected)
 		return;
-	if (v->state.registered && !ring_none(&v->state.ring) && !voter_leaves_a_lone_vote(v))
+	if (v->state.registered && !ring_none(&v->state.ring) && !voter_leaves_a_lone_vote(v) &&
+	    !voter_leaves_its_yes(v))
 		(void)voter_poll(v, ANSWER_NO, true);
 	/* Also if no arbiter has recorded the shutdown: another device could not register. */
 	if (atomic_load(&v->m->leaving) != 0 && v->state.registered)
@@ -329,6 +337,7 @@ void voter_run(struct shm *m)
 	v->model_net = config.model_net;
 	v->hold_ms = config.policy.hold_ms;
 	v->poll_ms = config.policy.poll_ms;
+	v->has_grace = config.policy.grace_ms != 0;
 	(void)LATEST_GET(&m->voter, &v->report);
 	v->report.connected = false;
 	while (!shm_must_end(m)) {
@@ -338,6 +347,7 @@ void voter_run(struct shm *m)
 			proc_schedule(&config, &m->warned);
 			v->hold_ms = config.policy.hold_ms;
 			v->poll_ms = config.policy.poll_ms;
+			v->has_grace = config.policy.grace_ms != 0;
 		}
 		if (v->connected && !voter_round(v, &again_ms))
 			session_disconnect(v);

@@ -31,6 +31,7 @@ struct voter {
 	uint32_t node_id;
 	bool qnetd;
 	bool model_net; /* as at the start: a reload cannot change it */
+	bool has_grace; /* votequorum's timeout is longer than the configured one */
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;

@@ -258,8 +258,8 @@ static void an_owner_that_may_hold_the_vote_alone_is_waited_for(void **state)
 	ring.outage = "1000";
 	start_ms = clock_now_ms();
 	assert_int_equal(repair("--confirm", NULL, NULL), 0);
-	assert_true(clock_now_ms() >= start_ms + 1462);
-	assert_non_null(strstr(out, "watching it for the takeover time, 1462 ms"));
+	assert_true(clock_now_ms() >= start_ms + 1802);
+	assert_non_null(strstr(out, "watching it for the takeover time, 1802 ms"));
 	ring.outage = "0";
 	ring.runs = false;
 }

@@ -16,11 +16,12 @@
 #include "qarbd/shared/log.h"
 #include "sys/clock.h"
 
-enum { CONFIGURED_MS = 2000, QUIET_MS = 500, ANSWER_MS = 10000 };
+enum { CONFIGURED_MS = 2000, TIMEOUT_MS = 1000, QUIET_MS = 500, ANSWER_MS = 10000 };
 
 static struct shm *m;
 static int map_fd, ring_fd;
 static _Atomic uint32_t sync_ms = CONFIGURED_MS, recorded_ms, recorded_stretch_ms;
+static _Atomic uint32_t timeout_ms = TIMEOUT_MS, recorded_timeout_ms, recorded_grace_ms;
 static _Atomic bool ring_broken, refused, sbd;
 static void (*deliver)(const struct hello_record *r, void *user);
 static void *deliver_to;
@@ -73,7 +74,6 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "runtime.votequorum.this_node_id", "1");
 	config_add(items, "quorum.provider", "corosync_votequorum");
 	config_add(items, "quorum.device.model", "qarb");
-	config_add(items, "quorum.device.timeout", "1000");
 	config_add(items, "quorum.device.qarb.rest_ms", "10000");
 	config_add(items, "quorum.device.qarb.arbiter.a.type", "disk");
 	config_add(items, "quorum.device.qarb.arbiter.a.label", "a");
@@ -81,6 +81,9 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	add_number(items, "quorum.device.sync_timeout", sync_ms);
 	add_number(items, CONFMAP_SYNC_TIMEOUT, recorded_ms);
 	add_number(items, CONFMAP_STRETCH, recorded_stretch_ms);
+	add_number(items, "quorum.device.timeout", timeout_ms);
+	add_number(items, CONFMAP_TIMEOUT, recorded_timeout_ms);
+	add_number(items, CONFMAP_GRACE, recorded_grace_ms);
 	return RC_OK;
 }
 
@@ -90,6 +93,13 @@ enum rc __wrap_confmap_set(const char *key, uint32_t value)
 		recorded_ms = value;
 	} else if (strcmp(key, CONFMAP_STRETCH) == 0) {
 		recorded_stretch_ms = value;
+	} else if (strcmp(key, CONFMAP_TIMEOUT) == 0) {
+		recorded_timeout_ms = value;
+	} else if (strcmp(key, CONFMAP_GRACE) == 0) {
+		recorded_grace_ms = value;
+	} else if (strcmp(key, "quorum.device.timeout") == 0) {
+		timeout_ms = value;
+		(void)eventfd_write(map_fd, 1);
 	} else {
 		sync_ms = value;
 		(void)eventfd_write(map_fd, 1);
@@ -248,6 +258,20 @@ static void it_stays_when_corosync_refuses_a_reload(void **state)
 	stretch();
 }
 
+static void a_grace_is_not_taken_for_the_configured_timeout(void **state)
+{
+	(void)state;
+	assert_int_equal(in_force().grace_max_ms, GRACE_MS);
+	m->grace_wanted_ms = GRACE_MS;
+	EVENTUALLY(timeout_ms == TIMEOUT_MS + GRACE_MS, send_hello());
+	clock_sleep_ms(QUIET_MS);
+	assert_int_equal(in_force().timeout_ms, TIMEOUT_MS);
+	assert_int_equal(in_force().grace_ms, GRACE_MS);
+	m->grace_wanted_ms = 0;
+	EVENTUALLY(in_force().grace_ms == 0, send_hello());
+	assert_int_equal(timeout_ms, TIMEOUT_MS);
+}
+
 static void a_node_that_has_left_needs_no_hello(void **state)
 {
 	(void)state;
@@ -279,6 +303,7 @@ int main(void)
 		cmocka_unit_test(the_stretch_is_no_reload),
 		cmocka_unit_test(a_reload_takes_it_out_even_if_qarbd_refuses_the_file),
 		cmocka_unit_test(it_stays_when_corosync_refuses_a_reload),
+		cmocka_unit_test(a_grace_is_not_taken_for_the_configured_timeout),
 		cmocka_unit_test(a_node_that_has_left_needs_no_hello),
 		cmocka_unit_test(sbd_and_a_long_sync_timeout_rule_it_out),
 	};

@@ -58,14 +58,14 @@ static void next_sequence(const struct arb *a, struct arbiter *s)
 	s->changes = a->round.changes;
 }
 
-/* The partners of a shared lease need not wait for the stretch, so there it is part of that lease
- * (doc/protocol.md#a-slow-line). */
-static void add_stretch(struct timings *t, uint32_t stretch_ms)
+/* The partners of a shared lease need not wait for the stretch or the grace, so there these are
+ * part of that lease (doc/protocol.md#a-slow-line). */
+static void add_extra(struct timings *t, uint32_t extra_ms)
 {
 	if (t->normal_ms != 0 && RULE(partners_do_not_wait_for_a_stretch))
-		t->hold_ms += stretch_ms;
+		t->hold_ms += extra_ms;
 	else if (RULE(a_stretch_is_published))
-		t->counted_ms += stretch_ms;
+		t->counted_ms += extra_ms;
 }
 
 void arbiter_write(struct step *st, struct arbiter *s)
@@ -89,7 +89,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	action->u.write.slot_index = a->own_slot;
 	*block = a->round.written;
 	block->sequence = s->sequence;
-	add_stretch(&block->timings, a->round.stretch_ms);
+	add_extra(&block->timings, a->round.extra_ms);
 	if (arbiter_is_witness(a, s))
 		block->reads |= READS_RANGES;
 }

@@ -55,7 +55,7 @@ static void begin_round(struct arb *a, struct added_times added)
 {
 	struct round *r = &a->round;
 	bool was_checking = r->checking;
-	bool same_stretch = r->stretch_ms == added.stretch_ms;
+	bool same_extra = r->extra_ms == added.extra_ms;
 	struct slot next;
 
 	r->open = true;
@@ -70,13 +70,13 @@ static void begin_round(struct arb *a, struct added_times added)
 	r->number++;
 	next = r->own;
 	next.timings.counted_ms += added.cover_ms;
-	r->stretch_ms = added.stretch_ms;
+	r->extra_ms = added.extra_ms;
 	if (next.timings.normal_ms != 0)
 		r->shared_number = r->number;
 	/* A round that an ownership check interrupted resumes with the same block and start time,
 	 * unless the block has changed. Otherwise a node that can write only to a minority would
 	 * never appear silent. */
-	if (was_checking && r->claimed && same_stretch &&
+	if (was_checking && r->claimed && same_extra &&
 	    memcmp(&next, &r->written, sizeof(next)) == 0 && RULE(a_look_brings_no_new_block))
 		return;
 	r->begin_ms = a->now_ms;
@@ -86,7 +86,7 @@ static void begin_round(struct arb *a, struct added_times added)
 	 * read its times. */
 	if (several_arbiters(a))
 		r->published = round_times_in_force(a);
-	r->changes += !same_stretch || !slot_same_promises(&next, &r->written);
+	r->changes += !same_extra || !slot_same_promises(&next, &r->written);
 	r->written = next;
 }
 

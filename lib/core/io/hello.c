@@ -175,8 +175,9 @@ void hello_send(struct step *st, struct arbiter *s, bool needed)
 	const struct arb *a = st->a;
 	bool at_once = needed || s->hello_due_ms == 0;
 	bool overdue = a->now_ms >= s->hello_sent_ms + a->policy.rare_hello_ms;
+	bool hurries = needed && a->now_ms >= s->hello_sent_ms + a->policy.interval_ms;
 
-	if (a->now_ms < s->hello_due_ms)
+	if (a->now_ms < s->hello_due_ms && !hurries)
 		return;
 	if (at_once || overdue || is_in_doubt(a, s))
 		(void)send_claim(st, s, s->sequence);

@@ -115,10 +115,10 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 			    uint64_t bad);
 
 /* --- heartbeat.c: begin rounds, and the cycles that are due */
-/* What a new block adds to its times (see vote/cover.c and vote/stretch.c). */
+/* What a new block adds to its times (see cover.c, stretch.c and grace.c in vote/). */
 struct added_times {
 	uint32_t cover_ms;
-	uint32_t stretch_ms;
+	uint32_t extra_ms; /* the stretch and the grace */
 };
 
 void heartbeat_run(struct step *st, struct added_times added);

@@ -20,12 +20,18 @@ static bool names_this_node(const struct arb *a, const struct agreed_state *v)
 			     ahead_names(v, a->own_slot, &a->view, a->host_life));
 }
 
+/* May a partner compute this node's takeover time without the stretch or the grace? */
+static bool extras_are_hidden(const struct arb *a)
+{
+	return (a->stretch.ms != 0 || a->grace.ms != 0) && round_shows_shared(a);
+}
+
 /* May this node use the decision ahead? A complete round must have confirmed its cast, and no read
  * since may have found a fault. */
 static bool ahead_is_ready(const struct arb *a)
 {
 	return a->cast.active && a->reg.accepted_valid && !a->published.shared &&
-	       !stretch_is_hidden(a) &&
+	       !extras_are_hidden(a) &&
 	       (a->cast.confirmed || !RULE(a_decision_ahead_is_shown_first)) &&
 	       (majority_is(a, ARBITER_HEALTHY) || !RULE(ahead_needs_a_good_read)) &&
 	       a->now_ms < a->cast.lease_until_ms && a->reg.accepted.grant.ahead == AHEAD_ON;

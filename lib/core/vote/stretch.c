@@ -44,8 +44,3 @@ uint32_t stretch_asked_ms(const struct arb *a)
 
 	return min_u32(wanted_ms(a), published ? a->stretch.ms : a->wanted.stretch_ms);
 }
-
-bool stretch_is_hidden(const struct arb *a)
-{
-	return a->stretch.ms != 0 && round_shows_shared(a);
-}

@@ -86,7 +86,7 @@ void times_run(struct arb *a)
 
 uint64_t times_counted_ms(const struct arb *a)
 {
-	return configured_counted_ms(a) + a->stretch.ms;
+	return configured_counted_ms(a) + a->stretch.ms + a->grace.ms;
 }
 
 static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)

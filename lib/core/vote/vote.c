@@ -156,8 +156,20 @@ static struct decision without_grant(const struct arb *a)
 	return no;
 }
 
+/* Until when this node polls nothing, even without a lease or its arbiters; 0: it must answer. */
+static uint64_t patience_until_ms(const struct arb *a)
+{
+	enum vote_reason reason = refusal_reason(a);
+
+	if (reason != REASON_UNDECIDED && reason != REASON_NO_ARBITER)
+		return 0;
+	return grace_silence_until_ms(a);
+}
+
 static struct decision decide_answer(const struct arb *a)
 {
+	uint64_t patience_ms;
+
 	if (a->leaving)
 		return refusal(REASON_LEAVING);
 	/* There is no corosync to poll, or no ring to poll for: withdraw the last publication. */
@@ -171,6 +183,9 @@ static struct decision decide_answer(const struct arb *a)
 		return refusal(REASON_ARBITERS_DIFFER);
 	if (vote_granted(a))
 		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->cast.lease_until_ms };
+	patience_ms = patience_until_ms(a);
+	if (a->now_ms < patience_ms)
+		return (struct decision){ ANSWER_SILENT, REASON_UNDECIDED, patience_ms };
 	return without_grant(a);
 }
 
@@ -278,6 +293,7 @@ void vote_poll_done(struct step *st, const struct event_poll *p)
 	a->vote.poll_end_ms = max_u64(a->vote.poll_end_ms, p->end_ms);
 	if (p->answer == ANSWER_YES && p->ok && p->ahead && this_instance)
 		a->vote.entered = p->ring;
+	grace_poll_done(a, p);
 	recall_heard(&a->vote.ahead, p);
 	recall_heard(&a->published.lease.recall, p);
 	recall_heard(&a->published.cover.recall, p);

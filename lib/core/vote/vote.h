@@ -68,8 +68,19 @@ uint32_t pace_hint(const struct arb *a);
 void stretch_run(struct arb *a);
 /* What votequorum shall have on top of sync_timeout. */
 uint32_t stretch_asked_ms(const struct arb *a);
-/* May a partner compute this node's takeover time without the stretch? */
-bool stretch_is_hidden(const struct arb *a);
+
+/* --- grace.c: a longer timeout under a long lease */
+/* Publish the grace while votequorum has it, or is to get it. Call this before vote_run(). */
+void grace_run(struct arb *a);
+void grace_poll_done(struct arb *a, const struct event_poll *p);
+/* What votequorum shall have on top of its timeout. */
+uint32_t grace_asked_ms(const struct arb *a);
+/* What the next block adds to its times. */
+uint32_t grace_published_ms(const struct arb *a);
+/* a->round.own has just been taken over. Take out the grace, which each block adds again. */
+void grace_adopt(struct arb *a);
+/* Until when a new daemon without a grant need not poll "no"; 0: it has no such time. */
+uint64_t grace_silence_until_ms(const struct arb *a);
 
 /* --- cover.c: a yes that waits in votequorum's queue may still take effect */
 /* The cover: the extra counted time that the next block publishes, or 0. */

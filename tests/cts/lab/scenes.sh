@@ -72,6 +72,27 @@ scene_two_of_three()
 	sleep 4
 }
 
+# libquorum has announced no loss of quorum: scene_quorum_stayed NODE SINCE
+scene_quorum_stayed()
+{
+	awk -v since="$2" '$1 == "Q" && $2 >= since && /quorate=0/ { exit 1 }' "$LAB_DIR/samples/$1" ||
+		lab_blame steady "libquorum on $1 has announced a loss of quorum"
+}
+
+# The number that a key of quorum.device has in a node's cmap: scene_device_ms NODE KEY
+scene_device_ms() { lab_in "$1" corosync-cmapctl -g "quorum.device.$2" | sed 's/.*= //'; }
+
+scene_has_grace() { [[ $(scene_device_ms "$1" timeout) -gt $LAB_TIMEOUT ]]; }
+
+# End qarbd with a signal, and start it again some seconds later: scene_restart NODE SIGNAL SECONDS
+scene_restart()
+{
+	lab_fault_signal "$1" "$2" qarbd
+	lab_require 20 "qarbd on $1 ends" lab_not_running "$1" qarbd
+	sleep "$3"
+	lab_device_start "$1"
+}
+
 scene_alone_with_vote()
 {
 	lab_members_are "$1" "${1#node}" && lab_votes "$1" && lab_is_quorate "$1"

@@ -9,6 +9,7 @@ scenario()
 	local x since opened yes waited
 	scene_sole
 	lab_demand 10 reported "the extended lease of node1 is on the disk" scene_slot_has node1 hold 6000
+	lab_demand 10 grace "node1 has a grace" scene_has_grace node1
 	x=$(lab_status node1 | jq '.arbiters[0].nodes[] | select(.name == "node1").x_ms')
 	lab_expect unsteady node1
 	lab_power_off node1

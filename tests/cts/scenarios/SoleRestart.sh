@@ -1,20 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd is stopped and started, as by systemctl restart, five times on the sole survivor, which keeps quorum"
-# The vote lasts for the timeout, and a restart on a busy machine takes longer: the known fault slow-restart.
-SCENARIO_ALONE=yes
+SCENARIO_TEXT="qarbd is stopped and started four times on the sole survivor, quickly and slowly: it keeps quorum"
 LAB_DEVICE=qarb
 
 scenario()
 {
-	local i
+	local seconds
 	scene_sole
-	for ((i = 0; i < 5; i++)); do
-		lab_stamp node1 fault signal TERM qarbd
-		lab_in node1 sh -c "kill -TERM \$1; while [ -d /proc/\$1 ]; do :; done
-			exec setsid $LAB_QARBD -f $LAB_QARBD_OPTIONS >>/run/lab/node1/qarbd.out 2>&1 </dev/null &" \
-			sh "$(lab_pids_of node1 qarbd)"
+	lab_demand 10 grace "node1 has a grace" scene_has_grace node1
+	for seconds in 0 3 0 3; do
+		scene_restart node1 TERM "$seconds"
 		sleep 3
 	done
+	sleep 6
 	lab_expect voting node1
 }

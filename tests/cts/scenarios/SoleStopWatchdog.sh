@@ -19,7 +19,7 @@ scenario()
 	lab_expect unsteady node1
 	lab_expect service stop:node1 start:node1
 	scene_stop_watched shows_unwatched
-	lab_require 20 "node1 has lost quorum" lab_not_quorate node1
+	lab_require 30 "node1 has lost quorum" lab_not_quorate node1
 	lab_require 20 "the service has stopped" scene_service_stopped node1
 	lab_device_start node1
 	lab_require 30 "node1 is quorate again" lab_is_quorate node1

@@ -105,6 +105,7 @@
 	X(LONG_HOLD, "slots that publish an extended lease")                                       \
 	X(LONG_HOLD_USED, "yes published for longer than the normal lease")                        \
 	X(STRETCHED, "sync_timeout stretched for a slow line")                                     \
+	X(GRACE, "timeout with a grace")                                                           \
 	X(CALM_HELLO, "calm hellos")                                                               \
 	X(SHARED_LEASE, "yes polled with a shared lease")                                          \
 	/* only with a witness */                                                                  \

@@ -162,6 +162,15 @@ static const struct mutant_rule {
 	{ "a_boot_ends_the_own_lease", 0, 0, "outage-holder-boots" },
 	{ "a_resting_twin_is_watched_for", 0, 0, "rest-holder-boots" },
 	{ "waits_at_a_start_overlap", 0, 0, "start-old" },
+	/* the grace */
+	{ "a_long_lease_has_a_grace", 0, 0, "grace-shared" },
+	{ "a_crash_leaves_the_yes", 0, 0, "grace-pauses" },
+	{ "a_restart_keeps_the_grace", 0, 0, "grace-pauses" },
+	{ "a_new_daemon_uses_the_grace", 0, 0, "grace-slow-start" },
+	{ "a_grace_is_published", 0, 0, "grace-is-awaited" },
+	{ "a_grace_outlasts_its_timer", 0, 0, "grace-voter-stops" },
+	{ "a_poll_ends_the_grace", 0, 0, "grace-ends" },
+	{ "graces_do_not_add_up", 0, 0, "grace-ends" },
 	/* a slow line */
 	{ "a_whole_cluster_shares_a_lease", 0, 0, "slow-death" },
 	{ "a_whole_cluster_evicts_as_usual", 0, 0, "rest-evict" },

@@ -103,6 +103,20 @@ static void line_rules(struct world *w, struct timings *t)
 	t->counted_ms += p->stretch_max_ms;
 }
 
+/* What the daemon may add to votequorum's times, with its own random numbers.
+ * in and out: t, the longest times of any node. */
+static void extra_rules(struct world *w, struct timings *t)
+{
+	struct rng r = { w->seed ^ 0x96ace };
+	struct policy *p = &w->policy;
+
+	if (w->plain || w->no_profiles)
+		return;
+	if (rng_chance(&r, 8000))
+		p->grace_max_ms = timing_grace_ms(p->outage_ms);
+	t->counted_ms += p->grace_max_ms;
+}
+
 /* in: classes, the number of latency classes that the timings tolerate. */
 static void latencies(struct world *w, uint32_t classes)
 {
@@ -151,6 +165,7 @@ static void timings(struct world *w, uint64_t r)
 	changes_slower(w, &t);
 	rules(w, &t);
 	line_rules(w, &t);
+	extra_rules(w, &t);
 	x = timing_takeover_ms(&t);
 	w->takeover_ms = x;
 	fencing_policy(w);

@@ -71,23 +71,30 @@ void config_reload(struct world *w, struct node *n, uint32_t longer)
 	print_reload(w, n, &c);
 	w->cover[COVER_SLOWER_BEATS] += c.interval_ms > now->interval_ms;
 	*now = c;
-	now->stretch_ms = 0; /* the file has none */
+	now->extras = (struct extras){ 0 }; /* the file has none */
 	times_changed(w, n);
 }
 
-void config_stretch(struct world *w, struct node *n, uint32_t stretch_ms)
+void config_extras(struct world *w, struct node *n, struct extras extras)
 {
-	if (n->conf.stretch_ms == stretch_ms)
+	struct extras before = n->conf.extras;
+
+	if (extras_same(before, extras))
 		return;
-	TRACE(w, "node %u: sync_timeout is stretched by %u ms", n->id, stretch_ms);
-	w->cover[COVER_STRETCHED] += stretch_ms != 0;
-	n->conf.stretch_ms = stretch_ms;
+	if (extras.stretch_ms != before.stretch_ms)
+		TRACE(w, "node %u: sync_timeout is stretched by %u ms", n->id, extras.stretch_ms);
+	if (extras.grace_ms != before.grace_ms)
+		TRACE(w, "node %u: timeout has a grace of %u ms", n->id, extras.grace_ms);
+	w->cover[COVER_STRETCHED] += extras.stretch_ms > before.stretch_ms;
+	w->cover[COVER_GRACE] += extras.grace_ms > before.grace_ms;
+	n->conf.extras = extras;
 	times_changed(w, n);
 }
 
 uint32_t config_counted_ms(const struct node *n)
 {
-	return n->conf.timeout_ms + n->conf.sync_timeout_ms + n->conf.stretch_ms;
+	return n->conf.timeout_ms + n->conf.sync_timeout_ms + n->conf.extras.stretch_ms +
+	       n->conf.extras.grace_ms;
 }
 
 struct policy config_policy(const struct world *w, const struct node *n)
@@ -102,9 +109,11 @@ struct policy config_policy(const struct world *w, const struct node *n)
 	p.interval_ms = c->interval_ms;
 	p.dead_ms = c->dead_ms;
 	p.settle_ms = c->settle_ms;
-	p.stretch_ms = c->stretch_ms;
-	if (n->old)
+	policy_set_extras(&p, c->extras);
+	if (n->old) {
 		p.witnesses = p.rest_ms = p.rare_hello_ms = p.slow_max_ms = p.stretch_max_ms = 0;
+		p.grace_max_ms = 0;
+	}
 	p.hash = 1u + (c->timeout_ms != w->policy.timeout_ms ? 1 : 0) +
 		 (c->hold_ms != w->policy.hold_ms ? 2 : 0) +
 		 (c->interval_ms != w->policy.interval_ms ? 4 : 0);

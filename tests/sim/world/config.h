@@ -13,7 +13,7 @@ enum longer { LONGER_D = 1, LONGER_H = 2, LONGER_T = 4 /* interval, dead_ms and 
 
 struct conf {
 	uint32_t timeout_ms, sync_timeout_ms, hold_ms, poll_ms, interval_ms, dead_ms, settle_ms;
-	uint32_t stretch_ms;		 /* what the daemon has added to sync_timeout in corosync */
+	struct extras extras;		 /* what the daemon has added to the times in corosync */
 	uint64_t listed;		 /* by node index */
 	uint32_t device_votes, expected; /* votes: of the device, of all */
 };
@@ -21,8 +21,8 @@ struct conf {
 /* returns: n's configuration with some of the times longer; longer: of enum longer. */
 struct conf config_times(const struct world *w, const struct node *n, uint32_t longer);
 void config_reload(struct world *w, struct node *n, uint32_t longer);
-/* n's service has its own hello back, and gives corosync the stretch that the core asks for. */
-void config_stretch(struct world *w, struct node *n, uint32_t stretch_ms);
+/* n's service has its own hello back, and gives corosync the extras that the core asks for. */
+void config_extras(struct world *w, struct node *n, struct extras extras);
 /* The longest time for which n's votequorum counts a yes. */
 uint32_t config_counted_ms(const struct node *n);
 struct policy config_policy(const struct world *w, const struct node *n);

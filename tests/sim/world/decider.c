@@ -83,7 +83,7 @@ static void hello(struct world *w, struct node *n, const struct action *a)
 	if (a->u.hello.calm_block != 0)
 		note_calm(w, n);
 	if (n->proc[PROC_DECIDER].alive && !n->vq.sync)
-		config_stretch(w, n, arb_stretch_ms(n->decider.arb));
+		config_extras(w, n, arb_extras(n->decider.arb));
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		uint32_t p;
 

@@ -94,7 +94,7 @@ static void arm_us(struct world *w, struct node *n, uint64_t us)
 
 static void arm(struct world *w, struct node *n, uint32_t ms)
 {
-	n->vq.armed_counted_ms = config_counted_ms(n);
+	n->vq.armed_counted_ms = config_counted_ms(n) - n->conf.extras.grace_ms;
 	arm_us(w, n, clock_span_us(n, ms));
 }
 
@@ -147,7 +147,7 @@ bool vq_poll(struct world *w, struct node *n, const struct ring_id *ring, bool y
 		      totem_ring_text(w, v->ring));
 		send_nodeinfo(w, n);
 	}
-	arm(w, n, n->conf.timeout_ms);
+	arm(w, n, n->conf.timeout_ms + n->conf.extras.grace_ms);
 	if (!yes)
 		cast_ended(n);
 	if (v->wait) {
@@ -199,7 +199,7 @@ static void install(struct world *w, struct node *n, int ring)
 	if (v->registered && v->alive) {
 		if (v->cast && v->rings_since_poll >= 2)
 			w->cover[COVER_SYNC_REARMED]++;
-		arm(w, n, n->conf.sync_timeout_ms + n->conf.stretch_ms);
+		arm(w, n, n->conf.sync_timeout_ms + n->conf.extras.stretch_ms);
 		v->wait = true;
 	}
 	check_counts(w);
@@ -445,7 +445,7 @@ void vq_start(struct world *w, struct node *n)
 	uint32_t epoch = n->vq.epoch;
 
 	memset(&n->vq, 0, sizeof(n->vq));
-	config_stretch(w, n, 0);
+	config_extras(w, n, (struct extras){ 0 });
 	n->vq.up = true;
 	n->vq.waits_for_all = w->wait_for_all;
 	n->vq.epoch = epoch + 1;

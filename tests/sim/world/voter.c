@@ -219,6 +219,12 @@ static struct voter_order voter_order(struct world *w, struct node *n)
 	return o;
 }
 
+static bool leaves_its_yes(const struct node *n)
+{
+	return n->conf.extras.grace_ms != 0 && !n->voter.left &&
+	       vote_may_be_left(&n->voter.page, &n->voter.vs);
+}
+
 void voter_wake(struct world *w, struct node *n)
 {
 	struct voter_order o;
@@ -228,7 +234,7 @@ void voter_wake(struct world *w, struct node *n)
 		return;
 	if (n->voter.orphan) {
 		if (n->voter.vs.host_life != 0 && n->voter.vs.registered &&
-		    !ring_none(&n->voter.vs.ring))
+		    !ring_none(&n->voter.vs.ring) && !leaves_its_yes(n))
 			poll_begin(w, n, ANSWER_NO, true);
 		else
 			voter_exit(w, n);
