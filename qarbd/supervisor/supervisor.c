@@ -32,6 +32,7 @@ struct supervisor {
 	sigset_t signals_before;
 	struct children children;
 	bool stopping;
+	bool restarting; /* the service manager will start qarbd again at once */
 	struct self_fence self;
 	struct watchdog watchdog;
 	uint64_t watchdog_retry_ms;
@@ -161,15 +162,34 @@ static void supervisor_end_all(struct supervisor *s)
 	children_kill(&s->children, PROC_COUNT);
 }
 
-/* Is this node alone in its ring, and quorate thanks to the device's vote? Then giving up the vote
- * helps no other node, and every restart of qarbd would cost quorum and stop the services. */
-static bool supervisor_sole_holder(const struct supervisor *s)
+/* Would the ring of r lack quorum without the vote of a disk or witness? */
+static bool supervisor_ring_needs_vote(const struct supervisor *s, const struct voter_report *r)
+{
+	struct config config;
+	uint64_t votes = 0;
+
+	if (LATEST_GET(&s->m->config, &config) == 0 || config.policy.qnetd)
+		return false;
+	for (uint32_t i = 0; i < config.nodes.count; i++) {
+		if (members_contain(&r->members, config.nodes.node_id[i]))
+			votes += config.nodes.votes[i];
+	}
+	return votes < r->quorum_votes;
+}
+
+/* Is this node quorate thanks to the device's vote, and may it keep that? Otherwise every restart
+ * of qarbd would stop the services. A node with partners must hand over unless qarbd comes back. */
+static bool supervisor_keeps_vote(const struct supervisor *s)
 {
 	struct voter_report r;
 
-	return RULE(a_sole_holder_keeps_its_vote) && LATEST_GET(&s->m->voter, &r) != 0 &&
-	       r.connected && r.members.count == 1 && r.cast_vote && r.quorate &&
-	       !atomic_load(&s->m->vote_ends_with_daemon);
+	if (LATEST_GET(&s->m->voter, &r) == 0 || !r.connected || !r.cast_vote || !r.quorate ||
+	    atomic_load(&s->m->vote_ends_with_daemon))
+		return false;
+	if (r.members.count == 1)
+		return RULE(a_sole_holder_keeps_its_vote);
+	return s->restarting && supervisor_ring_needs_vote(s, &r) &&
+	       RULE(a_needed_vote_outlasts_a_restart);
 }
 
 /* Disarm only after this node's slots say "no watchdog". While they say otherwise, the other nodes
@@ -295,10 +315,10 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
 }
 
 /* The next holder must wait for the times that this node's slot shows, even after both nodes have
- * rebooted. So give up the extended lease and the grace, unless services depend on them. */
+ * rebooted. So give up the extended lease and the grace, unless services may depend on them. */
 static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
 {
-	if (self_fence_find("pacemakerd") != 0)
+	if (s->restarting || self_fence_find("pacemakerd") != 0)
 		return;
 	atomic_store(&s->m->normal_lease_wanted, 1);
 	supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
@@ -309,7 +329,7 @@ static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
  * restarted within that time, the node keeps the vote. */
 static void supervisor_exit_with_vote(struct supervisor *s)
 {
-	log_notice("this node holds the vote alone: it keeps the vote if qarbd is started "
+	log_notice("this node needs the vote: it keeps the vote if qarbd is started "
 		   "again within quorum.device.timeout");
 	/* Spare the service, which still has log lines to write. */
 	children_kill(&s->children, PROC_SERVICE);
@@ -343,14 +363,16 @@ static bool supervisor_stop(struct supervisor *s)
 
 	s->stopping = true;
 	notify_stopping();
-	/* The systemd unit creates this file if the whole machine is shutting down. */
+	/* The systemd unit creates these files for a restart, and if the machine is shutting down.
+	 */
+	s->restarting = unlink("/run/qarb/restarting") == 0;
 	atomic_store(&s->m->halting,
 		     unlink("/run/qarb/halting") == 0 && self_fence_find("pacemakerd") == 0);
-	if (supervisor_sole_holder(s)) {
+	if (supervisor_keeps_vote(s)) {
 		supervisor_shorten_times(s, until);
 		supervisor_retire_watchdog(s, until);
 		/* Another node may have joined meanwhile. */
-		if (supervisor_sole_holder(s)) {
+		if (supervisor_keeps_vote(s)) {
 			supervisor_exit_with_vote(s);
 			return true;
 		}
@@ -385,6 +407,7 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	s->life_fd = life_fd;
 	s->ready_fd = ready_fd;
 	log_init(m, PROC_SUPERVISOR);
+	(void)unlink("/run/qarb/restarting"); /* a killed predecessor may have left it */
 	log_notice("started version=%s", QARB_VERSION);
 	(void)sigemptyset(&signals);
 	(void)sigaddset(&signals, SIGTERM);
