@@ -274,6 +274,15 @@ uint64_t arb_deadline_ms(const struct arb *a)
 		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
 }
 
+bool arb_is_outdated(const struct arb *a)
+{
+	FOR_EACH_ARBITER (s, a) {
+		if (s->outdated)
+			return !a->vote.counting && !a->leaving && !majority_is(a, ARBITER_USABLE);
+	}
+	return false;
+}
+
 struct extras arb_extras(const struct arb *a)
 {
 	return (struct extras){ .stretch_ms = stretch_asked_ms(a), .grace_ms = grace_asked_ms(a) };

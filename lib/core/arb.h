@@ -41,6 +41,9 @@ bool arb_unwatched(const struct arb *a);
  * "no" waits for this. Otherwise its successor would have to wait for the extended lease. */
 bool arb_lease_is_normal(const struct arb *a);
 
+/* Is this core older than its own slot, and without a vote? Then start a new one. */
+bool arb_is_outdated(const struct arb *a);
+
 /* What votequorum shall have on top of its times. Change it only when a hello of this node has
  * just come back, and report the result in the policy. */
 struct extras arb_extras(const struct arb *a);

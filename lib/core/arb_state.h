@@ -70,6 +70,7 @@ struct arbiter {
 	/* a block of another node with a higher sequence means that this node has lost its slot */
 	uint64_t taken_sequence;
 	bool has_twin;	   /* since then, another daemon with this node's id has written the slot */
+	bool outdated;	   /* the witness has newer blocks of such a daemon, and refuses these */
 	uint64_t token;	   /* identifies the outstanding I/O */
 	uint64_t mask;	   /* slots of the last read */
 	uint64_t verified; /* the slots of mask that verified */

@@ -454,5 +454,10 @@ void decider_run(struct shm *m)
 	decider_start(d);
 	do {
 		decider_feed(d);
+		if (arb_is_outdated(&d->arb)) {
+			log_warning("the witness has newer blocks of this node, as after the "
+				    "return to a snapshot: qarbd-decider starts again");
+			return;
+		}
 	} while (decider_wait(d));
 }

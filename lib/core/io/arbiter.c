@@ -370,6 +370,14 @@ static bool written_by_twin(const struct arb *a, const struct arbiter *s, const 
 	return other_daemon && shown->node_id == a->node_id && shown->sequence > s->taken_sequence;
 }
 
+/* A witness lets this daemon in only while no twin runs. So a twin's newer block is from a life
+ * that has ended, as after the return to a snapshot with memory. */
+static bool is_outdated(const struct arb *a, const struct arbiter *s, const struct slot *shown)
+{
+	return arbiter_refuses_twins(a, s) && written_by_twin(a, s, shown) &&
+	       shown->sequence > s->sequence && RULE(an_outdated_daemon_starts_again);
+}
+
 /* An ownership check may be the first read that shows an agreed value, or slots that were added. */
 static void learn_from_check(struct arb *a, const struct read *r)
 {
@@ -436,6 +444,11 @@ static enum read_result check_read(struct step *st, struct arbiter *s, struct re
 	if (own->rc != RC_OK)
 		return repair_own_slot(st, s, r);
 	s->has_twin = s->has_twin || written_by_twin(a, s, &own->slot);
+	if (is_outdated(a, s, &own->slot)) {
+		s->outdated = true;
+		step_log_arbiter(st, s, LOG_SLOT_FOREIGN, a->own_slot);
+		return READ_BAD_ARBITER;
+	}
 	resume_after_raise(a, s, own);
 	s->own_older = shows_older(a, s, &own->slot);
 	verified = blocks_verified(a, &r->io, r->used, r->map);

@@ -415,6 +415,15 @@ scene_probe_sees()
 		lab_blame probe "disk probe on $1 does not see $2 ms: $said"
 }
 
+# A clone of node1. Everything but its address is a copy. Its samples call it node 3, so that the audits can judge it.
+scene_clone_node1()
+{
+	LAB_ID_BASE=-2 lab_power_on node3
+	lab_in node1 tar -C / -c etc/qarb var/lib/qarb | lab_in node3 tar -C / -x
+	sed "s/ring0_addr: $(lab_addr node1)\$/ring0_addr: $(lab_addr node3)/" "$LAB_DIR/corosync.conf" |
+		lab_in node3 sh -c 'cat >/etc/corosync/corosync.conf'
+}
+
 # ---- cold starts
 
 # A node starts alone, and cold_start keeps the vote from it. Without that key it would have the vote by the end.

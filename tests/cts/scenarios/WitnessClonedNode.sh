@@ -7,22 +7,13 @@ lab_short_lease
 LAB_PACEMAKER=no
 LAB_FENCING=no
 
-# Everything but its address is a copy. Its samples call it node 3, so that the audits can judge it.
-clone_node1()
-{
-	LAB_ID_BASE=-2 lab_power_on node3
-	lab_in node1 tar -C / -c etc/qarb var/lib/qarb | lab_in node3 tar -C / -x
-	sed "s/ring0_addr: $(lab_addr node1)\$/ring0_addr: $(lab_addr node3)/" "$LAB_DIR/corosync.conf" |
-		lab_in node3 sh -c 'cat >/etc/corosync/corosync.conf'
-}
-
 scenario()
 {
 	scene_both_vote
 	lab_expect steady node2
 	lab_expect casting node1 node2
 	lab_split 1,2 3
-	clone_node1
+	scene_clone_node1
 	lab_cluster_start node3
 	lab_expect novote node3
 	sleep 2
