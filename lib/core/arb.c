@@ -31,6 +31,7 @@ static void take_view(struct step *st, const struct event *e)
 	a->view.members = e->u.view.members;
 	a->view.incarnation = a->incarnation;
 	a->view_ms = a->now_ms;
+	wait_view_changed(a);
 	vote_view_changed(a);
 	grant_view_changed(st);
 }
@@ -251,6 +252,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	if (node_update_block(a))
 		round_now(a);
 	arbiter_log_lost(&st);
+	wait_run(a);
 	vote_run(&st);
 	self_policy_run(&st);
 	evict_run(&st);
@@ -285,7 +287,9 @@ bool arb_is_outdated(const struct arb *a)
 
 struct extras arb_extras(const struct arb *a)
 {
-	return (struct extras){ .stretch_ms = stretch_asked_ms(a), .grace_ms = grace_asked_ms(a) };
+	return (struct extras){ .stretch_ms = stretch_asked_ms(a),
+				.wait_ms = wait_asked_ms(a),
+				.grace_ms = grace_asked_ms(a) };
 }
 
 /* After a split both rings may have the same sequence number, and a grant may be for the other. */

@@ -351,6 +351,13 @@ struct grace {
 	bool answered;	   /* a yes or a "no" for a ring was published */
 };
 
+/* ---- vote/wait.c: corosync waits for an undecided node ---- */
+
+struct long_wait {
+	uint64_t since_ms; /* when the first ring formed that this node has not answered */
+	uint64_t until_ms; /* when the wait ends; 0: this node may not wait */
+};
+
 /* ---- vote/vote.c: what the voter may poll ---- */
 
 struct vote {
@@ -506,6 +513,7 @@ struct arb {
 	struct pace pace;
 	struct stretch stretch;
 	struct grace grace;
+	struct long_wait wait;
 	struct rest rest;
 	struct vote vote;
 	struct evictor evictor;

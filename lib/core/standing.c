@@ -128,6 +128,16 @@ static void update_unable(struct arb *a)
 	s->unable = reported;
 }
 
+/* During corosync's sync, the quorum is still that of the previous ring. */
+static bool has_quorum_in_ring(const struct arb *a)
+{
+	uint64_t sync_ms = 2 * timing_sync_ms(&a->policy);
+
+	if (!vote_granted(a) && !node_ring_suffices(a))
+		sync_ms += a->policy.wait_ms;
+	return a->quorate && a->now_ms - a->view_ms > sync_ms;
+}
+
 void standing_run(struct step *st)
 {
 	struct arb *a = st->a;
@@ -137,8 +147,7 @@ void standing_run(struct step *st)
 	/* Pacemaker ends with corosync, so nothing of an earlier instance is kept. */
 	if (s->host_life != a->host_life && RULE(a_weight_ends_with_corosync))
 		*s = (struct standing){ .host_life = a->host_life };
-	/* During corosync's sync, the quorum is still that of the previous ring. */
-	if (a->quorate && a->now_ms - a->view_ms > 2 * timing_sync_ms(&a->policy))
+	if (has_quorum_in_ring(a))
 		s->quorate_seq = a->view.ring.seq;
 	update_weight(a);
 	update_unable(a);

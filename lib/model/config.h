@@ -51,23 +51,27 @@ struct policy {
 /* What qarbd adds to the configured times of votequorum. */
 struct extras {
 	uint32_t stretch_ms; /* to sync_timeout */
+	uint32_t wait_ms;    /* to sync_timeout too, but no slot publishes it */
 	uint32_t grace_ms;   /* to timeout */
 };
 
 static inline struct extras policy_extras(const struct policy *p)
 {
-	return (struct extras){ .stretch_ms = p->stretch_ms, .grace_ms = p->grace_ms };
+	return (struct extras){ .stretch_ms = p->stretch_ms,
+				.wait_ms = p->wait_ms,
+				.grace_ms = p->grace_ms };
 }
 
 static inline void policy_set_extras(struct policy *p, struct extras e)
 {
 	p->stretch_ms = e.stretch_ms;
+	p->wait_ms = e.wait_ms;
 	p->grace_ms = e.grace_ms;
 }
 
 static inline bool extras_same(struct extras a, struct extras b)
 {
-	return a.stretch_ms == b.stretch_ms && a.grace_ms == b.grace_ms;
+	return a.stretch_ms == b.stretch_ms && a.wait_ms == b.wait_ms && a.grace_ms == b.grace_ms;
 }
 
 /* in: arbiters, one bit for each.  returns: whether they are more than half of all. */

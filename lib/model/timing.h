@@ -60,7 +60,7 @@ uint32_t timing_long_lease_ms(const struct policy *p);
 /* The grace that goes with an extended lease of outage_ms. */
 uint32_t timing_grace_ms(uint32_t outage_ms);
 
-/* How long corosync's synchronisation waits for the vote now. */
+/* How long corosync's synchronisation waits for the vote now, without the long wait. */
 uint64_t timing_sync_ms(const struct policy *p);
 
 /* The time between two hellos of a calm node. */

@@ -165,6 +165,7 @@ static void decider_put_extras(struct decider *d)
 	struct extras wanted = arb_extras(&d->arb);
 
 	atomic_store(&d->m->stretch_wanted_ms, wanted.stretch_ms);
+	atomic_store(&d->m->wait_wanted_ms, wanted.wait_ms);
 	atomic_store(&d->m->grace_wanted_ms, wanted.grace_ms);
 }
 

@@ -16,11 +16,22 @@ enum { CONFMAP_HELD_BACK_US = 10000, CONFMAP_HELD_BACK_TRIES = 5 };
 
 static const char *const confmap_prefixes[] = { "quorum.", "nodelist.", "runtime.config.totem." };
 static const char *const confmap_keys[] = {
-	"totem.cluster_name",	     "totem.token",	   "totem.token_coefficient",
-	"totem.consensus",	     "totem.transport",	   "runtime.votequorum.this_node_id",
-	CONFMAP_RELOAD_STATUS,	     CONFMAP_READING,	   CONFMAP_WAIT_FOR_ALL,
-	CONFMAP_FORCE_GATHER,	     CONFMAP_SYNC_TIMEOUT, CONFMAP_STRETCH,
-	"totem.clear_node_high_bit", CONFMAP_TIMEOUT,	   CONFMAP_GRACE,
+	"totem.cluster_name",
+	"totem.token",
+	"totem.token_coefficient",
+	"totem.consensus",
+	"totem.transport",
+	"runtime.votequorum.this_node_id",
+	CONFMAP_RELOAD_STATUS,
+	CONFMAP_READING,
+	CONFMAP_WAIT_FOR_ALL,
+	CONFMAP_FORCE_GATHER,
+	CONFMAP_SYNC_TIMEOUT,
+	CONFMAP_STRETCH,
+	"totem.clear_node_high_bit",
+	CONFMAP_TIMEOUT,
+	CONFMAP_GRACE,
+	CONFMAP_WAIT,
 };
 
 static cmap_handle_t confmap_handle;

@@ -34,6 +34,7 @@ RC_MUST_CHECK enum rc cibwatch_start(struct shm *m);
 /* qarbd's own keys; see stretchmap.c. */
 #define CONFMAP_SYNC_TIMEOUT "runtime.qarb.sync_timeout"
 #define CONFMAP_STRETCH "runtime.qarb.stretch"
+#define CONFMAP_WAIT "runtime.qarb.wait"
 #define CONFMAP_TIMEOUT "runtime.qarb.timeout"
 #define CONFMAP_GRACE "runtime.qarb.grace"
 

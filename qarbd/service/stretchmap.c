@@ -3,6 +3,9 @@
  * The stretch and the grace in cmap (doc/protocol.md). Each of votequorum's two times is the sum of
  * the configured time and an extra. Two keys outside `quorum.` record both parts, and outlive
  * qarbd. A reload brings back the value of the file, and then the record no longer adds up.
+ *
+ * The long wait is recorded as part of the stretch, and a further key has its share. So a release
+ * without that key publishes all of it, and takes it back.
  */
 #include "qarbd/service/service.h"
 
@@ -69,11 +72,22 @@ static bool sum_set(const struct sum *sum, uint32_t configured_ms, uint32_t extr
 
 struct extras stretchmap_take_out(struct config_items *items)
 {
+	uint32_t both_ms = sum_take_out(&sync_timeout, items);
 	struct extras e;
 
-	e.stretch_ms = sum_take_out(&sync_timeout, items);
+	e.wait_ms = min_u32(both_ms, stretchmap_number(items, CONFMAP_WAIT));
+	e.stretch_ms = both_ms - e.wait_ms;
 	e.grace_ms = sum_take_out(&timeout, items);
 	return e;
+}
+
+static uint32_t stretchmap_wait_max_ms(const struct policy *y)
+{
+	uint32_t limit_ms = sbdfile_sync_limit_ms(NULL);
+
+	if (y->sync_timeout_ms >= min_u32(limit_ms, STRETCH_MS))
+		return 0;
+	return min_u32(limit_ms - y->sync_timeout_ms, STRETCH_MS);
 }
 
 void stretchmap_limit(struct policy *y)
@@ -85,11 +99,13 @@ void stretchmap_limit(struct policy *y)
 	/* sbd follows the key, and resets a node whose synchronisation outlasts its watchdog. */
 	if (y->sync_timeout_ms >= STRETCH_MS || sbd_is_in_use())
 		y->stretch_max_ms = 0;
+	y->wait_max_ms = stretchmap_wait_max_ms(y);
 }
 
 struct extras stretchmap_wanted(const struct shm *m)
 {
 	return (struct extras){ .stretch_ms = atomic_load(&m->stretch_wanted_ms),
+				.wait_ms = atomic_load(&m->wait_wanted_ms),
 				.grace_ms = atomic_load(&m->grace_wanted_ms) };
 }
 
@@ -97,6 +113,7 @@ struct extras stretchmap_wanted(const struct shm *m)
 struct extras stretchmap_during(struct extras a, struct extras b)
 {
 	return (struct extras){ .stretch_ms = max_u32(a.stretch_ms, b.stretch_ms),
+				.wait_ms = min_u32(a.wait_ms, b.wait_ms),
 				.grace_ms = max_u32(a.grace_ms, b.grace_ms) };
 }
 
@@ -104,7 +121,11 @@ bool stretchmap_set(const struct policy *y, struct extras wanted)
 {
 	if (wanted.grace_ms != y->grace_ms && !sum_set(&timeout, y->timeout_ms, wanted.grace_ms))
 		return false;
-	if (wanted.stretch_ms == y->stretch_ms)
+	if (wanted.stretch_ms == y->stretch_ms && wanted.wait_ms == y->wait_ms)
 		return true;
-	return sum_set(&sync_timeout, y->sync_timeout_ms, wanted.stretch_ms);
+	/* The share changes while there is no sum, so that it never divides another one. */
+	if (!sum_set(&sync_timeout, y->sync_timeout_ms, 0) ||
+	    confmap_set(CONFMAP_WAIT, wanted.wait_ms) != RC_OK)
+		return false;
+	return sum_set(&sync_timeout, y->sync_timeout_ms, wanted.stretch_ms + wanted.wait_ms);
 }

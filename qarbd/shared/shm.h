@@ -209,7 +209,8 @@ struct shm {
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
 	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never reset */
 	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
-	_Atomic uint32_t stretch_wanted_ms, grace_wanted_ms; /* arb_extras(), to the same thread */
+	/* arb_extras(), to the same thread */
+	_Atomic uint32_t stretch_wanted_ms, wait_wanted_ms, grace_wanted_ms;
 	_Atomic bool
 		trace_event; /* `trace` has an event that must be saved; the service resets it */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */

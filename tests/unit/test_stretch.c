@@ -22,6 +22,7 @@ static struct shm *m;
 static int map_fd, ring_fd;
 static _Atomic uint32_t sync_ms = CONFIGURED_MS, recorded_ms, recorded_stretch_ms;
 static _Atomic uint32_t timeout_ms = TIMEOUT_MS, recorded_timeout_ms, recorded_grace_ms;
+static _Atomic uint32_t recorded_wait_ms;
 static _Atomic bool ring_broken, refused, sbd;
 static void (*deliver)(const struct hello_record *r, void *user);
 static void *deliver_to;
@@ -38,6 +39,7 @@ enum rc __wrap_hellocpg_send(const struct hello_record *r);
 enum rc __wrap_hellocpg_dispatch(void);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 bool __wrap_sbd_is_in_use(void);
+uint32_t __wrap_sbdfile_sync_limit_ms(const char *path);
 
 enum rc __wrap_confmap_connect(void)
 {
@@ -81,6 +83,7 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	add_number(items, "quorum.device.sync_timeout", sync_ms);
 	add_number(items, CONFMAP_SYNC_TIMEOUT, recorded_ms);
 	add_number(items, CONFMAP_STRETCH, recorded_stretch_ms);
+	add_number(items, CONFMAP_WAIT, recorded_wait_ms);
 	add_number(items, "quorum.device.timeout", timeout_ms);
 	add_number(items, CONFMAP_TIMEOUT, recorded_timeout_ms);
 	add_number(items, CONFMAP_GRACE, recorded_grace_ms);
@@ -93,6 +96,8 @@ enum rc __wrap_confmap_set(const char *key, uint32_t value)
 		recorded_ms = value;
 	} else if (strcmp(key, CONFMAP_STRETCH) == 0) {
 		recorded_stretch_ms = value;
+	} else if (strcmp(key, CONFMAP_WAIT) == 0) {
+		recorded_wait_ms = value;
 	} else if (strcmp(key, CONFMAP_TIMEOUT) == 0) {
 		recorded_timeout_ms = value;
 	} else if (strcmp(key, CONFMAP_GRACE) == 0) {
@@ -147,6 +152,12 @@ enum rc __wrap_statefile_write(const char *dir, const char *name, const char *li
 bool __wrap_sbd_is_in_use(void)
 {
 	return sbd;
+}
+
+uint32_t __wrap_sbdfile_sync_limit_ms(const char *path)
+{
+	(void)path;
+	return sbd ? CONFIGURED_MS + 1000 : UINT32_MAX;
 }
 
 static struct policy in_force(void)
@@ -272,6 +283,22 @@ static void a_grace_is_not_taken_for_the_configured_timeout(void **state)
 	assert_int_equal(timeout_ms, TIMEOUT_MS);
 }
 
+/* An earlier release takes all of the recorded stretch back. */
+static void the_long_wait_is_recorded_as_a_share_of_the_stretch(void **state)
+{
+	(void)state;
+	assert_int_equal(in_force().wait_max_ms, STRETCH_MS);
+	m->stretch_wanted_ms = 5000;
+	m->wait_wanted_ms = 20000;
+	EVENTUALLY(sync_ms == CONFIGURED_MS + 25000, send_hello());
+	clock_sleep_ms(QUIET_MS);
+	assert_int_equal(recorded_stretch_ms, 25000);
+	assert_int_equal(in_force().stretch_ms, 5000);
+	assert_int_equal(in_force().wait_ms, 20000);
+	m->wait_wanted_ms = 0;
+	stretch();
+}
+
 static void a_node_that_has_left_needs_no_hello(void **state)
 {
 	(void)state;
@@ -292,6 +319,7 @@ static void sbd_and_a_long_sync_timeout_rule_it_out(void **state)
 	sbd = true;
 	reload(CONFIGURED_MS, false);
 	EVENTUALLY(in_force().stretch_max_ms == 0, (void)0);
+	assert_int_equal(in_force().wait_max_ms, 1000);
 }
 
 /* In this order: they are the life of one daemon. */
@@ -304,6 +332,7 @@ int main(void)
 		cmocka_unit_test(a_reload_takes_it_out_even_if_qarbd_refuses_the_file),
 		cmocka_unit_test(it_stays_when_corosync_refuses_a_reload),
 		cmocka_unit_test(a_grace_is_not_taken_for_the_configured_timeout),
+		cmocka_unit_test(the_long_wait_is_recorded_as_a_share_of_the_stretch),
 		cmocka_unit_test(a_node_that_has_left_needs_no_hello),
 		cmocka_unit_test(sbd_and_a_long_sync_timeout_rule_it_out),
 	};

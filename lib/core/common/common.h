@@ -103,6 +103,8 @@ bool node_listed(const struct arb *a, uint32_t node_id);
 /* A node that is not in the node list has no votes. */
 uint32_t node_votes(const struct arb *a, uint32_t node_id);
 uint64_t node_votes_total(const struct arb *a);
+/* The votes of the members of this node's ring. */
+uint64_t node_ring_votes(const struct arb *a);
 /* Is this node's ring quorate without the device? */
 bool node_ring_suffices(const struct arb *a);
 /* The slots of those members that have one. */

@@ -29,19 +29,25 @@ uint64_t node_votes_total(const struct arb *a)
 	return sum;
 }
 
+uint64_t node_ring_votes(const struct arb *a)
+{
+	uint64_t votes = 0;
+
+	for (uint32_t i = 0; i < a->nodes.count; i++) {
+		if (members_contain(&a->view.members, a->nodes.node_id[i]))
+			votes += a->nodes.votes[i];
+	}
+	return votes;
+}
+
 /* With lms the device has one vote less than all nodes together, and with ffsplit it has one vote.
  */
 bool node_ring_suffices(const struct arb *a)
 {
 	uint64_t all = node_votes_total(a);
 	uint64_t quorum = a->policy.algorithm == ALGORITHM_LMS ? all : (all + 1) / 2 + 1;
-	uint64_t ring = 0;
 
-	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (members_contain(&a->view.members, a->nodes.node_id[i]))
-			ring += a->nodes.votes[i];
-	}
-	return ring >= quorum;
+	return node_ring_votes(a) >= quorum;
 }
 
 uint64_t node_slots(const struct arb *a, const struct members *m)

@@ -221,6 +221,24 @@ static bool await_return(struct step *st, const struct choice *c, const struct c
 	return true;
 }
 
+/* When a switch is back, the nodes reach the arbiters before totem has merged their rings. While
+ * corosync still waits, give it that time. Otherwise the winner would fence healthy nodes. */
+static bool await_merge(struct arb *a, const struct contender *w)
+{
+	const struct policy *p = &a->policy;
+	uint64_t losers = peers_that(a, peer_live) & ~node_slots(a, &w->view.members);
+	uint64_t end_ms = a->outage.back_ms + timing_default_detection_ms(p, a->nodes.count);
+
+	if (a->now_ms + p->dead_ms >= a->wait.until_ms || a->outage.back_ms <= a->wait.since_ms)
+		return false;
+	if (losers == 0 || revoked_for(a, w) || !RULE(rings_may_merge_after_an_outage) ||
+	    !await_time(a, min_u64(end_ms, a->wait.until_ms - p->dead_ms)))
+		return false;
+	/* This wait has a fixed end, so the leader is not stuck. */
+	a->leader.stuck_since_ms = 0;
+	return true;
+}
+
 /* Before a ring's first grant, wait for hellos from the members with a registered device (S6). */
 static bool await_hellos(struct arb *a, const struct contender *w)
 {
@@ -378,7 +396,7 @@ void grant_run(struct step *st)
 	}
 	w = choose_successor(a, &c, &c.contender[best]);
 	if (await_survivors(a, &c, w) || await_stronger(a, &c, w) || await_members(a, w) ||
-	    await_return(st, &c, w))
+	    await_return(st, &c, w) || await_merge(a, w))
 		return;
 	move_grant(st, &c, w, &c.contender[best]);
 }

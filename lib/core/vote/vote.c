@@ -163,7 +163,7 @@ static uint64_t patience_until_ms(const struct arb *a)
 
 	if (reason != REASON_UNDECIDED && reason != REASON_NO_ARBITER)
 		return 0;
-	return grace_silence_until_ms(a);
+	return max_u64(grace_silence_until_ms(a), a->wait.until_ms);
 }
 
 static struct decision decide_answer(const struct arb *a)

@@ -82,6 +82,13 @@ void grace_adopt(struct arb *a);
 /* Until when a new daemon without a grant need not poll "no"; 0: it has no such time. */
 uint64_t grace_silence_until_ms(const struct arb *a);
 
+/* --- wait.c: corosync waits for an undecided node */
+void wait_view_changed(struct arb *a);
+/* Find out until when this node may poll nothing. Call this before vote_run(). */
+void wait_run(struct arb *a);
+/* What votequorum shall have on top of sync_timeout and the stretch. */
+uint32_t wait_asked_ms(const struct arb *a);
+
 /* --- cover.c: a yes that waits in votequorum's queue may still take effect */
 /* The cover: the extra counted time that the next block publishes, or 0. */
 uint32_t cover_ms(const struct arb *a);

@@ -146,7 +146,7 @@ scene_witness_late()
 	lab_expect service stop:node2 start:node2
 	lab_expect fenced node1
 	lab_split "$(lab_id_of node1)" "$(lab_id_of node2)" "$(lab_id_of witness)"
-	lab_require 30 "node2 has lost quorum" lab_not_quorate node2
+	lab_require 50 "node2 has lost quorum" lab_not_quorate node2
 	lab_require 30 "Pacemaker has stopped the service" lab_holds_weight node2 0
 	lab_expect novote node1
 	sleep 2

@@ -85,8 +85,6 @@ def sequence_tags(story: Story) -> set[str]:
         "arbiter-fails-in-split": first.kind in SPLITS and first_lasts and outage_follows,
         "device-hangs-after-split": first.kind in SPLITS and (last.kind, last.what) == ("hang", "the quorum device"),
         "power-fails-after-split": first.kind in SPLITS and last.kind == "power-all",
-        "primary-is-split-off-first": (first.kind == last.kind == "split" and first.nodes == primary != last.nodes
-                                       and not first.seconds and last.after < 10 and not pair),
         "primary-loses-arbiter-and-peer": pair and loses_arbiter and first_lasts and loses_peer,
         "primary-loses-arbiter-after-split": (pair and first.kind == "split" and not first.seconds
                                               and last.kind == "arbiter-path" and last.nodes == primary

@@ -23,7 +23,7 @@ scenario()
 		sleep 7
 		lab_require 40 "the nodes are one ring again" lab_ring_is_active node1 1,2
 	done
-	# These cuts can hit a ring that synchronises. CutInSync has that known fault, so only overlaps are judged here.
+	# These cuts can hit a ring that synchronises. Without fencing that costs quorum, so only overlaps are judged here.
 	lab_expect unsteady node1
 	for seconds in 12 1.5 7.8 10.5; do
 		flap "$seconds"

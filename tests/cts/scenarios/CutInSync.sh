@@ -1,16 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The cable is cut while corosync synchronises a ring: the winner should keep its quorum"
-SCENARIO_KNOWN_FAULT="cut-in-sync steady"
+SCENARIO_TEXT="The cable is cut while corosync synchronises a ring: the winner keeps its quorum"
 LAB_DEVICE=qarb
-LAB_PACEMAKER=no
-LAB_FENCING=no
 LAB_SLOW_NODE=node2
 
 scenario()
 {
 	local rings since
-	scene_both_vote
+	scene_all_may_wait
+	lab_expect fenced node2
 	lab_expect steady node1
 	lab_cable_slow 100 100
 	rings=$(lab_corosync_lines node1 'A new membership')
@@ -18,5 +16,7 @@ scenario()
 	lab_corosync_await node1 'A new membership' "$rings"
 	since=$(lab_now_ns)
 	lab_cut node1 node2
-	scene_loser_stays_out "$since"
+	lab_require 30 "node1 has quorum in its own ring" lab_ring_is_quorate node1 "$since" 1
+	lab_require 40 "node2 is fenced" lab_was_fenced node2
+	lab_expect voting node1
 }

@@ -44,7 +44,7 @@ scenario()
 	lab_require 1 "two nodes have quorum without the disk" lab_is_quorate node1
 	lab_power_off node2
 	lab_require 40 "node1 loses quorum" lab_not_quorate node1
-	lab_require 20 "the service stops" scene_service_stopped node1
+	lab_require 50 "the service stops" scene_service_stopped node1
 	lab_signal node1 TERM qarbd
 	lab_require 30 "qarbd ends" lab_not_running node1 qarbd
 	by_hand

@@ -36,6 +36,7 @@ scenario()
 	scene_bridges
 	lab_disk_fail node1
 	lab_require 10 "node1 has no vote without its disk" lab_votes_not node1
+	sleep 5 # so that node1 knows that the others still have the disk, and does not let corosync wait
 	lab_expect steady node2 node3
 	lab_expect fenced node1 node4
 	lab_expect service stop:node4? start:node2

@@ -14,7 +14,8 @@ scenario()
 	fi
 	lab_isolate witness
 	for n in node1 node2; do
-		lab_demand 30 quorum "$n has no quorum" lab_not_quorate "$n"
+		lab_demand 50 quorum "$n has ended its wait" lab_ring_is_active "$n" "${n#node}"
+		lab_demand 5 quorum "$n has no quorum" lab_not_quorate "$n"
 		lab_demand 10 novote "$n has no vote" lab_votes_not "$n"
 	done
 	lab_expect novote node1 node2

@@ -9,8 +9,13 @@ LAB_QARB="rest_ms: 10000"
 rests() { lab_in "$1" "$LAB_QARBCTL" status --quick --output-as=json | grep -q '"rest": *"resting"'; }
 sync_timeout() { lab_in "$1" corosync-cmapctl -g quorum.device.sync_timeout | sed 's/.*= //'; }
 sync_timeout_is() { [[ $(sync_timeout "$1") == "$2" ]]; }
-# By twelve rounds of at least 1.2 s.
-is_stretched() { [[ $(sync_timeout "$1") -ge $((2250 + 12 * 1200)) ]]; }
+# By twelve rounds of at least 1.2 s, apart from the long wait.
+is_stretched()
+{
+	local wait
+	wait=$(lab_in "$1" corosync-cmapctl -g runtime.qarb.wait | sed 's/.*= //')
+	[[ $(sync_timeout "$1") -ge $((2250 + wait + 12 * 1200)) ]]
+}
 
 scenario()
 {

@@ -106,6 +106,7 @@
 	X(LONG_HOLD_USED, "yes published for longer than the normal lease")                        \
 	X(STRETCHED, "sync_timeout stretched for a slow line")                                     \
 	X(GRACE, "timeout with a grace")                                                           \
+	X(LONG_WAIT, "synchronisation with the long wait")                                         \
 	X(CALM_HELLO, "calm hellos")                                                               \
 	X(SHARED_LEASE, "yes polled with a shared lease")                                          \
 	/* only with a witness */                                                                  \

@@ -224,13 +224,20 @@ static const struct node *newest_cast(const struct world *w)
 	return top;
 }
 
+/* Where Pacemaker fences first, S1 is about announced quorum alone. Votequorum announces nothing
+ * before the device has polled or its vote was dropped. */
+static bool waits_for_fencing(const struct node *n)
+{
+	return n->vq.wait && n->vq.waits_long;
+}
+
 /* Does the newest grant, which top casts, leave b out? A shared lease is judged by its ring alone.
  */
 static bool left_out(struct world *w, const struct node *top, const struct node *b)
 {
 	const struct granted *g;
 
-	if (b == top || b->vq.shared)
+	if (b == top || b->vq.shared || waits_for_fencing(b))
 		return false;
 	w->cover[COVER_JUDGED_S1]++;
 	g = grants_find(w, &top->vq.yes_number);
@@ -261,7 +268,7 @@ static void check_disjoint(struct world *w, const struct node *top, const struct
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *b = &w->node[i];
 
-		if (b != a && b->vq.cast && b->vq.ring >= 0 &&
+		if (b != a && b->vq.cast && b->vq.ring >= 0 && !waits_for_fencing(b) &&
 		    (w->net.ring[a->vq.yes_ring].members & counted_for(w, a, b)) == 0)
 			violated(w, a, b,
 				 outside_guarantee(w,

@@ -173,6 +173,16 @@ static const struct mutant_rule {
 	{ "a_grace_outlasts_its_timer", 0, 0, "grace-voter-stops" },
 	{ "a_poll_ends_the_grace", 0, 0, "grace-ends" },
 	{ "graces_do_not_add_up", 0, 0, "grace-ends" },
+	/* the long wait */
+	{ "an_undecided_node_lets_corosync_wait", 0, 0, "wait-death" },
+	{ "rings_may_merge_after_an_outage", 0, 0, "wait-switch" },
+	{ "a_long_wait_needs_fencing", 0, 0, "wait-no-fencing" },
+	{ "a_new_ring_prolongs_no_wait", 0, 0, "wait-two-rings" },
+	{ "an_impaired_member_does_not_wait", 0, 0, "wait-impaired" },
+	{ "a_hopeless_ring_does_not_wait", 0, 0, "wait-hopeless" },
+	{ "on_loss_makes_way_for_more_nodes", 0, 0, "wait-on-loss" },
+	{ "a_loser_does_not_wait", 0, 0, "wait-loser" },
+	{ "a_queued_yes_prevents_the_wait", 0, 0, "wait-queued-yes" },
 	/* a slow line */
 	{ "a_whole_cluster_shares_a_lease", 0, 0, "slow-death" },
 	{ "a_whole_cluster_evicts_as_usual", 0, 0, "rest-evict" },

@@ -15,6 +15,7 @@
  *	timing 7            5 to 8 are the profiles default, fast, fast-patient and cloud
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           an extended lease; grace yes: with a longer timeout
+ *	fences-first yes    until "fencing 0"; corosync may then wait for long
  *	line yes            times that follow slow rounds, and rare hellos; rest MS
  *	arbiters 3            disks, of which these are witnesses: witness yes|NUMBER ...
  *	private yes         each node has its own copies
@@ -116,7 +117,7 @@ struct story {
 	uint64_t absent, unregistered, unlisted, standby, old; /* by node id - 1 */
 	uint32_t on_loss, cut_off, cold_start, algorithm;
 	bool notes; /* with what the core logs */
-	bool open, ended, private, wait_for_all, on_score, ahead, line_times, grace;
+	bool open, ended, private, wait_for_all, on_score, ahead, line_times, grace, fences_first;
 	uint32_t arbiters, witnesses; /* witnesses: by bit */
 	struct lone lone;
 	uint32_t at; /* the arbiters that a line names, by bit; 0: all */
@@ -194,6 +195,8 @@ static bool set_up(struct story *s, FILE *out)
 	w->policy.outage_ms = s->outage_ms;
 	if (s->grace)
 		w->policy.grace_max_ms = timing_grace_ms(s->outage_ms);
+	w->policy.wait_max_ms = STRETCH_MS;
+	w->evict.first_chance = s->fences_first ? 10000 : 0;
 	w->policy.rest_ms = s->rest_ms;
 	if (s->line_times || s->rest_ms != 0)
 		timing_derive_line(&w->policy);
@@ -287,6 +290,7 @@ static bool setting(struct story *s, const char *key, const char *value)
 		{ "outage", .number = &s->outage_ms, .min = 1, .max = UINT32_MAX },
 		{ "rest", .number = &s->rest_ms, .min = 1, .max = REST_MS_MAX },
 		{ "grace", .yes = &s->grace },
+		{ "fences-first", .yes = &s->fences_first },
 		{ "line", .yes = &s->line_times },
 		{ "algorithm", WORD(algorithm, algorithm, ALGORITHM_FFSPLIT) },
 		{ "on-loss", WORD(on_loss, on_loss, SELF_REBOOT) },

@@ -115,6 +115,11 @@ static void extra_rules(struct world *w, struct timings *t)
 	if (rng_chance(&r, 8000))
 		p->grace_max_ms = timing_grace_ms(p->outage_ms);
 	t->counted_ms += p->grace_max_ms;
+	if (!rng_chance(&r, 4000))
+		return;
+	p->wait_max_ms = 6 * p->sync_timeout_ms;
+	w->evict.first_chance = rng_chance(&r, 7000) ? 10000 : 7000;
+	w->evict.first_rng = r;
 }
 
 /* in: classes, the number of latency classes that the timings tolerate. */
@@ -181,6 +186,7 @@ static void timings(struct world *w, uint64_t r)
 		w->plan.bound_us += x * MS;
 	if (w->witnesses != 0 && !w->story)
 		w->plan.bound_us += RECONNECT_MS * MS;
+	w->plan.bound_us += p->wait_max_ms * MS;
 	/* Lengthened times stay for ten dead_ms. */
 	if (p->slow_max_ms != 0)
 		w->plan.bound_us += 10 * (uint64_t)p->dead_ms * MS;
@@ -190,6 +196,7 @@ static void timings(struct world *w, uint64_t r)
 		w->plan.end_at += 5 * x * MS;
 	if (has_profile(w) || p->slow_max_ms != 0)
 		w->plan.end_at = 2 * w->plan.bound_us + 3 * x * MS + 60 * SEC;
+	w->plan.end_at += 2 * (uint64_t)p->wait_max_ms * MS;
 	/* There must be time for faults that take several bounds. */
 	if (w->witnesses != 0)
 		w->plan.end_at += 4 * RECONNECT_MS * MS;

@@ -85,6 +85,8 @@ void config_extras(struct world *w, struct node *n, struct extras extras)
 		TRACE(w, "node %u: sync_timeout is stretched by %u ms", n->id, extras.stretch_ms);
 	if (extras.grace_ms != before.grace_ms)
 		TRACE(w, "node %u: timeout has a grace of %u ms", n->id, extras.grace_ms);
+	if (extras.wait_ms != before.wait_ms)
+		TRACE(w, "node %u: sync_timeout has a long wait of %u ms", n->id, extras.wait_ms);
 	w->cover[COVER_STRETCHED] += extras.stretch_ms > before.stretch_ms;
 	w->cover[COVER_GRACE] += extras.grace_ms > before.grace_ms;
 	n->conf.extras = extras;
@@ -112,7 +114,7 @@ struct policy config_policy(const struct world *w, const struct node *n)
 	policy_set_extras(&p, c->extras);
 	if (n->old) {
 		p.witnesses = p.rest_ms = p.rare_hello_ms = p.slow_max_ms = p.stretch_max_ms = 0;
-		p.grace_max_ms = 0;
+		p.grace_max_ms = p.wait_max_ms = 0;
 	}
 	p.hash = 1u + (c->timeout_ms != w->policy.timeout_ms ? 1 : 0) +
 		 (c->hold_ms != w->policy.hold_ms ? 2 : 0) +

@@ -85,6 +85,7 @@ struct vq {
 	uint64_t ring_at;
 	uint64_t poll_at;
 	uint64_t d_until;	   /* when the yes polled at poll_at ends, by the times of then */
+	bool waits_long;	   /* the last ring found a sync_timeout that relies on fencing */
 	uint32_t armed_counted_ms; /* counted time of the configuration when the timer was armed
 				      last */
 	bool late;		   /* the yes that counts was accepted too long after its check */

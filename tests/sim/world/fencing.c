@@ -57,10 +57,22 @@ static void post_fenced(struct world *w, struct node *n, const struct node *t, u
 	decider_wake(w, n);
 }
 
+/* The nodes need not agree on this fact. returns: whether it has changed. */
+static bool draw_fences_first(struct world *w, struct node *n)
+{
+	bool *fact = &n->fence.bridge.facts.fences_first;
+	bool before = *fact;
+
+	*fact = !w->evict.disabled && rng_chance(&w->evict.first_rng, w->evict.first_chance);
+	return *fact != before;
+}
+
 /* Pacemaker fences the nodes that left the ring. It may use a fabric that cuts other paths than
  * ours, or an administrator confirms it by hand. Then the node lives on, and its votes count. */
 void fencing_ring(struct world *w, struct node *n, uint64_t members)
 {
+	if (draw_fences_first(w, n))
+		decider_wake(w, n);
 	if (!w->evict.fabric || w->plan.calm)
 		return;
 	for (uint32_t i = 0; i < w->nodes; i++) {
@@ -78,6 +90,7 @@ static void post_bridge(struct world *w, struct node *n)
 	facts->connected = facts->fencer = facts->known = true;
 	facts->fencing_enabled = !w->evict.disabled;
 	facts->unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
+	(void)draw_fences_first(w, n);
 	facts->maintenance = w->evict.maintenance;
 	decider_wake(w, n);
 }
@@ -115,6 +128,7 @@ void fencing_start(struct world *w, struct node *n)
 	n->history.started_at = w->now;
 	memset(n->fence.order, 0, sizeof(n->fence.order));
 	memset(&n->fence.bridge, 0, sizeof(n->fence.bridge));
+	(void)draw_fences_first(w, n);
 	for (uint32_t i = 0; i < w->nodes && w->policy.evict; i++)
 		if (w->node[i].fence.at != 0)
 			post_fenced(w, n, &w->node[i], w->node[i].fence.at);

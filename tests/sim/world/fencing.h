@@ -17,9 +17,11 @@ struct world;
 struct fencing {
 	struct rng rng;
 	bool maintenance, disabled; /* disabled: stonith-enabled is false */
-	bool fabric;		    /* fencing succeeds but does not stop the node */
-	bool reborn;		    /* a node rebooted itself after everything was healed */
-	uint32_t dog_ms;	    /* timeout of every node's watchdog; 0: there is none */
+	uint32_t first_chance;	    /* of 10000, that a node finds that Pacemaker fences first */
+	struct rng first_rng;
+	bool fabric;	 /* fencing succeeds but does not stop the node */
+	bool reborn;	 /* a node rebooted itself after everything was healed */
+	uint32_t dog_ms; /* timeout of every node's watchdog; 0: there is none */
 };
 
 struct fence {

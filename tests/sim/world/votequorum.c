@@ -199,7 +199,12 @@ static void install(struct world *w, struct node *n, int ring)
 	if (v->registered && v->alive) {
 		if (v->cast && v->rings_since_poll >= 2)
 			w->cover[COVER_SYNC_REARMED]++;
-		arm(w, n, n->conf.sync_timeout_ms + n->conf.extras.stretch_ms);
+		arm(w, n,
+		    n->conf.sync_timeout_ms + n->conf.extras.stretch_ms + n->conf.extras.wait_ms);
+		v->waits_long = n->conf.extras.wait_ms != 0 ||
+				(n->fence.bridge.facts.fences_first &&
+				 n->conf.extras.stretch_ms != 0);
+		w->cover[COVER_LONG_WAIT] += v->waits_long;
 		v->wait = true;
 	}
 	check_counts(w);

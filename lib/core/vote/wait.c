@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The long wait (doc/protocol.md#the-long-wait). Votequorum announces nothing about a new ring
+ * before the device has polled. So a node that cannot decide yet keeps its services by polling
+ * nothing, and the service makes sync_timeout long enough for that.
+ *
+ * No other node waits for this time, and a node that is cut off keeps its old quorum meanwhile. So
+ * all of this applies only while Pacemaker fences first.
+ */
+#include "core/vote/vote.h"
+
+/* A node that has lost its arbiters reports that every second. */
+enum { WAIT_REPORT_MS = 1000 };
+
+static bool fences_first(const struct arb *a)
+{
+	return a->evictor.facts.fences_first || !RULE(a_long_wait_needs_fencing);
+}
+
+uint32_t wait_asked_ms(const struct arb *a)
+{
+	uint32_t most_ms = a->wanted.wait_max_ms;
+
+	if (a->leaving || !fences_first(a))
+		return 0;
+	return most_ms - min_u32(most_ms, stretch_asked_ms(a));
+}
+
+/* A new daemon does not know how long its first ring has waited already. */
+void wait_view_changed(struct arb *a)
+{
+	const struct publication *p = &a->vote.publication;
+
+	if (ring_none(&p->ring))
+		a->wait.since_ms = 0;
+	else if (p->answer != ANSWER_SILENT || !RULE(a_new_ring_prolongs_no_wait))
+		a->wait.since_ms = a->now_ms;
+}
+
+static bool has_answered(const struct arb *a)
+{
+	const struct publication *p = &a->vote.publication;
+
+	return cast_entered_ahead(a) ||
+	       (p->answer != ANSWER_SILENT && ring_same(&p->ring, &a->view.ring));
+}
+
+/* Had this node lost its arbiters before the ring broke, while another member still had them? That
+ * member can get the vote, and the synchronisation would hold it up. */
+static bool holds_up_a_member(const struct arb *a)
+{
+	uint64_t notice_ms = timing_split_ms(&a->policy, a->nodes.count) +
+			     2 * (uint64_t)a->policy.hold_ms + WAIT_REPORT_MS;
+
+	if (round_touch_ms(a) + notice_ms >= a->wait.since_ms)
+		return false;
+	for (uint32_t k = 0; k < a->view.members.count; k++) {
+		uint32_t node_id = a->view.members.node_id[k];
+		uint8_t i = slot_map_find(&a->map, node_id);
+
+		if (!members_contain(&a->registered_peers, node_id))
+			continue;
+		if (i == SLOT_NONE || a->peer[i].cut_off_ms + notice_ms < a->wait.since_ms)
+			return RULE(an_impaired_member_does_not_wait);
+	}
+	return false;
+}
+
+/* Are the arbiters away, or have they been during this wait? After that the rings may merge. */
+static bool had_outage(const struct arb *a)
+{
+	return a->now_ms >= round_touch_ms(a) + a->policy.hold_ms ||
+	       a->outage.back_ms > a->wait.since_ms;
+}
+
+/* With ffsplit, a ring with less than half of the votes is never granted. */
+static bool is_hopeless(const struct arb *a)
+{
+	return a->policy.algorithm == ALGORITHM_FFSPLIT &&
+	       2 * node_ring_votes(a) < node_votes_total(a) && RULE(a_hopeless_ring_does_not_wait);
+}
+
+/* In a partial cut, the node that is left out must carry out on_loss before the leader gives up on
+ * the larger side. Otherwise that side loses the vote and carries it out too. */
+static bool must_make_way(const struct arb *a)
+{
+	uint64_t others = peers_that(a, peer_available) & ~node_slots(a, &a->view.members);
+
+	return a->policy.on_loss != SELF_NOTHING &&
+	       (uint32_t)__builtin_popcountll(others) > a->view.members.count &&
+	       RULE(on_loss_makes_way_for_more_nodes);
+}
+
+static bool has_lost(const struct arb *a)
+{
+	const struct grant *g = &a->reg.accepted.grant;
+
+	return a->reg.accepted_valid && g->set != 0 && !members_contain(&g->members, a->node_id) &&
+	       RULE(a_loser_does_not_wait);
+}
+
+static bool may_wait(const struct arb *a)
+{
+	if (!fences_first(a) || a->wanted.wait_max_ms == 0 || a->wait.since_ms == 0)
+		return false;
+	if (!a->quorate || has_answered(a) || node_ring_suffices(a))
+		return false;
+	/* A queued yes comes back after the synchronisation, and the cover ends before a long one.
+	 */
+	if (a->published.cover.state != EXTENSION_NONE && RULE(a_queued_yes_prevents_the_wait))
+		return false;
+	if (has_lost(a) || holds_up_a_member(a))
+		return false;
+	if (!had_outage(a) && (is_hopeless(a) || must_make_way(a)))
+		return false;
+	return RULE(an_undecided_node_lets_corosync_wait);
+}
+
+void wait_run(struct arb *a)
+{
+	const struct policy *p = &a->policy;
+	uint64_t wait_ms = min_u64(timing_sync_ms(p) + p->wait_ms - p->margin_ms, STRETCH_MS);
+
+	a->wait.until_ms = may_wait(a) ? a->wait.since_ms + wait_ms : 0;
+}
