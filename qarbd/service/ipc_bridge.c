@@ -16,7 +16,7 @@ struct bridge {
 	struct shm *m;
 	qb_loop_t *loop;
 	qb_ipcs_connection_t *c; /* NULL: none is connected */
-	uint64_t synced_ms;
+	qb_loop_timer_handle timer;
 	bool timed; /* the timer runs */
 	/* the content of the previous answer */
 	uint64_t orders_count;
@@ -55,24 +55,23 @@ static bool ipc_bridge_voting(void)
 	       voter.quorate;
 }
 
-static void ipc_bridge_on_timer(void *user);
-
-/* The timer is needed only while a bridge is connected. */
-static void ipc_bridge_set_timer(void)
-{
-	bridge->timed = bridge->c != NULL &&
-			qb_loop_timer_add(bridge->loop, QB_LOOP_MED,
-					  (uint64_t)EVICTWIRE_SYNC_MS * QB_TIME_NS_IN_MSEC / 2,
-					  NULL, ipc_bridge_on_timer, NULL) == 0;
-}
-
-static void ipc_bridge_on_timer(void *user)
+static void ipc_bridge_on_silence(void *user)
 {
 	(void)user;
-	if (bridge->c != NULL && clock_now_ms() >= bridge->synced_ms + EVICTWIRE_LOST_MS)
+	bridge->timed = false;
+	if (bridge->c != NULL)
 		ipc_bridge_disconnected();
-	ipc_bridge_wake();
-	ipc_bridge_set_timer();
+}
+
+/* libqb spins through the last millisecond of a timer. So this one expires only if the bridge has
+ * fallen silent. */
+static void ipc_bridge_restart_timer(void)
+{
+	if (bridge->timed)
+		(void)qb_loop_timer_del(bridge->loop, bridge->timer);
+	bridge->timed = qb_loop_timer_add(bridge->loop, QB_LOOP_MED,
+					  (uint64_t)EVICTWIRE_LOST_MS * QB_TIME_NS_IN_MSEC, NULL,
+					  ipc_bridge_on_silence, &bridge->timer) == 0;
 }
 
 enum rc ipc_bridge_open(struct shm *m, qb_loop_t *loop)
@@ -133,7 +132,9 @@ static void ipc_bridge_fill(struct evict_answer *a)
 		a->node[i].node_id = c.nodes.node_id[i];
 		memcpy(a->node[i].name, c.node_name[i], NAME_SIZE);
 	}
-	ipc_bridge_fill_gone(a);
+	/* A qnetd does not show whether a node is down. */
+	if (!c.policy.qnetd)
+		ipc_bridge_fill_gone(a);
 	a->voting = bridge->voting = ipc_bridge_voting();
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
@@ -157,10 +158,8 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 			       "another fence bridge is connected");
 	} else {
 		bridge->c = connection;
-		bridge->synced_ms = clock_now_ms();
 		bridge->sync_requested = false;
-		if (!bridge->timed)
-			ipc_bridge_set_timer();
+		ipc_bridge_restart_timer();
 		ipc_bridge_record_sync(&sync);
 		answer.has_follow = sync.can_follow;
 		ipc_bridge_fill(&answer);

@@ -8,6 +8,7 @@
 #include <strings.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/timerfd.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -222,15 +223,29 @@ static void socket_serve_clients(void)
 	}
 }
 
-static void socket_on_tick(void *user)
+static int32_t socket_on_tick(int32_t fd, int32_t events, void *user)
 {
-	qb_loop_timer_handle timer;
-
+	(void)events;
 	(void)user;
+	shm_drain(fd);
 	socket_listen();
 	socket_serve_clients();
-	(void)qb_loop_timer_add(server.loop, QB_LOOP_LOW, SOCKET_TICK_MS * QB_TIME_NS_IN_MSEC, NULL,
-				socket_on_tick, &timer);
+	return 0;
+}
+
+/* With a timer of its own, libqb would spin through the last millisecond of each tick. */
+static bool socket_start_ticks(void)
+{
+	const struct timespec tick = { .tv_sec = SOCKET_TICK_MS / 1000 };
+	int fd = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+
+	if (fd < 0)
+		return false;
+	if (timerfd_settime(fd, 0, &(struct itimerspec){ tick, tick }, NULL) == 0 &&
+	    qb_loop_poll_add(server.loop, QB_LOOP_LOW, fd, POLLIN, NULL, socket_on_tick) == 0)
+		return true;
+	(void)close(fd);
+	return false;
 }
 
 void qdevice_socket_open(struct shm *m, qb_loop_t *loop, const char *dir)
@@ -239,7 +254,10 @@ void qdevice_socket_open(struct shm *m, qb_loop_t *loop, const char *dir)
 	server.address.sun_family = AF_UNIX;
 	(void)snprintf(server.address.sun_path, sizeof(server.address.sun_path),
 		       "%s/" QDEVICE_SOCKET, dir);
-	socket_on_tick(NULL);
+	socket_listen();
+	if (!socket_start_ticks())
+		log_warning("%s cannot be watched: if it is removed, restart qarbd",
+			    server.address.sun_path);
 }
 
 void qdevice_socket_wake(void)
