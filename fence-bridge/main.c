@@ -284,7 +284,8 @@ static bool main_sync(void)
 		bridge_take_answer(&m.bridge, clock_now_ms(), &answer);
 	} else {
 		if (answer.rc != m.refused)
-			bridge_log(LOG_WARNING, "qarbd rejects the bridge's reports: %s",
+			bridge_log(answer.rc == RC_AGAIN ? LOG_INFO : LOG_WARNING,
+				   "qarbd rejects the bridge's reports: %s",
 				   answer.text[0] != 0 ? answer.text : rc_text(answer.rc));
 		bridge_lose_qarbd(&m.bridge);
 	}
