@@ -213,7 +213,7 @@ static uint64_t next_hello_ms(const struct pair *p)
 {
 	if (has_question(p) || !p->said_came_back)
 		return p->said.stamp_ms + QUICK_HELLO_MS;
-	return p->said.stamp_ms + RARE_HELLO_MS;
+	return p->said.stamp_ms + PAIR_HELLO_MS;
 }
 
 void peer_greet(struct pair *p, struct pair_output *out)

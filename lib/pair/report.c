@@ -76,7 +76,7 @@ static bool qarbd_is_live(const struct pair *p, uint64_t now_ms)
 	if (p->peer.hello.votes && !p->votequorum.peer_votes)
 		return false;
 	return p->votequorum.peer_polls &&
-	       now_ms < p->peer.heard_ms + RARE_HELLO_MS + HELLO_LATE_MS;
+	       now_ms < p->peer.heard_ms + PAIR_HELLO_MS + HELLO_LATE_MS;
 }
 
 static void report_qarbd(const struct pair *p, uint64_t now_ms, struct peer_status *s)

@@ -11,6 +11,7 @@
 enum {
 	PAIR_POLL_MS = 1000, /* between two polls of the same answer */
 	PAIR_POLL_OVERDUE_MS = 1500,
+	PAIR_HELLO_MS = 120000, /* between two hellos without news */
 };
 
 static inline bool is_together(const struct pair *p)
