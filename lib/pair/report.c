@@ -6,16 +6,19 @@
 
 enum { HELLO_LATE_MS = 3000 }; /* a peer whose hello is later is not shown as live */
 
-/* The pause between two echoes is no silence of the server, like the rest of other arbiters. */
+/* How late the server is. The pause between two echoes does not count, like the rest of other
+ * arbiters, and neither does the usual round trip. */
 static uint64_t beat_age_ms(const struct pair *p, uint64_t now_ms)
 {
+	uint64_t expected_ms = p->link.unanswered_ms + p->link.round_trip_ms;
+
 	if (p->beat_ms == 0)
 		return UINT64_MAX;
 	if (p->link.phase != LINK_UP)
 		return now_ms - p->beat_ms;
-	if (p->link.unanswered_ms != 0)
-		return now_ms - p->link.unanswered_ms;
-	return p->link.round_trip_ms;
+	if (p->link.unanswered_ms == 0 || now_ms <= expected_ms)
+		return 0;
+	return now_ms - expected_ms;
 }
 
 static void report_self(const struct pair *p, uint64_t now_ms, struct peer_status *s)

@@ -78,12 +78,8 @@ const char *status_reason(enum vote_reason reason)
 bool status_usable(const struct ipc_status *s, uint32_t index)
 {
 	const struct disk_status *d = &s->arb.disk[index];
-	uint64_t limit_ms = s->arb.policy.hold_ms;
 
-	/* With a qnetd, no lease is lengthened for a slow line. */
-	if (s->arb.policy.qnetd)
-		limit_ms += min_u64(s->disk[index].answer_ms, status_answer_limit_ms(s));
-	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= limit_ms;
+	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= s->arb.policy.hold_ms;
 }
 
 bool status_current(const struct ipc_status *s)

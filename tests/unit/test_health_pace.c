@@ -242,7 +242,7 @@ static void slow_answers_announce_no_end_of_a_long_lease(void **state)
 	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, QNETLINK_SCHEME "host");
 	assert_string_equal(assert_first("qnetd-slow")->next, "");
 	shown.status.arb.policy.qnetd = true;
-	shown.status.arb.disk[0].beat_age_ms = 1150;
+	shown.status.arb.disk[0].beat_age_ms = 0;
 	assert_int_equal(status_failure(&shown.status, 0), FAILURE_SLOW);
 	shown.status.arb.policy.sync_timeout_ms = 30000;
 	assert_int_equal(status_failure(&shown.status, 0), FAILURE_NONE);

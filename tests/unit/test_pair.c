@@ -280,6 +280,20 @@ static void a_stock_client_is_shown_before_it_is_trusted(void **state)
 	assert_int_equal(pair.peer.client, CLIENT_UNKNOWN);
 }
 
+static void the_usual_round_trip_is_not_shown_as_silence(void **state)
+{
+	(void)state;
+	vote_together(0);
+	tell((struct event){ .type = EVENT_WAKE });
+	now_ms += 1200;
+	news(QNET_RECEIVED,
+	     (struct qnet_reply){ .type = QNET_ECHO_REPLY, .number = last[QNET_ECHO].number });
+	assert_int_equal(status()->disk[0].beat_age_ms, 0);
+	tell((struct event){ .type = EVENT_WAKE });
+	now_ms += 3000;
+	assert_int_equal(status()->disk[0].beat_age_ms, 1800);
+}
+
 static void hear_older_peer(bool votes, uint64_t stamp_ms)
 {
 	hear((struct pair_hello){ .node_id = 2,
@@ -442,6 +456,7 @@ int main(void)
 		cmocka_unit_test_setup(the_memory_has_the_layout_of_0_4_0, start),
 		cmocka_unit_test_setup(a_peer_whose_vote_ends_without_a_hello_is_not_live, start),
 		cmocka_unit_test_setup(a_stock_client_is_shown_before_it_is_trusted, start),
+		cmocka_unit_test_setup(the_usual_round_trip_is_not_shown_as_silence, start),
 		cmocka_unit_test_setup(the_status_shows_the_wait, start),
 		cmocka_unit_test_setup(the_winner_of_a_split_is_not_shown_as_gone, start),
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
