@@ -23,8 +23,6 @@ scenario_audit() { :; }
 scenario()
 {
 	local event
-	# LAB_DC has switched it off. Without it, a node that boots would serve beside a peer that it cannot see.
-	lab_in node1 crm_attribute --name startup-fencing --update true
 	scene_both_vote
 	gate_pass starting
 	sleep $((LAB_TURN_SECONDS * LAB_TURN))
