@@ -161,17 +161,14 @@ scene_upload_split()
 	lab_demand 1 novote "node1 has no quorum" lab_not_quorate node1
 }
 
+# How often node1 had decided before Corosync formed the next ring. Such a failover is as fast as totem.
+scene_decided_ahead() { grep -c ' next-ring-decided ' "$LAB_DIR/node1/log/syslog" || :; }
+
 scene_upload_ends()
 {
 	local before
 	scene_asleep node1 node2
 	lab_expect steady node1
-	scene_goes_on node1 20 lab_power_off node2
-	before=$LAB_ALONE_MS
-	lab_power_on node2
-	lab_cluster_start node2
-	lab_require 20 "node2 is back" lab_members_are node1 1,2
-	sleep 3
 	scene_upload 30
 	lab_expect casting node1 node2
 	lab_upload_end
@@ -179,8 +176,7 @@ scene_upload_ends()
 	lab_demand 1 back "sync_timeout is as configured" lab_counted_times_are node1 "$LAB_SYNC_TIMEOUT"
 	scene_asleep node1 node2
 	lab_expect maycease node1 node2
+	before=$(scene_decided_ahead)
 	scene_goes_on node1 20 lab_power_off node2
-	# An idle ring passes its token every fifth of the timeout. So the moment of a death matters that much.
-	((LAB_ALONE_MS <= before + LAB_TOKEN / 4)) ||
-		lab_blame back "the failover took $before ms before the upload, and $LAB_ALONE_MS ms after it"
+	(($(scene_decided_ahead) > before)) || lab_blame back "after the upload, Corosync had to wait for the decision"
 }
