@@ -87,14 +87,15 @@ static void join_rounds(struct step *st, struct arbiter *s)
 }
 
 /* How long to watch a block of another corosync instance. Its vote has ended with that instance,
- * unless a twin wrote it. A twin that runs shows within its normal times, whatever lease it has. */
+ * unless a twin wrote it. A twin that runs shows within its normal times, whatever lease it has.
+ * One that is cut off does not, so a cluster that relies on quorum alone waits for that lease. */
 static uint64_t watch_ms(const struct arb *a, const struct arbiter *s, const struct slot *block)
 {
 	struct policy twin = timing_lengthened(&a->given, block->timings.interval_ms);
 	uint64_t published_ms = timing_normal_takeover_ms(&block->timings);
 	uint64_t shows_ms = timing_own_takeover_ms(&twin);
 
-	if (!RULE(a_boot_ends_the_own_lease))
+	if (!a->evictor.facts.fences_first || !RULE(a_boot_ends_the_own_lease))
 		return published_ms;
 	if (!arbiter_refuses_twins(a, s) && RULE(a_resting_twin_is_watched_for))
 		shows_ms += slot_rest_ms(block);
