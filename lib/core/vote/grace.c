@@ -18,12 +18,19 @@ static bool is_inherited(const struct arb *a)
 	return !a->grace.ring_changed && a->now_ms < known_ms && RULE(a_restart_keeps_the_grace);
 }
 
+/* The partners of a shared lease do not wait for the grace. In a split, a node whose daemon has
+ * died would keep its quorum beside them until its synchronisation times out. */
+static bool is_safe(const struct arb *a)
+{
+	return !a->published.shared || a->evictor.facts.fences_first;
+}
+
 static uint32_t wanted_ms(const struct arb *a)
 {
 	if (a->leaving || node_ring_suffices(a) || !RULE(a_long_lease_has_a_grace))
 		return 0;
 	if (a->published.lease.state == EXTENSION_WANTED)
-		return a->wanted.grace_max_ms;
+		return is_safe(a) ? a->wanted.grace_max_ms : 0;
 	if (is_inherited(a))
 		return min_u32(a->wanted.grace_ms, a->wanted.grace_max_ms);
 	return 0;

@@ -7,8 +7,17 @@
 
 has_grace() { on "$1" corosync-cmapctl -g runtime.qarb.grace | grep '= 10000$'; }
 
+# qarbd learns from the saved CIB that Pacemaker fences first.
+save_cib() {
+	on "$1" sh -c "echo '<cib><configuration><crm_config/>
+		<nodes>$(printf '<node id="%s" uname="node%s"/>' 1 1 2 2 3 3)</nodes>
+		<resources><primitive id=\"power\" class=\"stonith\" type=\"fence_virsh\"/></resources>
+		<constraints/></configuration></cib>' >/var/lib/pacemaker/cib/cib.xml"
+}
+
 make_nodes 3 ''
 step "setup takes the witness" change setup --algorithm=lms witness:arbiter.example.org
+step "the nodes have a fence device" all save_cib
 switch_off node3 2
 step "the others have a grace" within 60 each node1 node2 -- has_grace
 watch_quorum node1 node2
