@@ -188,6 +188,9 @@ static bool supervisor_keeps_vote(const struct supervisor *s)
 		return false;
 	if (r.members.count == 1)
 		return RULE(a_sole_holder_keeps_its_vote);
+	/* Corosync may be restarted too. The partners then need the long wait to decide. */
+	if (!atomic_load(&s->m->fences_first))
+		return false;
 	return s->restarting && supervisor_ring_needs_vote(s, &r) &&
 	       RULE(a_needed_vote_outlasts_a_restart);
 }
