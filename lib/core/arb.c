@@ -248,7 +248,6 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	grace_run(a);
 	fitness_run(a);
 	standing_run(&st);
-	cold_run(a);
 	if (node_update_block(a))
 		round_now(a);
 	arbiter_log_lost(&st);

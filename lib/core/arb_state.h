@@ -470,11 +470,10 @@ struct arb {
 	uint64_t host_life; /* identifies the corosync instance; 0: not connected */
 	bool registered;
 	bool quorate;
-	bool warm;	     /* this node has been quorate since this corosync started */
-	uint64_t idle_among; /* while HINT_IDLE applies: the slots of all nodes; otherwise 0 */
-	bool cold_barred;    /* cold_start denies this node's ring the vote */
-	struct view view;    /* incarnation 0: none */
-	uint64_t view_ms;    /* when the view was noticed */
+	bool warm;	  /* this node has been quorate since this corosync started */
+	bool cold_barred; /* cold_start denies this node's ring the vote */
+	struct view view; /* incarnation 0: none */
+	uint64_t view_ms; /* when the view was noticed */
 	struct members registered_peers; /* other nodes that have registered their device */
 	/* this node's checks and workload */
 	bool fit;

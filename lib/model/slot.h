@@ -106,7 +106,6 @@ enum {
 	HINT_UNABLE = 0xff, /* enum unable */
 	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
 	HINT_SLOW = 0x200,  /* the block has longer times because this node's rounds are slow */
-	HINT_IDLE = 0x400,  /* its Pacemaker has been stopped since all nodes last had the vote */
 	HINT_BITS = 12,	    /* in a block, the bits above these hold timings.normal_ms */
 };
 

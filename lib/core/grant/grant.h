@@ -32,8 +32,6 @@ struct choice {
 /* --- cold.c: the first vote after the whole cluster was down */
 /* The bits that this node adds to the hints in its slot. */
 uint32_t cold_hint(const struct arb *a);
-/* After each event: has this node been idle since all nodes last had the vote? */
-void cold_run(struct arb *a);
 /* Inherit from the previous daemon's last block whether this node has been quorate. */
 void cold_adopt(struct arb *a, const struct slot *block);
 /* Does cold_start deny the vote to `set`, in a ring of these members? `last` has the last grant. */

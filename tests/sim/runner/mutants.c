@@ -87,8 +87,6 @@ static const struct mutant_rule {
 	/* nodes that cannot serve, and the cold start */
 	{ "able_nodes_win", 0, 0, "standby-split" },
 	{ "cold_starts_are_limited", 0, 0, "cold-last" },
-	{ "idle_nodes_are_not_awaited", 0, 0, "cold-stop-all" },
-	{ "idleness_begins_among_all", 0, 0, "cold-stop-later" },
 	{ "a_restart_is_no_cold_start", 0, 0, "cold-running" },
 	/* blocks */
 	{ "a_complete_copy_is_kept", ANY, 100, NULL },
