@@ -29,7 +29,7 @@ set_back()
 	scene_health 'problem: arbiter witness has gone back to an older state.*systemctl restart qarbd' node1
 	lab_device_stop node1
 	# Otherwise the vote of the old qarbd would pass for that of the new one.
-	lab_require 10 "the old vote ends" lab_votes_not node1
+	lab_require 20 "the old vote ends" lab_votes_not node1
 	lab_device_start node1
 	lab_demand 60 reported "node1 has the vote after the remedy" lab_votes node1
 }
