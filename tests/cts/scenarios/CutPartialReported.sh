@@ -6,6 +6,9 @@ LAB_NODES=3
 LAB_PACEMAKER=no
 LAB_FENCING=no
 
+# The loop breaks each ring before its synchronisation ends, whatever the device polls. So the old quorum stays.
+scenario_audit() { scene_audit_except waiting; }
+
 reports_the_loop()
 {
 	[[ $(lab_in "$1" "$(lab_program "$1" qarbctl)" health) == *"keeps forming the same ring"* ]]
