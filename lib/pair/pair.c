@@ -144,6 +144,8 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 		break;
 	case EVENT_QUORATE:
 		p->quorate = e->u.quorate;
+		/* A synchronisation has ended, during which corosync took no hello. */
+		p->hello_is_due = true;
 		break;
 	case EVENT_FITNESS:
 		p->fitness = e->u.fitness;

@@ -91,7 +91,8 @@ static void hear_self(struct pair *p, const struct pair_heard *heard, struct pai
 	bool absent = !heard->peer_listens && ring_is_current;
 	bool strange = absent && (p->votequorum.peer_polls || !RULE(a_stock_client_polls));
 
-	if (heard->hello.goodbye)
+	/* A peer that listens needs an answer first, or its connection may not become clear. */
+	if (heard->hello.goodbye && (heard->hello.heard_incarnation != 0 || !heard->peer_listens))
 		p->goodbye_until_ms = p->now_ms;
 	if (stamp_ms == p->said.stamp_ms) {
 		p->said_came_back = true;

@@ -180,6 +180,9 @@ static const struct story stories[] = {
 		AT(30000, SERVER_ON), AT(35000, END) } } },
 	{ "killed-twice", ONE, { .step = {
 		ON(8000, KILL, 2), ON(14000, START, 2), ON(14020, KILL, 2), AT(30000, END) } } },
+	{ "joins-and-stops-at-once", TWO, { .step = {
+		ON(1, POWER_OFF, 1), ON(5000, POWER_ON, 1), WITH(5000, STALL_SERVICE, 2, 1000),
+		ON(5700, STEADY, 2), ON(5700, STOP, 1), ON(7000, COROSYNC_STOP, 1), AT(9000, END) } } },
 	{ "stock-wins-against-silence", TWO, { .stock[1] = true, .step = {
 		ON(20000, CUT, 1), AT(20000, SPLIT), AT(35000, END) } } },
 	{ "stock-dies", TWO, { .stock[0] = true, .step = {
