@@ -68,7 +68,8 @@ static void report(struct tally *t, bool passed, const char *what, const char *f
 static bool is_voters_rule(const char *name)
 {
 	static const char *const names[] = { "a_missed_no_is_polled", "an_unguided_voter_says_no",
-					     "a_yes_waits_for_the_ring", "one_node_polls_ahead" };
+					     "a_yes_waits_for_the_ring", "one_node_polls_ahead",
+					     "a_crash_leaves_the_yes" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		if (strcmp(name, names[i]) == 0)
