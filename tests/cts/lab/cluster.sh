@@ -366,11 +366,18 @@ lab_cluster_up()
 	# disk init takes the times for the disk's header from the configuration.
 	[[ $LAB_DEVICE != qarb ]] || lab_disk_format
 	# shellcheck disable=SC2046
-	lab_start_together $(lab_start_nodes)
+	lab_start_below_pacemaker $(lab_start_nodes)
 	[[ -z $LAB_DC ]] || lab_start_under_dc
 	for n in $(lab_start_nodes); do
 		# Until then a node can show the vote of an earlier, smaller ring.
 		lab_require 40 "$n is in the ring of all" lab_ring_is_active "$n" "$(lab_start_nodes | sed s/node// | paste -sd ,)"
+	done
+	# A synchronisation makes pacemaker-attrd retry for seconds. With the short dc-deadtime of a test cluster, the
+	# controller can need attrd sooner, and then shuts its node down.
+	for n in $(lab_start_nodes); do
+		[[ -n $LAB_DC ]] || lab_pacemaker_start "$n"
+	done
+	for n in $(lab_start_nodes); do
 		lab_require 40 "$n is quorate" lab_is_quorate "$n"
 	done
 	[[ $LAB_PACEMAKER == no ]] || [[ -n $LAB_START_NODES ]] ||
@@ -380,16 +387,22 @@ lab_cluster_up()
 # Start the cluster on these nodes at once. With LAB_DC set, start only corosync.
 lab_start_together()
 {
+	local n
+	lab_start_below_pacemaker "$@"
+	for n in "$@"; do
+		[[ -n $LAB_DC ]] || lab_pacemaker_start "$n"
+	done
+}
+
+lab_start_below_pacemaker()
+{
 	local n pids=()
 	for n in "$@"; do
 		{
 			lab_corosync_start "$n"
 			# Releases up to 0.2.0 can abort a peer's corosync if they register while the nodes join.
 			[[ -z $LAB_EARLIER ]] || lab_corosync_await "$n" "Members\[[$#-9]\]" 0
-			[[ -n $LAB_DC ]] || {
-				! lab_has_device "$n" || lab_device_start "$n"
-				lab_pacemaker_start "$n"
-			}
+			[[ -n $LAB_DC ]] || ! lab_has_device "$n" || lab_device_start "$n"
 		} &
 		pids+=($!)
 	done
