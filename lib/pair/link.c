@@ -320,9 +320,10 @@ static void send_nodes(struct pair *p, struct pair_output *out)
 static void send_options(struct pair *p, struct pair_output *out)
 {
 	struct pair_link *l = &p->link;
-	struct pair_login wanted = login_wanted(p);
+	struct pair_login wanted;
 	struct qnet_request *r;
 
+	login_choose(p, &wanted);
 	if (l->options_ms != 0 && l->login.heartbeat_ms == wanted.heartbeat_ms &&
 	    l->login.keep_active == wanted.keep_active)
 		return;
@@ -445,7 +446,7 @@ static void open_link(struct pair *p, struct pair_output *out)
 {
 	p->connection++;
 	p->link.phase = LINK_OPENING;
-	p->link.login = login_wanted(p);
+	login_choose(p, &p->link.login);
 	p->link.heard_ms = p->now_ms;
 	(void)add_order(p, QNET_OPEN, out);
 }

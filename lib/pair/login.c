@@ -61,9 +61,9 @@ uint32_t login_holder_heartbeat_ms(const struct pair *p)
 
 /* The rules need ffsplit. Only a stock client gets the algorithm of the file, because the server
  * refuses a second one. */
-struct pair_login login_wanted(const struct pair *p)
+void login_choose(const struct pair *p, struct pair_login *login)
 {
-	struct pair_login login = {
+	*login = (struct pair_login){
 		.algorithm = QNET_FFSPLIT,
 		.heartbeat_ms = login_usual_heartbeat_ms(p),
 		.tie_breaker = p->policy.tie_breaker,
@@ -73,18 +73,18 @@ struct pair_login login_wanted(const struct pair *p)
 
 	if (beside_stock(p) && p->policy.algorithm == ALGORITHM_LMS &&
 	    RULE(a_stock_client_gets_its_algorithm))
-		login.algorithm = QNET_LMS;
+		login->algorithm = QNET_LMS;
 	if (lease_has_claim(p) || claim_ready_ms(p) <= p->now_ms)
-		login.heartbeat_ms = login_holder_heartbeat_ms(p);
-	return login;
+		login->heartbeat_ms = login_holder_heartbeat_ms(p);
 }
 
 /* The other settings can change within a connection. */
 bool login_is_outdated(const struct pair *p)
 {
 	const struct pair_login *used = &p->link.login;
-	struct pair_login wanted = login_wanted(p);
+	struct pair_login wanted;
 
+	login_choose(p, &wanted);
 	return used->algorithm != wanted.algorithm || used->tie_breaker != wanted.tie_breaker ||
 	       used->tie_node_id != wanted.tie_node_id;
 }

@@ -116,7 +116,7 @@ uint32_t login_usual_heartbeat_ms(const struct pair *p);
 uint32_t login_holder_heartbeat_ms(const struct pair *p);
 /* For how long after an echo a vote may last, if it must end before the server drops this node. */
 uint32_t login_lasts_ms(const struct pair *p, uint32_t heartbeat_ms);
-struct pair_login login_wanted(const struct pair *p);
+void login_choose(const struct pair *p, struct pair_login *login);
 bool login_is_outdated(const struct pair *p);
 void login_heartbeat_refused(struct pair *p);
 
