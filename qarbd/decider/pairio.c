@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbd/decider/pairio.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <unistd.h>
 
+#include "qarbd/decider/runfile.h"
 #include "qarbd/shared/log.h"
 #include "sys/clock.h"
 
@@ -19,28 +16,9 @@ struct pairio_file {
 	_Atomic uint64_t silent_until_ms; /* the file of release 0.4.0 ends before it */
 };
 
-/* The file is on a tmpfs and its page is locked, so a write to the mapping does not block. */
 void pairio_open(struct pairio *io, const char *path)
 {
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-	int error = fd < 0 ? errno : posix_fallocate(fd, 0, sizeof(*io->file));
-	void *mapping = MAP_FAILED;
-
-	if (error == 0)
-		mapping = mmap(NULL, sizeof(*io->file), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-	if (mapping == MAP_FAILED) {
-		log_warning("%s: %s; if qarbd restarts while this node is alone, it loses the vote",
-			    path, strerror(error != 0 ? error : errno));
-		(void)unlink(path);
-	} else {
-		io->file = mapping;
-		(void)mlock(mapping, sizeof(*io->file));
-		if (io->file->layout != PAIRIO_LAYOUT)
-			memset(mapping, 0, sizeof(*io->file));
-		io->file->layout = PAIRIO_LAYOUT;
-	}
-	if (fd >= 0)
-		(void)close(fd);
+	io->file = runfile_map(path, sizeof(*io->file), PAIRIO_LAYOUT);
 }
 
 void pairio_start(struct pairio *io, struct shm *m, const struct identity *me)
