@@ -18,6 +18,7 @@
 #include "cli/command.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
+#include "qarbd/service/service.h"
 #include "qarbd/worker/worker.h"
 #include "qarbd/supervisor/supervisor.h"
 #include "qarbd/shared/proc.h"
@@ -186,6 +187,7 @@ int main(int argc, char **argv)
 			      "qarbd: %s: %s; earlier write failures are unknown, so the first "
 			      "heartbeat is delayed by late_ms\n",
 			      RUN_DIR "/write-failed", strerror(errno));
+	pledgefile_load(m, STATE_DIR);
 	m->foreground = o.foreground;
 	m->debug = o.debug;
 	m->life_fd = ends[0];

@@ -31,6 +31,7 @@ static void take_view(struct step *st, const struct event *e)
 	a->view.members = e->u.view.members;
 	a->view.incarnation = a->incarnation;
 	a->view_ms = a->now_ms;
+	notes_view_changed(a);
 	wait_view_changed(a);
 	vote_view_changed(a);
 	grant_view_changed(st);
@@ -67,6 +68,7 @@ static void complete_round(struct step *st, const struct read *r)
 	liveness_take_round(st, &r->io, r->used); /* which nodes are alive? */
 	if (register_round(st, &previous))	  /* which value is agreed on? */
 		why_accept(a, &previous);
+	bond_run(st);	   /* may another node have tenure? */
 	standing_round(a); /* have this node's services moved? */
 	outage_round(a);   /* which nodes are not back since an outage of the arbiters? */
 	if (majority_is(a, ARBITER_SHARED)) {
@@ -76,6 +78,7 @@ static void complete_round(struct step *st, const struct read *r)
 	self_policy_round(st); /* is this node poisoned? */
 	fitness_run(a);	       /* must this node yield to a fitter one? */
 	cast_round(a);	       /* may this node vote? */
+	tenure_round(st);      /* may it go on without the arbiters? */
 	cold_round(st);
 	/* A node that has just lost its vote must not evict, so this comes after cast_round(). */
 	evict_round(st);
@@ -85,12 +88,17 @@ static void complete_round(struct step *st, const struct read *r)
 	round_end(a);
 }
 
-/* The service changes votequorum's times when a hello has gone round the ring. A calm node sends
- * hellos of its own, unless it is alone. */
+/* The service changes votequorum's times when a hello has gone round the ring. */
+static bool extras_need_hello(const struct arb *a)
+{
+	return !extras_same(arb_extras(a), policy_extras(&a->wanted));
+}
+
+/* A calm node sends hellos of its own, unless it is alone. */
 static void send_hello(struct step *st, struct arbiter *s)
 {
 	const struct arb *a = st->a;
-	bool needed = !extras_same(arb_extras(a), policy_extras(&a->wanted));
+	bool needed = extras_need_hello(a);
 
 	if (!a->rest.calm || (needed && a->view.members.count == 1))
 		hello_send(st, s, needed);
@@ -148,6 +156,8 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_COROSYNC:
 		vote_corosync(st, e->u.host_life);
+		tenure_corosync(a);
+		notes_view_changed(a);
 		break;
 	case EVENT_VIEW:
 		take_view(st, e);
@@ -186,17 +196,21 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_POLL_DONE:
 		vote_poll_done(st, &e->u.poll);
+		recall_heard(&a->tenure.recall, &e->u.poll);
 		break;
 	case EVENT_PUBLICATION:
 		vote_publication(a, &e->u.publication);
 		break;
 	case EVENT_HELLO:
+		tenure_hello(st, &e->u.hello);
 		vote_hello(st, e->arbiter_index, &e->u.hello);
 		if (s != NULL)
 			hello_take(a, s, &e->u.hello);
 		break;
 	case EVENT_LEAVE:
 		leave_begin(a);
+		if (e->u.pacemaker_stopped || !RULE(a_serving_node_does_not_pledge))
+			notes_offer(a);
 		break;
 	case EVENT_BRIDGE:
 		evict_bridge(st, &e->u.bridge);
@@ -215,6 +229,18 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_WAKE:
 		rest_wake(a);
+		break;
+	case EVENT_TENURE_PAST:
+		tenure_past(a, &e->u.past);
+		break;
+	case EVENT_TENURE_NOTE:
+		notes_take(st, &e->u.note);
+		break;
+	case EVENT_PLEDGE_STORED:
+		notes_pledge_stored(a, &e->u.pledge);
+		break;
+	case EVENT_ALONE:
+		bond_override(st);
 		break;
 	case EVENT_TYPE_COUNT:
 		CHECK(false);
@@ -243,6 +269,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	 * heartbeat_run() must follow everything that changes the next block, because it may write
 	 * that block. */
 	times_run(a);
+	tenure_run(&st);
+	bond_run(&st);
 	published_run(a);
 	stretch_run(a);
 	grace_run(a);
@@ -255,7 +283,9 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	vote_run(&st);
 	self_policy_run(&st);
 	evict_run(&st);
-	hello_run(&st);
+	notes_run(&st);
+	if (a->view.members.count > 1 || (has_tenure(a) && extras_need_hello(a)))
+		hello_run(&st);
 	cast_clear(a);
 	rest_run(a);
 	heartbeat_run(&st,
@@ -269,10 +299,13 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 
 uint64_t arb_deadline_ms(const struct arb *a)
 {
+	uint64_t rounds_ms, messages_ms;
+
 	if (!a->configured)
 		return UINT64_MAX;
-	return min_u64(min_u64(rest_deadline_ms(a), heartbeat_deadline_ms(a)),
-		       min_u64(vote_deadline_ms(a), hello_deadline_ms(a)));
+	rounds_ms = min_u64(rest_deadline_ms(a), heartbeat_deadline_ms(a));
+	messages_ms = min_u64(hello_deadline_ms(a), notes_deadline_ms(a));
+	return min_u64(vote_deadline_ms(a), min_u64(rounds_ms, messages_ms));
 }
 
 bool arb_is_outdated(const struct arb *a)

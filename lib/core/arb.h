@@ -37,8 +37,9 @@ uint64_t arb_alive_until_ms(const struct arb *a);
  * other nodes rely on a published watchdog to reset this node. */
 bool arb_unwatched(const struct arb *a);
 
-/* Does this node's slot publish the normal lease, and no grace? A daemon that exits without polling
- * "no" waits for this. Otherwise its successor would have to wait for the extended lease. */
+/* Does this node's slot publish the normal lease, and no grace or mark? A daemon that exits without
+ * polling "no" waits for this. Otherwise its successor would have to wait for the extended lease.
+ */
 bool arb_lease_is_normal(const struct arb *a);
 
 /* Is this core older than its own slot, and without a vote? Then start a new one. */
@@ -47,6 +48,9 @@ bool arb_is_outdated(const struct arb *a);
 /* What votequorum shall have on top of its times. Change it only when a hello of this node has
  * just come back, and report the result in the policy. */
 struct extras arb_extras(const struct arb *a);
+
+/* What the next decider must find. Store it before the actions of a step are carried out. */
+const struct tenure_memory *arb_tenure_memory(const struct arb *a);
 
 /* Fill in the ring and the slot map for a log event of the last step. */
 void arb_log_names(const struct arb *a, struct log_event_record *r);

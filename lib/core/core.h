@@ -3,7 +3,7 @@
 #ifndef QARB_CORE_CORE_H
 #define QARB_CORE_CORE_H
 
-#include "core/evict/evict.h"
+#include "core/tenure/tenure.h"
 
 /* --- standing.c */
 /* After each event: follow the reports of the agents and of the fence bridge, or keep the last. */

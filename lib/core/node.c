@@ -5,8 +5,11 @@
 static uint32_t reads_of(const struct arb *a)
 {
 	uint32_t rest_s = (a->wanted.rest_ms + 999) / 1000;
+	uint32_t reads = READS_AHEAD | READS_CUT_OFF | READS_SHARED | READS_REST;
 
-	return READS_AHEAD | READS_CUT_OFF | READS_SHARED | READS_REST | rest_s << READS_BITS;
+	if (a->tenure.known)
+		reads |= READS_TENURE;
+	return reads | rest_s << READS_BITS;
 }
 
 bool node_update_block(struct arb *a)
@@ -14,7 +17,8 @@ bool node_update_block(struct arb *a)
 	struct slot *own = &a->round.own;
 	uint32_t watchdog_ms = times_watchdog_ms(a, own);
 	uint32_t weight = standing_weight(a);
-	uint32_t hints = (uint32_t)a->standing.unable | cold_hint(a) | pace_hint(a);
+	uint32_t hints = (uint32_t)a->standing.unable | cold_hint(a) | pace_hint(a) |
+			 tenure_hint(a);
 	bool registered = self_policy_registered(a);
 	bool changed = own->registered != registered || own->fit != a->fit ||
 		       own->score != a->score || own->score_max != a->score_max ||

@@ -227,6 +227,9 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	s->adopt_at_ms = adopt_at_ms(a, now_ms);
 	s->elect_at_ms = election_due_ms(a);
 	s->leave_until_ms = a->leaving ? leave_until_ms(a) : 0;
+	s->tenure = has_tenure(a) && tenure_is_allowed(a);
+	s->bound_to = a->tenure.bound_to;
+	s->pledging = notes_are_pledging(a);
 	s->rest = a->rest.state;
 	s->round_age_ms = a->round.complete_begin_ms != 0 ? now_ms - a->round.complete_begin_ms : 0;
 	s->slow_round_ms = a->pace.own_ms;

@@ -22,7 +22,9 @@
 	X(ACTION_LOG, "note") /* log */ \
 	X(ACTION_LEFT, "left") /* the shutdown is complete: the process may exit */ \
 	X(ACTION_VERDICT, "verdict") /* verdict: the answer to EVENT_ASK */ \
-	X(ACTION_SELF, "self") /* self: the self-fencing action to carry out */
+	X(ACTION_SELF, "self") /* self: the self-fencing action to carry out */ \
+	X(ACTION_TENURE_NOTE, "tenure_note") /* note: send it */ \
+	X(ACTION_PLEDGE, "pledge") /* pledge: store it in the place of the last one */
 /* clang-format on */
 enum action_type { ACTION_TYPES(ROW_ID) ACTION_TYPE_COUNT };
 
@@ -45,6 +47,8 @@ struct action {
 		struct evict_verdict verdict;
 		enum self_act self;
 		struct log_event log;
+		struct tenure_note note;
+		struct pledge pledge;
 	} u;
 };
 

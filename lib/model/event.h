@@ -7,6 +7,7 @@
 #define QARB_MODEL_EVENT_H
 
 #include "model/config.h"
+#include "model/tenure.h"
 #include "model/vote.h"
 
 /* Each type with its word in the trace. */
@@ -34,7 +35,7 @@
 	/* publication: what the previous decider left published */ \
 	X(EVENT_PUBLICATION, "publication") \
 	X(EVENT_HELLO, "hello") /* hello of another node */ \
-	X(EVENT_LEAVE, "leave") /* stop cleanly: SIGTERM */ \
+	X(EVENT_LEAVE, "leave") /* pacemaker_stopped: stop cleanly, after SIGTERM */ \
 	X(EVENT_BRIDGE, "bridge") /* bridge: what it knows about Pacemaker, or that it is gone */ \
 	X(EVENT_EVICT_REPORT, "evict_report") /* report: what became of an order */ \
 	X(EVENT_FENCED, "fenced") /* fencing: of any node, whoever requested it */ \
@@ -42,7 +43,12 @@
 	X(EVENT_ASK, "ask") \
 	/* watchdog_ms: the timeout of this node's watchdog; 0: not armed */ \
 	X(EVENT_WATCHDOG, "watchdog") \
-	X(EVENT_WAKE, "wake") /* an administrator wants fresh reads: end a rest */
+	X(EVENT_WAKE, "wake") /* an administrator wants fresh reads: end a rest */ \
+	/* past: comes before EVENT_COROSYNC; without it the core takes no part in tenure */ \
+	X(EVENT_TENURE_PAST, "tenure_past") \
+	X(EVENT_TENURE_NOTE, "tenure_note") /* note of another node */ \
+	X(EVENT_PLEDGE_STORED, "pledge_stored") /* pledge: it is on stable storage */ \
+	X(EVENT_ALONE, "alone") /* an administrator declares that the missing nodes are off */
 /* clang-format on */
 enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 
@@ -121,6 +127,10 @@ struct event {
 		struct fencing_seen fencing;
 		struct evict_request ask;
 		uint32_t watchdog_ms;
+		bool pacemaker_stopped;
+		struct tenure_past past;
+		struct tenure_note note;
+		struct pledge pledge;
 	} u;
 };
 

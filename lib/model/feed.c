@@ -142,10 +142,10 @@ void feed_bridge(struct feed *f, const struct bridge_record *r)
 	memcpy(&f->bridge, r, sizeof(*r));
 }
 
-void feed_leave(struct feed *f)
+void feed_leave(struct feed *f, bool pacemaker_stopped)
 {
 	if (f->leaving)
 		return;
 	f->leaving = true;
-	EMIT(f, EVENT_LEAVE);
+	EMIT(f, EVENT_LEAVE, .u.pacemaker_stopped = pacemaker_stopped);
 }

@@ -101,17 +101,25 @@ enum {
 	READS_RANGES = 4,  /* on this arbiter, the node's sequences follow SEQUENCE_RANGE */
 	READS_SHARED = 8,  /* the node understands shared leases */
 	READS_REST = 16,   /* the node understands calm hellos, and waits for a resting holder */
+	READS_TENURE = 32, /* the node obeys HINT_TENURE, and answers notes */
 	READS_BITS = 16,   /* the bits above these hold the writer's rest_ms, in seconds */
 
-	HINT_UNABLE = 0xff, /* enum unable */
-	HINT_COLD = 0x100,  /* the node has not had quorum since its corosync started */
-	HINT_SLOW = 0x200,  /* the block has longer times because this node's rounds are slow */
-	HINT_BITS = 12,	    /* in a block, the bits above these hold timings.normal_ms */
+	HINT_UNABLE = 0xff,  /* enum unable */
+	HINT_COLD = 0x100,   /* the node has not had quorum since its corosync started */
+	HINT_SLOW = 0x200,   /* the block has longer times because this node's rounds are slow */
+	HINT_TENURE = 0x400, /* the mark: the node may vote alone, without a lease */
+	HINT_BOUND = 0x800,  /* the node does not vote, because another one may have tenure */
+	HINT_BITS = 12,	     /* in a block, the bits above these hold timings.normal_ms */
 };
 
 static inline bool slot_reads(const struct slot *s, uint32_t what)
 {
 	return (s->reads & what) == what;
+}
+
+static inline bool slot_is_marked(const struct slot *s)
+{
+	return (s->hints & HINT_TENURE) != 0;
 }
 
 /* For how long the writer of this block may write nothing, although it runs. Whoever watches a slot

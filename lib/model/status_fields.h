@@ -107,6 +107,10 @@
 	  "Duration of a heartbeat for which the times are lengthened. 0: they are not.") \
 	X(MEMBER, 23, 10, uint64_t, leave_until_ms) /* when a hand-over gives up; 0: none */ \
 	X(MEMBER, 24, 10, uint32_t, slowest_round_ms) /* slow_round_ms of the slowest awaited node */ \
+	X(FIELD, 25, 11, bool, tenure, \
+	  "Whether this node needs no arbiter, because its peer cannot get the vote.") \
+	X(MEMBER, 26, 11, uint32_t, bound_to) /* it does not vote, as this node may have tenure */ \
+	X(MEMBER, 27, 11, bool, pledging) /* it is about to give tenure to its peer */ \
 	X(NESTED, 5, 5, struct view view, walk_view(l, &r->view)) \
 	X(NESTED, 16, 5, struct disk_status disk[ARBITERS_MAX], \
 	  walk_arbiters(l, r->disk, r->arbiter_count))

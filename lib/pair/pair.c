@@ -183,6 +183,10 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 	case EVENT_EVICT_REPORT:
 	case EVENT_ASK:
 	case EVENT_WATCHDOG:
+	case EVENT_TENURE_PAST:
+	case EVENT_TENURE_NOTE:
+	case EVENT_PLEDGE_STORED:
+	case EVENT_ALONE:
 	case EVENT_TYPE_COUNT:
 		break;
 	}

@@ -351,7 +351,8 @@ static enum ipc_type walk_type(struct codec *l, enum ipc_type *type)
 {
 	if (l->type < IPC_STATUS || l->type >= IPC_TYPE_END ||
 	    (l->type == IPC_HEURISTICS && l->version < IPCWIRE_0_2) ||
-	    (l->type == IPC_WAKE && l->version < IPCWIRE_0_4)) {
+	    (l->type == IPC_WAKE && l->version < IPCWIRE_0_4) ||
+	    (l->type == IPC_ALONE && l->version < IPCWIRE_0_5)) {
 		l->failed = true;
 		return IPC_TYPE_END;
 	}

@@ -12,6 +12,7 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "qarbd/decider/pairio.h"
+#include "qarbd/decider/tenureio.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
@@ -38,6 +39,7 @@ struct decider {
 	int epoll_fd;
 	uint64_t timer_ms;
 	struct tracer tracer;
+	struct tenureio tenureio;
 	uint32_t diskio_count;
 	struct diskio *diskio; /* one for each arbiter */
 	struct pairio *pairio; /* with a qnetd it decides, and the core gets no events */
@@ -129,6 +131,10 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 	case ACTION_LOG:
 		apply_log_event(d, a, now_ms);
 		break;
+	case ACTION_TENURE_NOTE:
+	case ACTION_PLEDGE:
+		tenureio_apply(&d->tenureio, a);
+		break;
 	case ACTION_LEFT:
 		atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 		atomic_store(&d->m->left, 1);
@@ -183,6 +189,7 @@ static void decider_step(void *user, struct event *e)
 	d->actions.count = 0;
 	d->actions.log_events_dropped = 0;
 	arb_step(&d->arb, e, &d->actions);
+	tenureio_remember(&d->tenureio, arb_tenure_memory(&d->arb));
 	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
 	decider_put_extras(d);
 	if (d->config.policy.end_consensus && (e->type == EVENT_READ_DONE || e->type == EVENT_VIEW))
@@ -287,7 +294,7 @@ static void decider_feed_service(struct decider *d)
 		d->bridge.facts.unable = UNABLE_HALTED;
 	decider_feed_bridge(d, changed || halting);
 	if (leaving)
-		feed_leave(&d->feed);
+		feed_leave(&d->feed, atomic_load(&d->m->pacemaker_stopped));
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 	atomic_store(&d->m->normal_lease,
@@ -296,6 +303,14 @@ static void decider_feed_service(struct decider *d)
 		decider_step(d, &(struct event){ .type = EVENT_WAKE });
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))
 		decider_step(d, &(struct event){ .type = EVENT_ASK, .u.ask = ask });
+}
+
+static void decider_feed_tenure(struct decider *d)
+{
+	struct event e;
+
+	while (d->pairio == NULL && tenureio_next(&d->tenureio, &e))
+		decider_step(d, &e);
 }
 
 static void decider_publish_status(struct decider *d)
@@ -346,6 +361,7 @@ static void decider_feed(struct decider *d)
 	decider_feed_polls(d);
 	decider_feed_arbiters(d);
 	decider_feed_service(d);
+	decider_feed_tenure(d);
 	if (clock_now_ms() >= decider_deadline_ms(d))
 		decider_step(d, &(struct event){ .type = EVENT_TICK });
 	decider_publish_status(d);
@@ -400,6 +416,16 @@ static bool decider_wait(struct decider *d)
 	return atomic_load(&d->m->ending) == 0;
 }
 
+/* The past comes first, because each step overwrites the memory of tenure. */
+static void decider_start_core(struct decider *d, const struct identity *me)
+{
+	struct event e;
+
+	tracer_start(&d->tracer, d->m, me);
+	tenureio_past(&d->tenureio, &e);
+	decider_step(d, &e);
+}
+
 static void decider_start(struct decider *d)
 {
 	struct identity me = { .incarnation = proc_random() };
@@ -412,7 +438,7 @@ static void decider_start(struct decider *d)
 	if (d->pairio != NULL)
 		pairio_start(d->pairio, d->m, &me);
 	else
-		tracer_start(&d->tracer, d->m, &me);
+		decider_start_core(d, &me);
 	/* Cancel the previous decider's eviction orders. The poison in this node's slot shows
 	 * which evictions it had begun. */
 	LATEST_PUT(&d->m->orders, &d->orders);
@@ -446,6 +472,7 @@ void decider_run(struct shm *m)
 		pairio_open(d->pairio, PAIRIO_PATH);
 	} else {
 		d->diskio_count = config.policy.arbiter_count;
+		tenureio_open(&d->tenureio, m, TENUREIO_PATH);
 	}
 	if (d->diskio_count != 0)
 		d->diskio = decider_map(d->diskio_count * sizeof(d->diskio[0]));

@@ -32,6 +32,7 @@ struct cluster {
 	uint64_t retry_ms;
 	uint64_t hello_count[ARBITERS_MAX];
 	uint64_t pair_hello_count;
+	uint64_t pledge_count;
 	struct hello_record sent; /* the last hello */
 	uint64_t sent_ms;
 	bool echoed;	   /* it has come back during the last dispatch */
@@ -441,6 +442,29 @@ static void cluster_take_pair_hello(const struct pair_heard *heard, void *user)
 	shm_wake(c->m, PROC_DECIDER);
 }
 
+static void cluster_take_note(const struct tenure_note *note, void *user)
+{
+	struct cluster *c = user;
+
+	if (note->to_node_id != c->now.own_node_id)
+		return;
+	queue_put(&c->m->notes_in.queue, note, sizeof(*note));
+	shm_wake(c->m, PROC_DECIDER);
+}
+
+/* A note that cannot be sent now is dropped, because its question is repeated. */
+static void cluster_send_notes(struct cluster *c)
+{
+	struct tenure_note note;
+
+	while (queue_take(&c->m->notes_out.queue, &note, sizeof(note)) == sizeof(note)) {
+		if (c->group && hellocpg_send_note(&note) == RC_GONE) {
+			hellocpg_close();
+			c->group = false;
+		}
+	}
+}
+
 static void cluster_send_hellos(struct cluster *c)
 {
 	struct pair_hello hello;
@@ -544,6 +568,8 @@ static void cluster_round(struct cluster *c)
 	    !gather_waits(&c->consensus.gather))
 		cluster_check_paths(c);
 	cluster_send_hellos(c);
+	cluster_send_notes(c);
+	pledgefile_follow(c->m, STATE_DIR, &c->pledge_count);
 	cluster_record_disks(c);
 	until_ms = cluster_end_consensus(c);
 	if (!c->map || !c->group)
@@ -572,6 +598,7 @@ static void *cluster_run(void *user)
 
 	log_init_thread(PROC_CLUSTER);
 	hellocpg_take_pair(cluster_take_pair_hello);
+	hellocpg_take_notes(cluster_take_note);
 	for (;;)
 		cluster_round(c);
 	return NULL;

@@ -227,7 +227,7 @@ static void ipc_server_ask_decider(qb_ipcs_connection_t *c, const struct ipc_req
 static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request *q)
 {
 	bool order = q->type == IPC_WEIGHT || q->type == IPC_WEIGHT_CLEAR || q->type == IPC_EVICT ||
-		     q->type == IPC_POISON || q->type == IPC_WAKE;
+		     q->type == IPC_POISON || q->type == IPC_WAKE || q->type == IPC_ALONE;
 	struct ipc_response r = { .type = q->type };
 
 	if (order && !ipc_server_may_order(c)) {
@@ -254,6 +254,11 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 		break;
 	case IPC_WAKE:
 		atomic_store(&ipc_server_shm->wake_wanted, true);
+		shm_wake(ipc_server_shm, PROC_DECIDER);
+		ipc_server_send(c, &r);
+		break;
+	case IPC_ALONE:
+		atomic_store(&ipc_server_shm->alone_wanted, true);
 		shm_wake(ipc_server_shm, PROC_DECIDER);
 		ipc_server_send(c, &r);
 		break;

@@ -117,6 +117,16 @@ RC_MUST_CHECK enum rc hellocpg_send(const struct hello_record *r);
 void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user));
 RC_MUST_CHECK enum rc hellocpg_send_pair(const struct pair_hello *hello);
 bool hellocpg_peer_listens(void);
+/* The same for the notes of tenure. */
+void hellocpg_take_notes(void (*take)(const struct tenure_note *note, void *user));
+RC_MUST_CHECK enum rc hellocpg_send_note(const struct tenure_note *note);
+
+/* pledgefile.c: keeps the pledge in the directory `dir`. */
+
+/* Call this once, before the first decider starts. */
+void pledgefile_load(struct shm *m, const char *dir);
+/* Store what the decider wants, and report that.  in and out: count, 0 at first. */
+void pledgefile_follow(struct shm *m, const char *dir, uint64_t *count);
 
 /* pairmap.c: votequorum's times for a pair with a qnetd. */
 

@@ -153,9 +153,10 @@ struct shm {
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
 
 	/* supervisor */
-	_Atomic uint32_t leaving; /* SIGTERM was received: shut down cleanly */
-	_Atomic uint32_t halting; /* publish UNABLE_HALTED; set before `leaving` */
-	_Atomic uint32_t ending;  /* finish at once and exit */
+	_Atomic uint32_t leaving;	/* SIGTERM was received: shut down cleanly */
+	_Atomic uint32_t halting;	/* publish UNABLE_HALTED; set before `leaving` */
+	_Atomic bool pacemaker_stopped; /* set before `leaving` */
+	_Atomic uint32_t ending;	/* finish at once and exit */
 	/* The watchdog timeout to publish in this node's slot, or 0 if no watchdog is armed. */
 	_Atomic uint32_t watchdog_ms;
 	LATEST_OF(struct shm_trouble, watchdog); /* `failure`: why it could not be armed */
@@ -214,6 +215,13 @@ struct shm {
 	_Atomic bool
 		trace_event; /* `trace` has an event that must be saved; the service resets it */
 	QUEUE_OF(SHM_TRACE_SIZE, trace); /* lines for the flight recorder, to the service */
+
+	/* For tenure, between the decider and the service's cluster thread. */
+	QUEUE_OF(1 << 12, notes_out); /* struct tenure_note */
+	QUEUE_OF(1 << 12, notes_in);
+	LATEST_OF(struct pledge, pledge_wanted); /* main at first, then the decider */
+	LATEST_OF(struct pledge, pledge_stored);
+	_Atomic bool alone_wanted; /* `qarbctl alone` was run; the decider resets it */
 
 	/* With a qnetd, between the decider and PROC_DISK0. */
 	QUEUE_OF(1 << 14, qnet_orders);

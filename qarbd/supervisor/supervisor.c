@@ -268,7 +268,7 @@ static void supervisor_leave(struct supervisor *s, uint64_t until)
 		if (LATEST_GET(&s->m->report, status) != 0 && status->leaving) {
 			if (!supervisor_arbiters_are_dead(s, status, clock_now_ms() - since_ms))
 				until = max_u64(until, status->leave_until_ms + SUPERVISOR_END_MS);
-			else if (s->watchdog.fd < 0)
+			else if (s->watchdog.fd < 0 && !status->pledging)
 				return;
 		}
 		atomic_fetch_add(&s->m->report_wanted, 1);
@@ -321,7 +321,7 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
  * rebooted. So give up the extended lease and the grace, unless services may depend on them. */
 static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
 {
-	if (s->restarting || self_fence_find("pacemakerd") != 0)
+	if (s->restarting || !atomic_load(&s->m->pacemaker_stopped))
 		return;
 	atomic_store(&s->m->normal_lease_wanted, 1);
 	supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
@@ -369,8 +369,9 @@ static bool supervisor_stop(struct supervisor *s)
 	/* The systemd unit creates these files for a restart, and if the machine is shutting down.
 	 */
 	s->restarting = unlink("/run/qarb/restarting") == 0;
+	atomic_store(&s->m->pacemaker_stopped, self_fence_find("pacemakerd") == 0);
 	atomic_store(&s->m->halting,
-		     unlink("/run/qarb/halting") == 0 && self_fence_find("pacemakerd") == 0);
+		     unlink("/run/qarb/halting") == 0 && atomic_load(&s->m->pacemaker_stopped));
 	if (supervisor_keeps_vote(s)) {
 		supervisor_shorten_times(s, until);
 		supervisor_retire_watchdog(s, until);

@@ -190,7 +190,7 @@ static void feed_node(struct world *w, uint32_t i)
 							  .score_max = 1 });
 	feed_weight(&d->feed, n->weight);
 	if (d->leaves)
-		feed_leave(&d->feed);
+		feed_leave(&d->feed, false);
 }
 
 static void run_decider(struct world *w, uint32_t i)

@@ -72,6 +72,18 @@ static inline bool has_slow_line(const struct arb *a)
 	return a->pace.own_ms != 0;
 }
 
+/* A memory counts only for its corosync instance. */
+static inline bool has_tenure(const struct arb *a)
+{
+	return a->tenure.memory.until_ms != 0 && a->tenure.memory.host_life == a->host_life;
+}
+
+/* Tenure gives the vote only to a node that is alone. */
+static inline bool votes_by_tenure(const struct arb *a)
+{
+	return has_tenure(a) && a->view.members.count == 1;
+}
+
 static inline bool several_arbiters(const struct arb *a)
 {
 	return a->policy.arbiter_count > 1;
@@ -100,6 +112,8 @@ static inline bool arbiter_refuses_twins(const struct arb *a, const struct arbit
 
 /* --- nodes.c */
 bool node_listed(const struct arb *a, uint32_t node_id);
+/* The other node of a pair; 0 if the node list is no pair. */
+uint32_t node_peer_id(const struct arb *a);
 /* A node that is not in the node list has no votes. */
 uint32_t node_votes(const struct arb *a, uint32_t node_id);
 uint64_t node_votes_total(const struct arb *a);

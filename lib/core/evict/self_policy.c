@@ -156,7 +156,7 @@ bool arb_lease_is_normal(const struct arb *a)
 
 	if (!majority_is(a, ARBITER_USABLE))
 		return true;
-	if (a->grace.ms != 0 || r->extra_ms > a->stretch.ms)
+	if (a->grace.ms != 0 || r->extra_ms > a->stretch.ms || slot_is_marked(&r->written))
 		return false;
 	return r->own.beats != 0 && r->own.timings.hold_ms <= normal_ms &&
 	       r->written.timings.hold_ms <= normal_ms && majority_is(a, ARBITER_UP_TO_DATE);

@@ -28,15 +28,24 @@ static bool has_all_nodes(const struct arb *a, const struct members *m)
 	return true;
 }
 
+static bool all_have_hint(const struct arb *a, uint64_t set, uint32_t hint)
+{
+	FOR_EACH_SLOT (i, set) {
+		if ((a->peer[i].slot.hints & hint) == 0)
+			return false;
+	}
+	return true;
+}
+
 bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
 	       const struct members *members)
 {
+	if (all_have_hint(a, set, HINT_BOUND) && RULE(a_bound_node_does_not_contend))
+		return true;
 	if (a->policy.cold_start == COLD_START_ANY || !RULE(cold_starts_are_limited))
 		return false;
-	FOR_EACH_SLOT (i, set) {
-		if ((a->peer[i].slot.hints & HINT_COLD) == 0)
-			return false;
-	}
+	if (!all_have_hint(a, set, HINT_COLD))
+		return false;
 	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(last)) != 0)
 		return false;
 	/* A node that was just granted the vote stays cold until it has quorum. It must not lose

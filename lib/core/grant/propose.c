@@ -13,7 +13,7 @@ static bool has_stopped(const struct arb *a, uint8_t i, uint64_t heirs)
 {
 	const struct peer *p = &a->peer[i];
 
-	if (!p->read)
+	if (!p->read || (a->tenure.bound_to != 0 && p->slot.node_id == a->tenure.bound_to))
 		return false;
 	if (!RULE(fencing_shortens_nothing) && without_silence(a, p))
 		return true;

@@ -200,7 +200,7 @@ void hello_run(struct step *st)
 {
 	struct arb *a = st->a;
 
-	for (uint32_t i = 0; i < a->policy.arbiter_count && a->view.members.count > 1; i++) {
+	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		struct arbiter *s = &a->arbiter[i];
 
 		if (!arbiter_lost(a, s) || a->now_ms < s->cut_off_due_ms)

@@ -143,8 +143,10 @@ static struct decision without_grant(const struct arb *a)
 	}
 	if (no.reason != REASON_UNDECIDED)
 		return no;
+	/* The reason stays, unless it was a bond that has ended. */
 	if (same_ring && p->answer == ANSWER_NO)
-		return refusal(a->vote.reason);
+		return refusal(a->vote.reason != REASON_COLD_START ? a->vote.reason
+								   : REASON_STARTING);
 	/* Poll "no", because without a poll votequorum may count the old yes again. */
 	if (has_lapsed(a))
 		return refusal(REASON_HOLD_PASSED);
@@ -181,6 +183,10 @@ static struct decision decide_answer(const struct arb *a)
 		return refusal(REASON_UNFIT);
 	if (a->vote.other_list_node_id != 0)
 		return refusal(REASON_ARBITERS_DIFFER);
+	if (a->tenure.bound_to != 0)
+		return refusal(REASON_COLD_START);
+	if (votes_by_tenure(a))
+		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->tenure.memory.until_ms };
 	if (vote_granted(a))
 		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->cast.lease_until_ms };
 	patience_ms = patience_until_ms(a);
@@ -281,6 +287,8 @@ void vote_run(struct step *st)
 	if (!a->vote.publication_known)
 		return;
 	d = decide_answer(a);
+	if (d.answer == ANSWER_YES && votes_by_tenure(a))
+		counting_begins(a);
 	publish_answer(st, &d);
 }
 

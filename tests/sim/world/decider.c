@@ -152,6 +152,8 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 	case ACTION_SELF:
 		fencing_self(w, n, a->u.self);
 		break;
+	case ACTION_TENURE_NOTE:
+	case ACTION_PLEDGE:
 	case ACTION_VERDICT:
 	case ACTION_TYPE_COUNT:
 		break;

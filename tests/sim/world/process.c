@@ -213,7 +213,7 @@ void proc_leave(struct world *w, struct node *n)
 	if (!proc_runs(n, PROC_DECIDER) || n->decider.feed.leaving)
 		return;
 	TRACE(w, "node %u: asked to leave", n->id);
-	feed_leave(&n->decider.feed);
+	feed_leave(&n->decider.feed, false);
 }
 
 void proc_stop(struct world *w, struct node *n, enum proc_id p, uint64_t for_us)
