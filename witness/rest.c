@@ -30,6 +30,28 @@ static bool may_rest(const struct slot *s)
 	return slot_reads(s, READS_RANGES) && !slot_raised(s);
 }
 
+static bool ring_has_all_nodes(const struct slot *s)
+{
+	const struct slot_map *map = &s->value.map;
+
+	FOR_EACH_SLOT (i, slot_map_used(map)) {
+		if (!members_contain(&s->view.members, map->node_id[i]))
+			return false;
+	}
+	return map->count != 0;
+}
+
+/* The longest silence of this slot on which another node relies. No silence ends a mark, and the
+ * partners of a shared lease wait only for the normal one. */
+static uint64_t awaited_silence_ms(const struct slot *s)
+{
+	if (slot_is_marked(s) && s->view.members.count == 1)
+		return 0;
+	if (ring_has_all_nodes(s))
+		return timing_normal_takeover_ms(&s->timings);
+	return timing_takeover_ms(&s->timings);
+}
+
 void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		struct rest_times *times)
 {
@@ -52,7 +74,7 @@ void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 	/* With several arbiters, nodes tell blocks apart by their order, so a raised block restarts
 	 * no silence. Whatever the lost heartbeats allowed their writer must have ended first. */
 	if (s.order.claim != 0 && RULE(a_witness_waits_for_lost_slots))
-		times->wait_ms = max_u64(timing_takeover_ms(&s.timings), s.watchdog_ms);
+		times->wait_ms = max_u64(awaited_silence_ms(&s), s.watchdog_ms);
 }
 
 /* The survivors need several flushes to take over. On slow storage, one that first has to wait for

@@ -146,6 +146,28 @@ static void only_one_of_several_arbiters_waits_for_the_owner(void **state)
 	assert_int_equal(times().wait_ms, 60000);
 }
 
+static void a_long_lease_for_which_no_node_waits_delays_no_read(void **state)
+{
+	(void)state;
+	block.order.claim = 1;
+	block.timings.hold_ms = 30000;
+	block.timings.normal_ms = 1000;
+	block.view.members = (struct members){ .count = 2, .node_id = { 7, 8 } };
+	block.value.map = (struct slot_map){ .count = 4, .node_id = { 8, 9, 0, 7 } };
+	store(0);
+	assert_int_equal(times().wait_ms, timing_takeover_ms(&block.timings));
+	block.value.map.node_id[1] = 0;
+	store(0);
+	assert_int_equal(times().wait_ms, timing_normal_takeover_ms(&block.timings));
+	block.timings.normal_ms = 0;
+	block.view.members = (struct members){ .count = 1, .node_id = { 7 } };
+	store(0);
+	assert_int_equal(times().wait_ms, timing_takeover_ms(&block.timings));
+	block.hints = HINT_TENURE;
+	store(0);
+	assert_int_equal(times().wait_ms, 0);
+}
+
 static void an_idle_node_stays_in_its_range_and_skips_the_ceiling(void **state)
 {
 	struct lab *l = lab_new(2);
@@ -196,6 +218,7 @@ int main(void)
 		cmocka_unit_test_setup(a_silent_slot_is_not_saved_while_the_survivors_take_over,
 				       set_up),
 		cmocka_unit_test_setup(only_one_of_several_arbiters_waits_for_the_owner, set_up),
+		cmocka_unit_test_setup(a_long_lease_for_which_no_node_waits_delays_no_read, set_up),
 		cmocka_unit_test(an_idle_node_stays_in_its_range_and_skips_the_ceiling),
 		cmocka_unit_test(a_disk_has_no_ranges),
 	};
