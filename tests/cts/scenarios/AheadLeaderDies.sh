@@ -23,6 +23,8 @@ scenario()
 	lab_require 40 "node2 is alone and has the vote" scene_alone_with_vote node2
 	lab_require 60 "node2 serves" lab_service_runs node2
 	scene_all_fenced 1,3
+	# On a busy machine ipmitool repeats its request. That must not count as a second fencing.
+	"$LAB_HOME/bmc-chassis" "$LAB_DIR" node3 set power 1
 	lab_timeline "$since" >"$LAB_DIR/timeline"
 	lab_expect voting node2
 }
