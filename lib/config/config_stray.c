@@ -160,6 +160,11 @@ static bool stray_is_of_model_net(const struct config_items *items, const char *
 	return stray_begins(key, DEVICE "heuristics.") && config_uses_qnetd(items);
 }
 
+static bool stray_is_written_by_qarbd(const char *key)
+{
+	return strcmp(key, "qarb.host_life") == 0 || stray_begins(key, "runtime.qarb.");
+}
+
 void config_warn_strays(const struct config_items *items, struct config_problems *warnings)
 {
 	for (uint32_t i = 0; i < items->count; i++) {
@@ -168,7 +173,7 @@ void config_warn_strays(const struct config_items *items, struct config_problems
 		const char *why = "there is no such section";
 		const char *dot = NULL;
 
-		if (stray_begins(key, QARB) || strcmp(key, "qarb.host_life") == 0)
+		if (stray_begins(key, QARB) || stray_is_written_by_qarbd(key))
 			continue;
 		if (qarb == NULL && stray_is_of_model_net(items, key))
 			continue;

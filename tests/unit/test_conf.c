@@ -220,6 +220,20 @@ static void every_file_of_qdevice_is_converted_once(void **state)
 	globfree(&found);
 }
 
+/* A restarted qarbd finds these keys in cmap. */
+static void the_keys_that_qarbd_writes_are_no_strays(void **state)
+{
+	static struct config_problems warnings;
+
+	(void)state;
+	conf_begin(&f, NODES "qarb {\n  host_life: 7\n}\n"
+			     "runtime {\n  qarb {\n    wait: 30000\n    grace: 0\n  }\n}\n");
+	assert_int_equal(EDIT("witness:w1"), COMMAND_DONE);
+	config_warn(&f.items, &config, &warnings);
+	for (uint32_t k = 0; k < warnings.count; k++)
+		assert_null(strstr(warnings.line[k], "has no effect"));
+}
+
 static void a_heuristic_keeps_its_blanks(void **state)
 {
 	(void)state;
@@ -334,6 +348,7 @@ int main(void)
 		cmocka_unit_test(without_pacemaker_no_workload_is_chosen),
 		cmocka_unit_test(wait_for_all_becomes_cold_start),
 		cmocka_unit_test(every_file_of_qdevice_is_converted_once),
+		cmocka_unit_test(the_keys_that_qarbd_writes_are_no_strays),
 		cmocka_unit_test(a_heuristic_keeps_its_blanks),
 		cmocka_unit_test(arbiters_that_stay_are_not_touched),
 		cmocka_unit_test(what_cannot_be_written_is_refused),
