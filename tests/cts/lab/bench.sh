@@ -76,6 +76,7 @@ bench_options()
 #	@dead=MS  dead_ms with the two times of votequorum that suit it
 #	@setup=N  N nodes and a witness, with the settings of qarbctl setup
 #	@awake    after @setup: without rest
+#	@previous  the nodes and the witness run the previous release
 #	@stock    corosync-qdevice as it comes: a timeout of 10 s, a sync_timeout of 30 s
 #	@tuned    corosync-qdevice made as fast as it goes
 #	@ping     the time for the links that qarb.conf(5) recommends for a small token
@@ -101,6 +102,12 @@ bench_words()
 			done
 		) ;;
 		@awake) printf '%s\n' "LAB_REST_MS=" "LAB_UNCHANGED=" ;;
+		@previous) (
+			# shellcheck source=tests/cts/lab/releases.sh
+			. "$bench_home/releases.sh"
+			printf '%s\n' "LAB_EARLIER=$LAB_PREVIOUS_RELEASE" "LAB_EARLIER_NODES=node1 node2 witness" \
+				"LAB_FENCE_BRIDGE=$bench_build/earlier/$LAB_PREVIOUS_RELEASE/build/release/qarb-fence-bridge"
+		) ;;
 		@stock) printf '%s\n' "LAB_DEVICE=net" "LAB_SYNC_TIMEOUT=" ;;
 		@tuned)
 			printf '%s\n' "LAB_DEVICE=net" "LAB_TIMEOUT=500" "LAB_SYNC_TIMEOUT=3000" \
