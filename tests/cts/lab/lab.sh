@@ -63,6 +63,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/releases.sh"
 # shellcheck source=rest.sh
 . "$LAB_HOME/rest.sh"
+# shellcheck source=tenure.sh
+. "$LAB_HOME/tenure.sh"
 
 lab_defaults()
 {
