@@ -43,8 +43,10 @@ static void gather_follow_totem(struct gather *g, const struct gather_facts *f)
 	}
 	/* A ring may have broken again between two steps. Then only the joins show it. */
 	if (w->began_ms == 0 &&
-	    (f->counts.joins > before.joins || !RULE(a_working_ring_is_left_alone)))
+	    (f->counts.joins > before.joins || !RULE(a_working_ring_is_left_alone))) {
 		w->began_ms = w->since_ms = f->now_ms;
+		w->late_ms = f->now_ms - min_u64(f->now_ms, g->again_ms);
+	}
 	if (w->began_ms != 0 && f->counts.gathers > before.gathers) {
 		w->since_ms = f->now_ms;
 		w->written = false;
@@ -126,6 +128,15 @@ static struct span link_failed(const struct look *l, uint32_t i)
 			      l->wait->began_ms + 2 * (uint64_t)GATHER_LOOK_WAITING_MS };
 }
 
+/* If the step that found totem waiting was late, the link may have failed as much earlier. Beyond
+ * one token, too many double faults would look like a death. */
+static uint64_t link_doubt_ms(const struct look *l, uint32_t i)
+{
+	if (l->wait->member[i].heard_ms != 0)
+		return 0;
+	return min_u64(l->wait->late_ms, l->config->policy.token_ms);
+}
+
 /* A node that dies falls silent on its link and on the arbiters at once. One that lost them at
  * different times has two faults, and may well be serving. */
 static bool looks_dead(const struct look *l, uint32_t i)
@@ -140,7 +151,8 @@ static bool looks_dead(const struct look *l, uint32_t i)
 		return false;
 	if (!RULE(a_death_ends_both_paths_at_once))
 		return true;
-	return written_ms + slack_ms >= failed.from_ms && written_ms <= failed.until_ms + slack_ms;
+	return written_ms + slack_ms + link_doubt_ms(l, i) >= failed.from_ms &&
+	       written_ms <= failed.until_ms + slack_ms;
 }
 
 /* ---- what is known of the ring ---- */

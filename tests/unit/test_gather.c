@@ -220,6 +220,24 @@ static void a_node_that_lost_its_paths_one_by_one_gets_the_safe_wait(void **stat
 	}
 }
 
+static void notice_a_death_late(uint64_t late_ms)
+{
+	fall_silent(2, facts.now_ms - TOKEN_MS);
+	fall_silent(3, facts.now_ms - TOKEN_MS);
+	facts.publication.next = (struct members){ 1, { 1 } };
+	miss_token();
+	facts.now_ms = gather.again_ms + late_ms;
+}
+
+static void a_death_is_recognised_unless_the_first_look_is_very_late(void **state)
+{
+	notice_a_death_late(TOKEN_MS);
+	assert_in_range(ends_after(LONG_MS), ANSWER_MS, ANSWER_MS + LOOK_MS);
+	(void)start(state);
+	notice_a_death_late(2 * (uint64_t)TOKEN_MS);
+	assert_safe_wait(0);
+}
+
 static void without_a_second_path_silence_is_no_death(void **state)
 {
 	(void)state;
@@ -353,6 +371,8 @@ int main(void)
 		cmocka_unit_test_setup(a_survivor_that_is_not_heard_is_not_dropped_early, start),
 		cmocka_unit_test_setup(without_knet_several_survivors_take_the_safe_wait, start),
 		cmocka_unit_test_setup(a_node_that_lost_its_paths_one_by_one_gets_the_safe_wait,
+				       start),
+		cmocka_unit_test_setup(a_death_is_recognised_unless_the_first_look_is_very_late,
 				       start),
 		cmocka_unit_test_setup(without_a_second_path_silence_is_no_death, start),
 		cmocka_unit_test_setup(a_corosync_that_has_ended_needs_no_second_path, start),
