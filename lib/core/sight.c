@@ -13,11 +13,11 @@ static bool has_moved_on(const struct arb *a, uint8_t i)
 }
 
 /* Did this node see the last block or calm hello arrive? After its own start or outage, a block
- * that it reads for the first time may be of any age. */
+ * that it reads for the first time may be of any age. One slow round is no outage. */
 static bool saw_last_sign(const struct arb *a, const struct peer *p)
 {
 	return peer_last_sign_ms(a, p) > p->first_end_ms ||
-	       (p->unseen_ms == 0 && p->first_end_ms > p->back_ms);
+	       (p->unseen_ms < a->policy.hold_ms && p->first_end_ms > p->back_ms);
 }
 
 static enum sighting sighting_of(const struct arb *a, uint8_t i)
