@@ -223,6 +223,18 @@ static void decider_feed_config(struct decider *d)
 		diskio_configure(&d->diskio[i], &d->config.policy);
 }
 
+static void decider_feed_corosync(struct decider *d)
+{
+	bool changed = LATEST_TAKE(&d->m->voter, d->voter_count, &d->voter);
+
+	if (d->voter.host_life != 0 && d->voter.host_life == atomic_load(&d->m->ended_life)) {
+		memset(&d->voter, 0, sizeof(d->voter));
+		changed = true;
+	}
+	if (changed)
+		feed_corosync(&d->feed, &d->voter);
+}
+
 static void decider_feed_polls(struct decider *d)
 {
 	struct event_poll poll;
@@ -356,8 +368,7 @@ static void decider_arm_timer(struct decider *d)
 static void decider_feed(struct decider *d)
 {
 	decider_feed_config(d);
-	if (LATEST_TAKE(&d->m->voter, d->voter_count, &d->voter))
-		feed_corosync(&d->feed, &d->voter);
+	decider_feed_corosync(d);
 	decider_feed_polls(d);
 	decider_feed_arbiters(d);
 	decider_feed_service(d);

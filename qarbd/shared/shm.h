@@ -187,7 +187,9 @@ struct shm {
 	_Atomic uint64_t polled_ms;	  /* for the status: the last poll that was accepted */
 	_Atomic bool polled_yes;
 	LATEST_OF(struct voter_report, voter);
-	QUEUE_OF(1 << 16, polls);     /* struct event_poll, to the decider */
+	_Atomic uint64_t
+		ended_life;	  /* a corosync instance that has ended, whatever `voter` shows */
+	QUEUE_OF(1 << 16, polls); /* struct event_poll, to the decider */
 	_Atomic uint32_t registering; /* a registration is pending: do not kill the voter */
 
 	/* checks */

@@ -12,10 +12,6 @@
 #include "sys/clock.h"
 
 enum {
-	/* After a lost connection, retry faster for a while: other nodes may be waiting to learn
-	 * whether this corosync has ended. */
-	SESSION_LOST_MS = 2000,
-	SESSION_LOST_RETRY_MS = 20,
 	SESSION_INFO_MS = 1000, /* the least time between calls of session_refresh() */
 };
 
@@ -41,7 +37,7 @@ void session_publish(struct voter *v)
  * or, earlier, when it unloads votequorum. A corosync that shuts down cleanly unloads votequorum
  * first and never loads it again, but may then take long to exit while the other nodes wait. So the
  * instance has also ended if votequorum's listening socket existed and is now gone. */
-static bool session_corosync_gone(const struct voter_report *r)
+bool session_corosync_gone(const struct voter_report *r)
 {
 	uint64_t ticks;
 
@@ -308,6 +304,7 @@ void session_connect(struct voter *v)
 		v->report.corosync_start = 0;
 	v->retry_ms = 0;
 	session_publish(v);
+	endwatch_add(vq_fd());
 	if (!session_dispatch(v))
 		session_disconnect(v);
 }

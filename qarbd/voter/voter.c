@@ -31,6 +31,8 @@ static enum rc voter_poll(struct voter *v, enum answer answer, bool forced_no)
 	/* If this process is killed during the poll, its successor reports this copy. */
 	v->m->open_poll = e;
 	rc = vq_poll(session_device(v), answer == ANSWER_YES, &v->state.ring);
+	if (rc == RC_GONE && atomic_load(&v->m->ended_life) == v->state.host_life)
+		return rc;
 	e.end_ms = clock_now_ms();
 	e.ok = rc == RC_OK;
 	if (e.ok && answer == ANSWER_YES)
@@ -331,6 +333,7 @@ void voter_run(struct shm *m)
 	}
 	shm_keep_buffers(m, 0, ARBITERS_MAX);
 	proc_realtime(&config, &m->warned);
+	endwatch_start(m);
 	v->start_ms = clock_now_ms();
 	v->node_id = config.own_node_id;
 	v->qnetd = config.policy.qnetd;

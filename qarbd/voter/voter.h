@@ -11,7 +11,13 @@
 
 #include "qarbd/shared/shm.h"
 
-enum { SESSION_RETRY_MS = 200 }; /* between attempts to connect or to register */
+enum {
+	SESSION_RETRY_MS = 200, /* between attempts to connect or to register */
+	/* After a lost connection, retry faster for a while: other nodes may be waiting to learn
+	 * whether this corosync has ended. */
+	SESSION_LOST_MS = 2000,
+	SESSION_LOST_RETRY_MS = 20,
+};
 
 struct vq_info;
 
@@ -63,12 +69,20 @@ bool session_register(struct voter *v);
 bool session_refresh(struct voter *v);
 /* Make a refresh due if this is news about this node. */
 void session_compare(struct voter *v, const struct vq_info *own);
+/* Has the corosync instance of this report certainly ended? Any thread may ask. */
+bool session_corosync_gone(const struct voter_report *r);
 /* Pass v->report to the decider. */
 void session_publish(struct voter *v);
 /* votequorum has answered RC_REFUSED. Log why, once per cause. */
 void refusal_explain(struct voter *v);
 /* votequorum has accepted the device. */
 void refusal_end(struct voter *v);
+
+/* endwatch.c: a thread that reports the end of corosync while a call of the voter still waits. */
+
+void endwatch_start(struct shm *m);
+/* Watch this connection to votequorum until it is closed. */
+void endwatch_add(int fd);
 
 /* qdevice_lock.c: take the lock of corosync-qdevice in this directory, or check that it is still
  * held. It lasts until the process ends.  returns: false if another process has it. */
