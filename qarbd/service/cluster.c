@@ -20,23 +20,16 @@ enum {
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
 	CLUSTER_RECORD_MS = 60000,
 	CLUSTER_PATHS_MS = 30000,
-	CLUSTER_ECHO_MS = 250, /* a hello that was sent before that says nothing about the ring */
 	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
 
 struct cluster {
 	struct shm *m;
 	bool map;
-	bool group;
 	uint64_t read_ms; /* 0: the configuration is up to date */
 	uint64_t retry_ms;
-	uint64_t hello_count[ARBITERS_MAX];
-	uint64_t pair_hello_count;
 	uint64_t pledge_count;
-	struct hello_record sent; /* the last hello */
-	uint64_t sent_ms;
-	bool echoed;	   /* it has come back during the last dispatch */
-	bool peer_listens; /* when the last hello of a pair was sent */
+	struct exchange exchange;
 	struct pairmap pairmap;
 	uint64_t disk_count[ARBITERS_MAX];
 	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
@@ -289,13 +282,10 @@ static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 	return strcmp(waits, "0") == 0 ? IPC_WFA_ON : IPC_WFA_WAITING;
 }
 
-static void cluster_take_hello(const struct hello_record *r, void *user);
-
 static void cluster_prepare_pair(struct cluster *c, bool running)
 {
 	/* The peer takes a device that polls outside the group for corosync-qdevice. */
-	if (!c->group)
-		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
+	exchange_join(&c->exchange);
 	if (!running)
 		pairmap_recall_peer(c->m, cluster_ran_before(c));
 	(void)pairmap_follow(&c->pairmap, c->m);
@@ -415,81 +405,6 @@ static void cluster_record_disks(struct cluster *c)
 	}
 }
 
-static void cluster_take_hello(const struct hello_record *r, void *user)
-{
-	struct cluster *c = user;
-
-	if (r->hello.node_id == c->now.own_node_id) {
-		c->echoed = r->arbiter_index == c->sent.arbiter_index &&
-			    r->hello.sequence == c->sent.hello.sequence;
-		return;
-	}
-	if (r->hello.sequence != HELLO_CUT_OFF)
-		atomic_store(&c->m->diskio[r->arbiter_index].named,
-			     blkdev_short_uuid(r->hello.uuid));
-	/* If the queue is full this hello is dropped: another one follows. */
-	queue_put(&c->m->hellos.queue, r, sizeof(*r));
-	shm_wake(c->m, PROC_DECIDER);
-}
-
-static void cluster_take_pair_hello(const struct pair_heard *heard, void *user)
-{
-	struct cluster *c = user;
-
-	if (!c->now.policy.qnetd)
-		return;
-	queue_put(&c->m->pair_hellos.queue, heard, sizeof(*heard));
-	shm_wake(c->m, PROC_DECIDER);
-}
-
-static void cluster_take_note(const struct tenure_note *note, void *user)
-{
-	struct cluster *c = user;
-
-	if (note->to_node_id != c->now.own_node_id)
-		return;
-	queue_put(&c->m->notes_in.queue, note, sizeof(*note));
-	shm_wake(c->m, PROC_DECIDER);
-}
-
-/* A note that cannot be sent now is dropped, because its question is repeated. */
-static void cluster_send_notes(struct cluster *c)
-{
-	struct tenure_note note;
-
-	while (queue_take(&c->m->notes_out.queue, &note, sizeof(note)) == sizeof(note)) {
-		if (c->group && hellocpg_send_note(&note) == RC_GONE) {
-			hellocpg_close();
-			c->group = false;
-		}
-	}
-}
-
-static void cluster_send_hellos(struct cluster *c)
-{
-	struct pair_hello hello;
-
-	/* Hellos are rare, and only one that comes back shows the decider who listens. */
-	if (c->peer_listens != hellocpg_peer_listens()) {
-		c->peer_listens = !c->peer_listens;
-		c->pair_hello_count = 0;
-	}
-	if (c->group && LATEST_TAKE(&c->m->pair_hello, c->pair_hello_count, &hello) &&
-	    hellocpg_send_pair(&hello) == RC_GONE) {
-		hellocpg_close();
-		c->group = false;
-	}
-	for (uint32_t i = 0; i < ARBITERS_MAX && c->group; i++) {
-		if (!LATEST_TAKE(&c->m->hello[i], c->hello_count[i], &c->sent))
-			continue;
-		c->sent_ms = clock_now_ms();
-		if (hellocpg_send(&c->sent) == RC_GONE) {
-			hellocpg_close();
-			c->group = false;
-		}
-	}
-}
-
 /* After a refused reload, a write would make votequorum read what is left of the map. */
 static bool cluster_is_up_to_date(struct cluster *c)
 {
@@ -509,9 +424,8 @@ static void cluster_follow_extras(struct cluster *c)
 {
 	struct extras wanted = stretchmap_wanted(c->m);
 	struct policy before = c->now.policy;
-	bool ring_works = c->echoed && clock_now_ms() < c->sent_ms + CLUSTER_ECHO_MS;
+	bool ring_works = exchange_take_echo(&c->exchange);
 
-	c->echoed = false;
 	if (extras_same(wanted, policy_extras(&before)) ||
 	    (!ring_works && atomic_load(&c->m->left) == 0) || !cluster_is_up_to_date(c))
 		return;
@@ -537,7 +451,7 @@ static void cluster_connect(struct cluster *c)
 {
 	uint64_t now = clock_now_ms();
 
-	if ((c->map && c->group) || now < c->retry_ms)
+	if ((c->map && c->exchange.joined) || now < c->retry_ms)
 		return;
 	c->retry_ms = now + CLUSTER_RETRY_MS;
 	if (!c->map) {
@@ -547,8 +461,8 @@ static void cluster_connect(struct cluster *c)
 		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}
-	if (c->map && !c->group && LATEST_GET(&c->m->config, &c->now) != 0)
-		c->group = hellocpg_connect(cluster_take_hello, c) == RC_OK;
+	if (c->map && !c->exchange.joined && LATEST_GET(&c->m->config, &c->now) != 0)
+		exchange_join(&c->exchange);
 }
 
 static void cluster_round(struct cluster *c)
@@ -567,18 +481,17 @@ static void cluster_round(struct cluster *c)
 	if (c->paths_ms != 0 && clock_now_ms() >= c->paths_ms &&
 	    !gather_waits(&c->consensus.gather))
 		cluster_check_paths(c);
-	cluster_send_hellos(c);
-	cluster_send_notes(c);
+	exchange_send(&c->exchange);
 	pledgefile_follow(c->m, STATE_DIR, &c->pledge_count);
 	cluster_record_disks(c);
 	until_ms = cluster_end_consensus(c);
-	if (!c->map || !c->group)
+	if (!c->map || !c->exchange.joined)
 		until_ms = min_u64(until_ms, c->retry_ms);
 	if (c->read_ms != 0)
 		until_ms = min_u64(until_ms, c->read_ms);
 	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
 	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
-	p[2] = (struct pollfd){ .fd = c->group ? hellocpg_fd() : -1, .events = POLLIN };
+	p[2] = (struct pollfd){ .fd = c->exchange.joined ? hellocpg_fd() : -1, .events = POLLIN };
 	shm_wait(p, 3, until_ms);
 	if (p[1].revents != 0 && confmap_dispatch(&changed) != RC_OK) {
 		confmap_close();
@@ -586,10 +499,8 @@ static void cluster_round(struct cluster *c)
 	}
 	if (changed)
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
-	if (p[2].revents != 0 && hellocpg_dispatch() != RC_OK) {
-		hellocpg_close();
-		c->group = false;
-	}
+	if (p[2].revents != 0)
+		exchange_receive(&c->exchange);
 }
 
 static void *cluster_run(void *user)
@@ -597,8 +508,7 @@ static void *cluster_run(void *user)
 	struct cluster *c = user;
 
 	log_init_thread(PROC_CLUSTER);
-	hellocpg_take_pair(cluster_take_pair_hello);
-	hellocpg_take_notes(cluster_take_note);
+	exchange_init(&c->exchange, c->m, &c->now);
 	for (;;)
 		cluster_round(c);
 	return NULL;

@@ -121,6 +121,29 @@ bool hellocpg_peer_listens(void);
 void hellocpg_take_notes(void (*take)(const struct tenure_note *note, void *user));
 RC_MUST_CHECK enum rc hellocpg_send_note(const struct tenure_note *note);
 
+/* exchange.c: carries hellos and notes between the decider and hellocpg.c. */
+
+struct exchange {
+	struct shm *m;
+	const struct config *config; /* in force */
+	bool joined;
+	uint64_t hello_count[ARBITERS_MAX];
+	uint64_t pair_hello_count;
+	struct hello_record sent; /* the last hello */
+	uint64_t sent_ms;
+	bool echoed;	   /* it has come back during the last dispatch */
+	bool peer_listens; /* when the last hello of a pair was sent */
+};
+
+void exchange_init(struct exchange *x, struct shm *m, const struct config *config);
+/* Try once, unless this node has joined the group. */
+void exchange_join(struct exchange *x);
+void exchange_send(struct exchange *x);
+/* Call this when hellocpg_fd() is readable. */
+void exchange_receive(struct exchange *x);
+/* returns: whether a hello has just gone round the ring; once for each hello. */
+bool exchange_take_echo(struct exchange *x);
+
 /* pledgefile.c: keeps the pledge in the directory `dir`. */
 
 /* Call this once, before the first decider starts. */
