@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/number.h"
 #include "base/util.h"
 #include "client/peer.h"
 #include "qarbd/shared/log.h"
@@ -264,6 +265,14 @@ enum rc confmap_read(struct config_items *items)
 		return rc;
 	config_derive_node_ids(items);
 	return confmap_no_reload();
+}
+
+uint32_t confmap_number(const struct config_items *items, const char *key, uint32_t fallback)
+{
+	const char *text = config_find(items, key);
+	uint64_t n = 0;
+
+	return text != NULL && number_read(text, UINT32_MAX, &n) ? (uint32_t)n : fallback;
 }
 
 enum rc confmap_set(const char *key, uint32_t value)

@@ -8,7 +8,6 @@
 
 #include <string.h>
 
-#include "base/number.h"
 #include "base/util.h"
 #include "model/config_key.h"
 #include "model/timing.h"
@@ -58,12 +57,7 @@ bool pairmap_follow(struct pairmap *map, const struct shm *m)
 /* returns: the time that votequorum has now. */
 static uint32_t pairmap_time(const struct config_items *items, enum config_key_id id)
 {
-	const char *text = config_find(items, config_keys[id].name);
-	uint64_t ms = 0;
-
-	if (text == NULL || !number_read(text, UINT32_MAX, &ms))
-		return config_keys[id].fallback;
-	return (uint32_t)ms;
+	return confmap_number(items, config_keys[id].name, config_keys[id].fallback);
 }
 
 /* Until a new daemon has met its peer, it goes on with the choice of the previous one. */

@@ -49,6 +49,8 @@ RC_MUST_CHECK enum rc confmap_dispatch(bool *changed);
  * returns: RC_OK | RC_AGAIN: a reload is in progress, or corosync is busy | RC_GONE: a value could
  * not be read. Unless RC_OK, the items are incomplete. */
 RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
+/* returns: the number that was read for this key, or fallback if it has none. */
+uint32_t confmap_number(const struct config_items *items, const char *key, uint32_t fallback);
 RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
 
 /* stretchmap.c: what qarbd adds to votequorum's times, through confmap.c. */

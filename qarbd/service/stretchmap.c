@@ -11,7 +11,6 @@
 
 #include <stdio.h>
 
-#include "base/number.h"
 #include "base/util.h"
 #include "model/config_key.h"
 #include "model/timing.h"
@@ -26,25 +25,16 @@ static const struct sum sync_timeout = { KEY_sync_timeout_ms, CONFMAP_SYNC_TIMEO
 					 CONFMAP_STRETCH };
 static const struct sum timeout = { KEY_timeout_ms, CONFMAP_TIMEOUT, CONFMAP_GRACE };
 
-/* returns: 0 if the key has no number. */
-static uint32_t stretchmap_number(const struct config_items *items, const char *key)
-{
-	const char *text = config_find(items, key);
-	uint64_t n = 0;
-
-	return text != NULL && number_read(text, UINT32_MAX, &n) ? (uint32_t)n : 0;
-}
-
 static uint32_t sum_take_out(const struct sum *sum, struct config_items *items)
 {
 	const char *key = config_keys[sum->id].name;
-	uint32_t configured_ms = stretchmap_number(items, sum->configured_key);
-	uint32_t extra_ms = stretchmap_number(items, sum->extra_key);
+	uint32_t configured_ms = confmap_number(items, sum->configured_key, 0);
+	uint32_t extra_ms = confmap_number(items, sum->extra_key, 0);
 	char text[16];
 
 	if (extra_ms == 0)
 		return 0;
-	if (stretchmap_number(items, key) != (uint64_t)configured_ms + extra_ms) {
+	if (confmap_number(items, key, 0) != (uint64_t)configured_ms + extra_ms) {
 		/* Otherwise a later file with just this sum would seem to have the extra. */
 		(void)!confmap_set(sum->extra_key, 0);
 		return 0;
@@ -75,7 +65,7 @@ struct extras stretchmap_take_out(struct config_items *items)
 	uint32_t both_ms = sum_take_out(&sync_timeout, items);
 	struct extras e;
 
-	e.wait_ms = min_u32(both_ms, stretchmap_number(items, CONFMAP_WAIT));
+	e.wait_ms = min_u32(both_ms, confmap_number(items, CONFMAP_WAIT, 0));
 	e.stretch_ms = both_ms - e.wait_ms;
 	e.grace_ms = sum_take_out(&timeout, items);
 	return e;
