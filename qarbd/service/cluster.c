@@ -38,6 +38,7 @@ struct cluster {
 	uint32_t warnings_logged;
 	bool refused; /* corosync refused the file at its last reload */
 	bool unread;  /* or it could not read the file */
+	bool invalid; /* corosync took the file, but it has errors for qarbd */
 	bool votes;   /* a wrong quorum.device.votes is being tolerated */
 	struct consensus consensus;
 	struct config now; /* in force */
@@ -134,6 +135,7 @@ static void cluster_refuse(struct cluster *c, bool running)
 	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u from the "
 		    "refused file, so qarbd takes them into account",
 		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
+	stretchmap_limit(&c->next.policy);
 	cluster_put_config(c);
 }
 
@@ -321,6 +323,7 @@ static void cluster_take_config(struct cluster *c)
 	/* Without a device, votequorum keeps its old times. */
 	if (running && config_has_device(&c->items))
 		cluster_put_extras(c, extras);
+	c->invalid = false;
 	atomic_store(&c->m->wait_for_all, cluster_wait_for_all(c));
 	if (cluster_ignores_map(c, running)) {
 		atomic_store(&c->m->config_refused, running);
@@ -334,6 +337,7 @@ static void cluster_take_config(struct cluster *c)
 		c->read_ms = clock_now_ms() + CLUSTER_RETRY_MS;
 		return;
 	}
+	c->invalid = rc != RC_OK && config_model_is_supported(&c->items);
 	if (rc == RC_OK && running)
 		rc = config_reload_check(&c->now, &c->next, &c->problems);
 	atomic_store(&c->m->config_refused, running && rc != RC_OK);
@@ -405,12 +409,15 @@ static void cluster_record_disks(struct cluster *c)
 	}
 }
 
-/* After a refused reload, a write would make votequorum read what is left of the map. */
+/* After a reload that corosync has refused, a write would make votequorum read what is left of the
+ * map. But a mistake that only qarbd finds must not cost the grace and the long wait. */
 static bool cluster_is_up_to_date(struct cluster *c)
 {
 	bool changed = false;
 
-	if (!c->map || c->read_ms != 0 || c->unread || atomic_load(&c->m->config_refused) != 0)
+	if (!c->map || c->read_ms != 0 || c->unread)
+		return false;
+	if (atomic_load(&c->m->config_refused) != 0 && !c->invalid)
 		return false;
 	if (confmap_dispatch(&changed) == RC_OK && !changed)
 		return true;

@@ -243,13 +243,14 @@ static void the_stretch_is_no_reload(void **state)
 		assert_null(strstr(r.text, "reloaded"));
 }
 
-static void a_reload_takes_it_out_even_if_qarbd_refuses_the_file(void **state)
+static void it_is_added_to_the_time_of_a_file_that_qarbd_refuses(void **state)
 {
 	(void)state;
 	reload(100, false);
 	EVENTUALLY(in_force().sync_timeout_ms == 100, (void)0);
 	EVENTUALLY(m->config_refused == 1, (void)0);
 	assert_int_equal(in_force().stretch_ms, 0);
+	EVENTUALLY(sync_ms == 100 + STRETCH_MS, send_hello());
 	reload(CONFIGURED_MS, false);
 	stretch();
 }
@@ -329,7 +330,7 @@ int main(void)
 		cmocka_unit_test(a_new_daemon_finds_the_stretch_and_takes_it_back),
 		cmocka_unit_test(nothing_is_written_unless_a_hello_has_just_come_back),
 		cmocka_unit_test(the_stretch_is_no_reload),
-		cmocka_unit_test(a_reload_takes_it_out_even_if_qarbd_refuses_the_file),
+		cmocka_unit_test(it_is_added_to_the_time_of_a_file_that_qarbd_refuses),
 		cmocka_unit_test(it_stays_when_corosync_refuses_a_reload),
 		cmocka_unit_test(a_grace_is_not_taken_for_the_configured_timeout),
 		cmocka_unit_test(the_long_wait_is_recorded_as_a_share_of_the_stretch),
