@@ -183,17 +183,22 @@ static bool cluster_map_differs(const struct cluster *c, const char *key, const 
 	return value != NULL && strcmp(value, usual) != 0;
 }
 
+static bool cluster_reload_failed(const struct cluster *c)
+{
+	return cluster_map_differs(c, CONFMAP_RELOAD_STATUS, "1"); /* CS_OK */
+}
+
 /* If corosync cannot read the file, the flag CONFMAP_READING stays set. Until a later reload can
  * read it, votequorum ignores every change of the map. */
 static void cluster_explain_reload(struct cluster *c, bool running)
 {
 	static const char remedy[] =
 		"correct corosync.conf, check it with corosync -t, and run corosync-cfgtool -R";
-	static const char keeps[] = "the old one stays in force, but a restarted qarbd would wait "
+	static const char keeps[] = "the old one stays in force, but after a stop qarbd would wait "
 				    "until a reload succeeds";
 	static const char waits[] =
 		"parts of it may be missing, so qarbd waits until a reload succeeds";
-	bool refused = cluster_map_differs(c, CONFMAP_RELOAD_STATUS, "1"); /* CS_OK */
+	bool refused = cluster_reload_failed(c);
 	bool unread = cluster_map_differs(c, CONFMAP_READING, "0");
 
 	if (refused && !c->refused)
@@ -306,6 +311,49 @@ static bool cluster_was_reloaded(const struct cluster *c)
 	return memcmp(&before, &c->next, sizeof(before)) != 0;
 }
 
+/* Add what depends on this node to the next configuration. */
+static void cluster_complete(struct cluster *c, struct extras extras)
+{
+	/* Refuse only this key, so that a node on which sbd was set up later still has a vote. */
+	if (!sbdfile_allows(NULL, &c->next.policy, &c->problems)) {
+		log_err("end_consensus stays off: %s", c->problems.line[0]);
+		c->next.policy.end_consensus = false;
+	}
+	policy_set_extras(&c->next.policy, extras);
+	stretchmap_limit(&c->next.policy);
+	cluster_check_force_gather(c);
+	/* A restarted service finds the configuration in force, but must compare the paths too. */
+	c->paths_ms = clock_now_ms();
+}
+
+/* A restart must not cost the vote that a running daemon would keep. So if the map is refused, put
+ * the configuration of the previous daemon in force. The next read then finds the refusal.
+ * in: partial, whether corosync itself has refused the file.
+ * returns: false if there is no such configuration. */
+static bool cluster_resume(struct cluster *c, struct extras extras, bool partial)
+{
+	struct config kept;
+
+	if (!RULE(a_restart_keeps_the_configuration) ||
+	    !keptconf_load(KEPTCONF_PATH, &c->items, &kept))
+		return false;
+	c->next = kept;
+	if (cluster_waits_for_qdevice(c))
+		return true;
+	if (kept.policy.qnetd)
+		cluster_prepare_pair(c, false);
+	else
+		(void)config_follow_corosync(&c->items, &kept, partial, &c->next);
+	if (!cluster_set_times(c, &c->next.policy))
+		return true;
+	cluster_complete(c, extras);
+	log_notice("qarbd goes on with the configuration that it had before its restart");
+	atomic_store(&c->m->config_refused, 1);
+	cluster_put_config(c);
+	c->read_ms = clock_now_ms();
+	return true;
+}
+
 static void cluster_take_config(struct cluster *c)
 {
 	bool changed = false;
@@ -325,6 +373,8 @@ static void cluster_take_config(struct cluster *c)
 		cluster_put_extras(c, extras);
 	c->invalid = false;
 	atomic_store(&c->m->wait_for_all, cluster_wait_for_all(c));
+	if (!running && cluster_reload_failed(c) && cluster_resume(c, extras, true))
+		return;
 	if (cluster_ignores_map(c, running)) {
 		atomic_store(&c->m->config_refused, running);
 		return;
@@ -338,6 +388,8 @@ static void cluster_take_config(struct cluster *c)
 		return;
 	}
 	c->invalid = rc != RC_OK && config_model_is_supported(&c->items);
+	if (!running && c->invalid && cluster_resume(c, extras, false))
+		return;
 	if (rc == RC_OK && running)
 		rc = config_reload_check(&c->now, &c->next, &c->problems);
 	atomic_store(&c->m->config_refused, running && rc != RC_OK);
@@ -355,21 +407,13 @@ static void cluster_take_config(struct cluster *c)
 		log_notice("the configuration is good again");
 	if (!c->votes)
 		c->problems_logged = 0;
-	/* Refuse only this key, so that a node on which sbd was set up later still has a vote. */
-	if (!sbdfile_allows(NULL, &c->next.policy, &c->problems)) {
-		log_err("end_consensus stays off: %s", c->problems.line[0]);
-		c->next.policy.end_consensus = false;
-	}
-	policy_set_extras(&c->next.policy, extras);
-	stretchmap_limit(&c->next.policy);
-	cluster_check_force_gather(c);
-	/* A restarted service finds the configuration in force, but must compare the paths too. */
-	c->paths_ms = clock_now_ms();
+	cluster_complete(c, extras);
 	if (running && memcmp(&c->now, &c->next, sizeof(c->now)) == 0)
 		return;
 	if (running && cluster_was_reloaded(c))
 		log_notice("configuration reloaded");
 	cluster_put_config(c);
+	keptconf_save(KEPTCONF_PATH, &c->items);
 	if (!c->votes)
 		cluster_mark(c);
 	cluster_warn(c);

@@ -13,6 +13,7 @@
 #include "model/timing.h"
 #include "sys/clock.h"
 #include "sys/notify.h"
+#include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 
 enum {
@@ -369,6 +370,9 @@ static bool supervisor_stop(struct supervisor *s)
 	/* The systemd unit creates these files for a restart, and if the machine is shutting down.
 	 */
 	s->restarting = unlink("/run/qarb/restarting") == 0;
+	/* While qarbd is stopped, the other nodes may change to any configuration. */
+	if (!s->restarting)
+		(void)unlink(KEPTCONF_PATH);
 	atomic_store(&s->m->pacemaker_stopped, self_fence_find("pacemakerd") == 0);
 	atomic_store(&s->m->halting,
 		     unlink("/run/qarb/halting") == 0 && atomic_load(&s->m->pacemaker_stopped));

@@ -59,6 +59,22 @@ enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, siz
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 void __wrap_nowayout_warn(const char *root, const struct config *c,
 			  struct config_problems *warnings);
+bool __wrap_keptconf_load(const char *path, const struct config_items *refused, struct config *c);
+void __wrap_keptconf_save(const char *path, const struct config_items *items);
+
+void __wrap_keptconf_save(const char *path, const struct config_items *items)
+{
+	(void)path;
+	(void)items;
+}
+
+bool __wrap_keptconf_load(const char *path, const struct config_items *refused, struct config *c)
+{
+	(void)path;
+	(void)refused;
+	(void)c;
+	return false;
+}
 
 enum rc __wrap_confmap_connect(void)
 {

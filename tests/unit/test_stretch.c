@@ -40,6 +40,13 @@ enum rc __wrap_hellocpg_dispatch(void);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 bool __wrap_sbd_is_in_use(void);
 uint32_t __wrap_sbdfile_sync_limit_ms(const char *path);
+void __wrap_keptconf_save(const char *path, const struct config_items *items);
+
+void __wrap_keptconf_save(const char *path, const struct config_items *items)
+{
+	(void)path;
+	(void)items;
+}
 
 enum rc __wrap_confmap_connect(void)
 {

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The keys of the last accepted configuration, for a daemon that is restarted after a refused
+ * reload. The first line of the file names the corosync process. Each further line has a key, a tab
+ * and the value, so that any release can check them by its own rules.
+ */
+#include "qarbd/service/service.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client/peer.h"
+#include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
+#include "sys/smallfile.h"
+
+enum { KEPTCONF_HEAD_SIZE = 64, KEPTCONF_LINE_SIZE = CONFIG_KEY_SIZE + CONFIG_VALUE_SIZE + 1 };
+
+/* returns: false if the process of corosync is not known. */
+static bool keptconf_head(char head[KEPTCONF_HEAD_SIZE])
+{
+	uint64_t ticks;
+	int32_t pid;
+
+	if (peer_find("cmap", &pid) != RC_OK || !proc_start_ticks(pid, &ticks) || ticks == 0)
+		return false;
+	(void)snprintf(head, KEPTCONF_HEAD_SIZE, "corosync %" PRId32 " %" PRIu64 "\n", pid, ticks);
+	return true;
+}
+
+static bool keptconf_write(const char *path, const char *head, const struct config_items *items)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *f = open_memstream(&text, &size);
+	bool good;
+
+	if (f == NULL)
+		return false;
+	good = fputs(head, f) >= 0;
+	for (uint32_t i = 0; good && i < items->count; i++)
+		good = fprintf(f, "%s\t%s\n", items->item[i].key, items->item[i].value) >= 0;
+	if (fclose(f) != 0)
+		good = false;
+	if (good)
+		good = smallfile_replace(AT_FDCWD, path, text, 0600);
+	free(text);
+	return good;
+}
+
+void keptconf_save(const char *path, const struct config_items *items)
+{
+	char head[KEPTCONF_HEAD_SIZE];
+
+	(void)unlink(path);
+	if (keptconf_head(head) && !keptconf_write(path, head, items))
+		log_warning("%s cannot be written: %s; do not restart qarbd after a refused reload",
+			    path, strerror(errno));
+}
+
+static bool keptconf_read(FILE *f, struct config_items *items)
+{
+	char head[KEPTCONF_HEAD_SIZE];
+	char line[KEPTCONF_LINE_SIZE];
+
+	if (!keptconf_head(head) || fgets(line, sizeof(line), f) == NULL || strcmp(line, head) != 0)
+		return false;
+	while (fgets(line, sizeof(line), f) != NULL) {
+		char *tab = strchr(line, '\t');
+		char *end = strchr(line, '\n');
+
+		if (tab == NULL || end == NULL)
+			return false;
+		*tab = *end = 0;
+		config_add(items, line, tab + 1);
+	}
+	return ferror(f) == 0;
+}
+
+static bool keptconf_has_arbiter(const struct config *kept, const struct arbiter_config *a)
+{
+	for (uint32_t i = 0; i < kept->policy.arbiter_count; i++) {
+		if (strcmp(a->device, kept->arbiter[i].device) == 0 &&
+		    strcmp(a->label, kept->arbiter[i].label) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* A change of the arbiters needs a restart, and the other nodes may have made it already. */
+static bool keptconf_is_outdated(const struct config *kept, const struct config_items *refused)
+{
+	struct config named;
+
+	config_arbiters(refused, &named);
+	for (uint32_t i = 0; i < named.policy.arbiter_count; i++) {
+		if (!keptconf_has_arbiter(kept, &named.arbiter[i]))
+			return true;
+	}
+	return false;
+}
+
+bool keptconf_load(const char *path, const struct config_items *refused, struct config *c)
+{
+	struct config_items *items = calloc(1, sizeof(*items));
+	struct config_problems problems;
+	FILE *f = fopen(path, "re");
+	bool good = items != NULL && f != NULL && keptconf_read(f, items);
+
+	if (good && config_parse(items, c, &problems) != RC_OK)
+		good = config_only_votes(&problems);
+	if (f != NULL)
+		(void)fclose(f);
+	free(items);
+	return good && !keptconf_is_outdated(c, refused);
+}

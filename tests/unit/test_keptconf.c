@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When a restarted daemon may use the configuration that its predecessor has saved. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "qarbd/service/service.h"
+
+static struct config_items items;
+static struct config config;
+static char path[64];
+static int32_t corosync_pid;
+
+enum rc __wrap_peer_find(const char *name, int32_t *pid);
+
+enum rc __wrap_peer_find(const char *name, int32_t *pid)
+{
+	(void)name;
+	*pid = corosync_pid;
+	return RC_OK;
+}
+
+static int save(void **state)
+{
+	(void)state;
+	(void)snprintf(path, sizeof(path), "/tmp/qarb-keptconf.XXXXXX");
+	assert_int_equal(close(mkstemp(path)), 0);
+	corosync_pid = getpid();
+	items.count = 0;
+	config_add(&items, "totem.cluster_name", "lab");
+	config_add(&items, "nodelist.node.0.nodeid", "1");
+	config_add(&items, "nodelist.node.1.nodeid", "2");
+	config_add(&items, "quorum.provider", "corosync_votequorum");
+	config_add(&items, "quorum.device.model", "qarb");
+	config_add(&items, "quorum.device.timeout", "1000");
+	config_add(&items, "quorum.device.sync_timeout", "2000");
+	config_add(&items, "quorum.device.qarb.disk", "san1");
+	config_add(&items, "quorum.device.qarb.on_arbiter", "/bin/true a b");
+	keptconf_save(path, &items);
+	return 0;
+}
+
+static int clean(void **state)
+{
+	(void)state;
+	return unlink(path);
+}
+
+static void a_typo_or_a_missing_arbiter_leaves_it_in_force(void **state)
+{
+	(void)state;
+	config_add(&items, "quorum.device.qarb.dead_msec", "1");
+	assert_true(keptconf_load(path, &items, &config));
+	items.count = 0;
+	assert_true(keptconf_load(path, &items, &config));
+	assert_string_equal(config.arbiter[0].label, "san1");
+	assert_string_equal(config.on_arbiter, "/bin/true a b");
+}
+
+static void a_new_arbiter_ends_it(void **state)
+{
+	(void)state;
+	config_add(&items, "quorum.device.qarb.disk", "san2");
+	assert_false(keptconf_load(path, &items, &config));
+}
+
+static void it_is_for_one_corosync(void **state)
+{
+	(void)state;
+	corosync_pid = getppid();
+	assert_false(keptconf_load(path, &items, &config));
+}
+
+static void it_is_checked_again(void **state)
+{
+	(void)state;
+	config_add(&items, "quorum.device.qarb.of_a_later_release", "1");
+	keptconf_save(path, &items);
+	assert_false(keptconf_load(path, &items, &config));
+}
+
+static void a_damaged_file_is_ignored(void **state)
+{
+	(void)state;
+	assert_int_equal(truncate(path, 4096), 0);
+	assert_false(keptconf_load(path, &items, &config));
+	assert_int_equal(truncate(path, 0), 0);
+	assert_false(keptconf_load(path, &items, &config));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(a_typo_or_a_missing_arbiter_leaves_it_in_force,
+						save, clean),
+		cmocka_unit_test_setup_teardown(a_new_arbiter_ends_it, save, clean),
+		cmocka_unit_test_setup_teardown(it_is_for_one_corosync, save, clean),
+		cmocka_unit_test_setup_teardown(it_is_checked_again, save, clean),
+		cmocka_unit_test_setup_teardown(a_damaged_file_is_ignored, save, clean),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
