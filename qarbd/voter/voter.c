@@ -85,6 +85,7 @@ static struct voter_order voter_next_order(struct voter *v)
 	enum ring_test test = RING_TEST_WAIT;
 	struct voter_order order;
 	struct vq_info info;
+	enum answer instead;
 	uint64_t now;
 	bool known;
 
@@ -94,6 +95,10 @@ static struct voter_order voter_next_order(struct voter *v)
 	(void)LATEST_GET(&v->m->publication, &v->pub);
 	now = clock_now_ms();
 	order = vote_next_poll(&v->pub, s, now);
+	instead = putoff_answer(v, order.answer, now);
+	v->puts_off = instead != order.answer && voter_has_room(v);
+	if (v->puts_off)
+		return (struct voter_order){ instead, false, now + VOTER_POLL_RETRY_MS };
 	if (order.answer == ANSWER_YES && !voter_has_room(v)) {
 		order.answer = ANSWER_NO;
 		order.forced_no = true;
@@ -138,7 +143,7 @@ static bool voter_poll_current(struct voter *v, uint64_t *again_ms)
 				    (rc == RC_REFUSED ? SESSION_RETRY_MS : VOTER_POLL_RETRY_MS);
 			return rc != RC_GONE;
 		}
-		if (order.answer == ANSWER_YES && !voter_withdraw_late_yes(v))
+		if (order.answer == ANSWER_YES && !v->puts_off && !voter_withdraw_late_yes(v))
 			return false;
 	}
 	return true;
@@ -317,6 +322,14 @@ static bool voter_round(struct voter *v, uint64_t *again_ms)
 	return true;
 }
 
+static void voter_configure(struct voter *v, const struct policy *y)
+{
+	v->hold_ms = y->hold_ms;
+	v->poll_ms = y->poll_ms;
+	v->has_grace = y->grace_ms != 0;
+	v->has_long_wait = !y->qnetd && y->wait_ms != 0;
+}
+
 void voter_run(struct shm *m)
 {
 	static struct voter voter;
@@ -338,9 +351,7 @@ void voter_run(struct shm *m)
 	v->node_id = config.own_node_id;
 	v->qnetd = config.policy.qnetd;
 	v->model_net = config.model_net;
-	v->hold_ms = config.policy.hold_ms;
-	v->poll_ms = config.policy.poll_ms;
-	v->has_grace = config.policy.grace_ms != 0;
+	voter_configure(v, &config.policy);
 	(void)LATEST_GET(&m->voter, &v->report);
 	v->report.connected = false;
 	while (!shm_must_end(m)) {
@@ -348,9 +359,7 @@ void voter_run(struct shm *m)
 
 		if (LATEST_TAKE(&m->config, config_count, &config)) {
 			proc_schedule(&config, &m->warned);
-			v->hold_ms = config.policy.hold_ms;
-			v->poll_ms = config.policy.poll_ms;
-			v->has_grace = config.policy.grace_ms != 0;
+			voter_configure(v, &config.policy);
 		}
 		if (v->connected && !voter_round(v, &again_ms))
 			session_disconnect(v);

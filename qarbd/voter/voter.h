@@ -21,6 +21,12 @@ enum {
 
 struct vq_info;
 
+struct putoff {
+	struct ring_id ring;	 /* of the last yes that was published */
+	uint64_t lease_until_ms; /* of that yes */
+	uint64_t last_ms;	 /* when a "no" was last put off */
+};
+
 struct voter {
 	struct shm *m;
 	struct voter_state state;
@@ -38,9 +44,12 @@ struct voter {
 	bool qnetd;
 	bool model_net; /* as at the start: a reload cannot change it */
 	bool has_grace; /* votequorum's timeout is longer than the configured one */
+	bool has_long_wait;
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;
+	struct putoff putoff;
+	bool puts_off;		 /* the present order stands in for a "no" */
 	bool ahead;		 /* polling for the ring that is expected next */
 	uint64_t ahead_until_ms; /* when polling ahead ends */
 	uint32_t ahead_polls;
@@ -77,6 +86,10 @@ void session_publish(struct voter *v);
 void refusal_explain(struct voter *v);
 /* votequorum has accepted the device. */
 void refusal_end(struct voter *v);
+
+/* putoff.c: keeps a "no" out of a broken ring. Call this with each result of vote_next_poll().
+ * returns: what to poll now. If that differs from `ordered`, call this again within 100 ms. */
+enum answer putoff_answer(struct voter *v, enum answer ordered, uint64_t now_ms);
 
 /* endwatch.c: a thread that reports the end of corosync while a call of the voter still waits. */
 
@@ -130,6 +143,7 @@ struct vq_info {
 	bool registered;
 	bool alive;
 	bool cast_vote;
+	bool vote_is_spare; /* the vote is cast, and the ring has quorum without it */
 	uint32_t quorum_votes;
 	uint32_t expected_votes;
 	/* the cluster's quorum device, whichever program registered it */

@@ -135,6 +135,7 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *out)
 	out->registered = (info.flags & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0;
 	out->alive = (info.flags & VOTEQUORUM_INFO_QDEVICE_ALIVE) != 0;
 	out->cast_vote = (info.flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
+	out->vote_is_spare = out->cast_vote && info.total_votes >= info.quorum + info.qdevice_votes;
 	out->conflicts = info.flags & VQ_CONFLICTS;
 	out->quorum_votes = info.quorum;
 	out->expected_votes = info.highest_expected;

@@ -56,7 +56,8 @@ struct mock {
 	_Atomic bool stock_runs; /* corosync-qdevice has its lock */
 	_Atomic bool registered;
 	_Atomic bool cast;
-	_Atomic bool breaks; /* the ring does, with the next yes */
+	_Atomic bool needs_vote; /* the ring does */
+	_Atomic bool breaks;	 /* the ring does, with the next yes */
 	_Atomic enum ring_test ring_test;
 	_Atomic uint32_t releases;   /* of the token */
 	_Atomic uint32_t peer_infos; /* requests about node 2 */
@@ -169,6 +170,7 @@ enum rc vq_getinfo(uint32_t node_id, struct vq_info *info)
 	memset(info, 0, sizeof(*info));
 	info->registered = atomic_load(&mock->registered) && atomic_load(&mock->refuse) == 0;
 	info->cast_vote = atomic_load(&mock->cast);
+	info->vote_is_spare = info->cast_vote && !atomic_load(&mock->needs_vote);
 	info->conflicts = atomic_load(&mock->refuse) & ~(uint32_t)REFUSE_VOTES;
 	(void)snprintf(info->device_name, sizeof(info->device_name), "%s",
 		       atomic_load(&mock->other) || atomic_load(&mock->model_net) ? "Qdevice"
@@ -298,6 +300,7 @@ static int start(void **state)
 	config.scheduler = SCHEDULER_OTHER;
 	config.own_node_id = 1;
 	config.policy.hold_ms = HOLD_MS;
+	config.policy.wait_ms = 30000;
 	LATEST_PUT(&shm->config, &config);
 	begin_voter();
 	return 0;
@@ -421,7 +424,7 @@ static void wait_connected(void)
 	assert_true(report().host_life == INSTANCE);
 }
 
-static void wait_ended(void)
+static inline void wait_ended(void)
 {
 	int status;
 

@@ -89,6 +89,27 @@ scene_split_after_yes()
 	lab_expect voting node1 node2
 }
 
+# The lease ends in a broken ring, and the disk returns: scene_split_in_outage SECONDS
+scene_split_in_outage()
+{
+	local since
+	scene_all_may_wait
+	sleep 2
+	lab_expect steady node1
+	lab_expect fenced node2
+	since=$(lab_now_ns)
+	lab_cut node1 node2
+	lab_disk_fail node1
+	lab_disk_fail node2
+	sleep "$1"
+	lab_disk_repair node1
+	lab_disk_repair node2
+	lab_require 40 "node1 has quorum alone" lab_has_quorum_alone node1
+	lab_require 40 "node2 is fenced" lab_was_fenced node2
+	scene_quorum_stayed node1 "$since"
+	lab_expect voting node1
+}
+
 # Kill qarbd so that its voter cannot poll a last "no".
 scene_daemon_killed()
 {
