@@ -267,20 +267,15 @@ static void voter_unregister(struct voter *v)
 	(void)!vq_unregister(session_device(v));
 }
 
-/* With a qnetd, the daemon that follows a crash takes over a lone vote or a silence. A yes that may
- * still be queued must not be left, because it starts no timer when it comes back. */
-static bool voter_leaves_a_lone_vote(const struct voter *v)
-{
-	return v->qnetd && v->state.members.count == 1 && v->pub.answer != ANSWER_NO &&
-	       !vote_turning_on(&v->state) && atomic_load(&v->m->leaving) == 0 &&
-	       !atomic_load(&v->m->vote_ends_with_daemon);
-}
-
-/* If the supervisor has died, a yes with a grace is left to the next daemon. */
+/* If the supervisor has died, the next daemon takes over a yes with a grace. With a qnetd it takes
+ * over a lone vote or a silence. */
 static bool voter_leaves_its_yes(const struct voter *v)
 {
-	return v->has_grace && atomic_load(&v->m->leaving) == 0 &&
-	       vote_may_be_left(&v->pub, &v->state);
+	if (atomic_load(&v->m->leaving) != 0 || !vote_may_be_left(&v->pub, &v->state))
+		return false;
+	if (v->qnetd)
+		return v->state.members.count == 1 && !atomic_load(&v->m->vote_ends_with_daemon);
+	return v->has_grace;
 }
 
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
@@ -288,8 +283,7 @@ static void voter_finish(struct voter *v)
 {
 	if (!v->connected)
 		return;
-	if (v->state.registered && !ring_none(&v->state.ring) && !voter_leaves_a_lone_vote(v) &&
-	    !voter_leaves_its_yes(v))
+	if (v->state.registered && !ring_none(&v->state.ring) && !voter_leaves_its_yes(v))
 		(void)voter_poll(v, ANSWER_NO, true);
 	/* Also if no arbiter has recorded the shutdown: another device could not register. */
 	if (atomic_load(&v->m->leaving) != 0 && v->state.registered)
