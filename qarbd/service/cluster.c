@@ -8,7 +8,6 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "config/paths.h"
-#include "disk/blkdev.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 #include "qarbd/shared/log.h"
@@ -18,7 +17,6 @@
 enum {
 	CLUSTER_RETRY_MS = 500,
 	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
-	CLUSTER_RECORD_MS = 60000,
 	CLUSTER_PATHS_MS = 30000,
 	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
@@ -31,8 +29,7 @@ struct cluster {
 	uint64_t pledge_count;
 	struct exchange exchange;
 	struct pairmap pairmap;
-	uint64_t disk_count[ARBITERS_MAX];
-	uint64_t record_again_ms; /* when to retry recording a disk's UUID */
+	struct diskrecord diskrecord;
 	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
@@ -419,40 +416,6 @@ static void cluster_take_config(struct cluster *c)
 	cluster_warn(c);
 }
 
-/* After its first use, a disk with a label is found by its UUID. The disk's own
- * process does not record the UUID, because the state directory may be on storage that hangs. */
-static void cluster_record_disks(struct cluster *c)
-{
-	for (uint32_t i = 0; i < c->now.policy.arbiter_count; i++) {
-		const char *label = c->now.arbiter[i].label;
-		struct blkdev_known before;
-		struct shm_disk disk;
-		bool same;
-
-		if (label[0] == 0 || clock_now_ms() < c->record_again_ms ||
-		    !LATEST_TAKE(&c->m->diskio[i].disk, c->disk_count[i], &disk) || !disk.open)
-			continue;
-		before = blkdev_recall(NULL, label, c->now.cluster_name);
-		same = before.used && memcmp(before.uuid, disk.facts.uuid, UUID_SIZE) == 0;
-		if (same && strcmp(before.device, disk.path) == 0)
-			continue;
-		if (before.used && !same && c->record_again_ms == 0)
-			log_notice("arbiter=%s label=%s: this node switches to the new disk with "
-				   "this label, which another node already uses",
-				   c->now.arbiter[i].name, label);
-		if (blkdev_remember(NULL, label, c->now.cluster_name, disk.facts.uuid, disk.path) ==
-			    RC_OK ||
-		    same)
-			continue;
-		if (c->record_again_ms == 0)
-			log_warning(STATE_DIR "/disk-%s cannot be written: at its next start, "
-					      "qarbd will accept any disk with this label",
-				    label);
-		c->record_again_ms = clock_now_ms() + CLUSTER_RECORD_MS;
-		c->disk_count[i] = 0;
-	}
-}
-
 /* After a reload that corosync has refused, a write would make votequorum read what is left of the
  * map. But a mistake that only qarbd finds must not cost the grace and the long wait. */
 static bool cluster_is_up_to_date(struct cluster *c)
@@ -534,7 +497,7 @@ static void cluster_round(struct cluster *c)
 		cluster_check_paths(c);
 	exchange_send(&c->exchange);
 	pledgefile_follow(c->m, STATE_DIR, &c->pledge_count);
-	cluster_record_disks(c);
+	diskrecord_follow(&c->diskrecord, c->m, &c->now);
 	until_ms = cluster_end_consensus(c);
 	if (!c->map || !c->exchange.joined)
 		until_ms = min_u64(until_ms, c->retry_ms);

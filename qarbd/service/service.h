@@ -155,6 +155,15 @@ void exchange_receive(struct exchange *x);
 /* returns: whether a hello has just gone round the ring; once for each hello. */
 bool exchange_take_echo(struct exchange *x);
 
+/* diskrecord.c: records the UUID of each disk that was found by its label. */
+
+struct diskrecord {
+	uint64_t count[ARBITERS_MAX];
+	uint64_t again_ms; /* when to retry after a failure */
+};
+
+void diskrecord_follow(struct diskrecord *r, struct shm *m, const struct config *config);
+
 /* pledgefile.c: keeps the pledge in the directory `dir`. */
 
 /* Call this once, before the first decider starts. */
