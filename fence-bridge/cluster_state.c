@@ -228,3 +228,26 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	}
 	cibusage_close(&c);
 }
+
+/* A change does not include the node's element, but pacemaker-attrd puts the node into the id. */
+static bool cluster_state_is_shutdown_of(const xmlNode *nvpair, uint32_t node_id)
+{
+	char id[sizeof("status-4294967295-shutdown")];
+
+	(void)snprintf(id, sizeof(id), "status-%u-shutdown", node_id);
+	return cibxml_has(nvpair, "id", id) &&
+	       cibvalue_score(cibxml_attribute(nvpair, "value")) != 0;
+}
+
+void cluster_state_take_shutdowns(const xmlNode *diff, struct cluster_state *f)
+{
+	for (const xmlNode *n = diff; n != NULL; n = cibxml_walk(diff, n)) {
+		if (!cibxml_has(n, "name", "shutdown"))
+			continue;
+		for (struct cibnode *node = f->node; node < f->node + f->node_count; node++) {
+			if (cluster_state_is_shutdown_of(n, node->node_id) &&
+			    !node->serving.detached)
+				node->serving.unable = UNABLE_SHUTDOWN;
+		}
+	}
+}

@@ -161,7 +161,8 @@ static gboolean main_cib_query(gpointer user)
 static void main_cib_changed(const char *event, xmlNode *msg)
 {
 	(void)event;
-	(void)msg;
+	cluster_state_take_shutdowns(msg, &m.bridge.cib);
+	main_update_serving();
 	if (!m.cib_changed)
 		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);
 	m.cib_changed = true;

@@ -18,6 +18,15 @@ static bool serving_may_continue(const struct serving *s)
 	       (s->now.detached || s->phase == CIBNODE_UNJOINED);
 }
 
+/* Is the CIB gone for a reason that needs no grace? Pacemaker was shutting down, or no service can
+ * have outlasted it. */
+static bool serving_has_ended(const struct serving *s)
+{
+	if (s->phase != CIBNODE_MISSING || !s->clear)
+		return false;
+	return s->now.unable == UNABLE_SHUTDOWN || !s->now.running;
+}
+
 void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_state *live,
 		    const struct cluster_state *saved, uint32_t node_id)
 {
@@ -34,7 +43,8 @@ void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_sta
 		s->used = true;
 		s->unmanaged = configured->unmanaged;
 	}
-	if (phase != CIBNODE_PROBED && now_ms - s->since_ms < SERVING_GRACE_MS)
+	if (phase != CIBNODE_PROBED && now_ms - s->since_ms < SERVING_GRACE_MS &&
+	    !serving_has_ended(s))
 		return;
 	if (seen != NULL && phase >= CIBNODE_UNPROBED) {
 		s->now = *seen;

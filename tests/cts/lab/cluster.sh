@@ -433,15 +433,18 @@ lab_start_under_dc()
 		--parameter-value Started >/dev/null
 }
 
+lab_pacemaker_stop()
+{
+	lab_signal "$1" TERM pacemakerd
+	lab_wait 60 lab_not_running "$1" pacemakerd || lab_fail "pacemakerd on $1 does not end"
+}
+
 # Stop the cluster on a node cleanly, as an administrator would.
 lab_cluster_stop()
 {
 	local node=$1
 	lab_stamp "$node" cluster stop
-	if [[ $LAB_PACEMAKER == yes ]]; then
-		lab_signal "$node" TERM pacemakerd
-		lab_wait 60 lab_not_running "$node" pacemakerd || lab_fail "pacemakerd on $node does not end"
-	fi
+	[[ $LAB_PACEMAKER != yes ]] || lab_pacemaker_stop "$node"
 	lab_device_stop "$node"
 	lab_signal "$node" TERM corosync
 	lab_wait 20 lab_not_running "$node" corosync || lab_fail "corosync on $node does not end"

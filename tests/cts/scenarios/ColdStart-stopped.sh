@@ -8,16 +8,11 @@ LAB_SERVICE_NODE=node2
 
 scenario()
 {
-	local n
 	scene_both_vote
 	scene_bridges
 	lab_expect service stop:node2
-	for n in node1 node2; do
-		lab_signal "$n" TERM pacemakerd
-		lab_require 60 "Pacemaker has stopped on $n" lab_not_running "$n" pacemakerd
-		# The bridge reports a stop only after 10 s.
-		sleep 12
-	done
+	lab_pacemaker_stop node1
+	lab_pacemaker_stop node2
 	lab_cluster_stop node1
 	lab_require 20 "node2 has the last grant" scene_alone_with_vote node2
 	lab_cluster_stop node2
