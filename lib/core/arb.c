@@ -70,6 +70,7 @@ static void complete_round(struct step *st, const struct read *r)
 		why_accept(a, &previous);
 	bond_run(st);	   /* may another node have tenure? */
 	standing_round(a); /* have this node's services moved? */
+	idle_round(a);	   /* which other node serves? */
 	outage_round(a);   /* which nodes are not back since an outage of the arbiters? */
 	if (majority_is(a, ARBITER_SHARED)) {
 		grant_run(st); /* as leader: which nodes may vote? */
@@ -276,6 +277,7 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	grace_run(a);
 	fitness_run(a);
 	standing_run(&st);
+	idle_run(a);
 	if (node_update_block(a))
 		round_now(a);
 	arbiter_log_lost(&st);

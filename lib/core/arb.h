@@ -39,7 +39,7 @@ bool arb_unwatched(const struct arb *a);
 
 /* Does this node's slot publish the normal lease, and no grace or mark? A daemon that exits without
  * polling "no" waits for this. Otherwise its successor would have to wait for the extended lease.
- */
+ * The slot must also show whether this node was idle. */
 bool arb_lease_is_normal(const struct arb *a);
 
 /* Is this core older than its own slot, and without a vote? Then start a new one. */

@@ -473,6 +473,14 @@ struct standing {
 	uint32_t reported;
 };
 
+/* ---- idle.c: the node that has served later than this one ---- */
+
+struct idle {
+	uint32_t server_id; /* 0: none is known */
+	uint64_t busy_ms;   /* the last time at which this node may have served */
+	uint64_t doubt_ms;  /* since when it might start a service unnoticed */
+};
+
 /* ---- rest.c: fewer rounds while there is nothing to decide ---- */
 
 struct rest {
@@ -515,6 +523,7 @@ struct arb {
 	uint64_t less_fit_ms;
 	uint32_t weight; /* the sum that the agents report */
 	struct standing standing;
+	struct idle idle;
 	/* shutdown */
 	bool leaving;
 	bool left;

@@ -14,6 +14,16 @@ void standing_round(struct arb *a);
 void standing_adopt(struct arb *a, const struct slot *block);
 /* The weight to publish. */
 uint32_t standing_weight(const struct arb *a);
+/* Does the fence bridge report the state of this node? */
+bool standing_is_reported(const struct arb *a);
+
+/* --- idle.c */
+/* After a complete round: note which other node serves. */
+void idle_round(struct arb *a);
+/* After standing_run(): forget that node if this one may have served since. */
+void idle_run(struct arb *a);
+/* The bits that this node adds to `reads` in its slot. */
+uint32_t idle_reads(const struct arb *a);
 
 /* --- node.c */
 /* Put this node's state into its next block.  returns: whether the block has changed. */

@@ -19,11 +19,12 @@ bool node_update_block(struct arb *a)
 	uint32_t weight = standing_weight(a);
 	uint32_t hints = (uint32_t)a->standing.unable | cold_hint(a) | pace_hint(a) |
 			 tenure_hint(a);
+	uint32_t idle = idle_reads(a);
 	bool registered = self_policy_registered(a);
 	bool changed = own->registered != registered || own->fit != a->fit ||
 		       own->score != a->score || own->score_max != a->score_max ||
 		       own->weight != weight || own->watchdog_ms != watchdog_ms ||
-		       own->hints != hints;
+		       own->hints != hints || (own->reads & (READS_SERVING | READS_IDLE)) != idle;
 
 	own->registered = registered;
 	own->fit = a->fit;
@@ -31,7 +32,7 @@ bool node_update_block(struct arb *a)
 	own->score_max = a->score_max;
 	own->weight = weight;
 	own->hints = hints;
-	own->reads = reads_of(a);
+	own->reads = reads_of(a) | idle;
 	own->watchdog_armed = watchdog_ms != 0;
 	own->watchdog_ms = watchdog_ms;
 	return changed;

@@ -20,7 +20,7 @@ enum {
 };
 
 /* A bridge that has just started sends only zeros, until it has read Pacemaker's state. */
-static bool bridge_reports(const struct arb *a)
+bool standing_is_reported(const struct arb *a)
 {
 	const struct bridge_facts *f = &a->evictor.facts;
 
@@ -91,11 +91,11 @@ static void update_weight(struct arb *a)
 
 	if (s->quorate && !a->quorate && RULE(a_weight_outlasts_quorum))
 		keep_weight(a, s->reported);
-	if (s->bridge_weighs && !bridge_reports(a) && RULE(a_weight_outlasts_the_bridge)) {
+	if (s->bridge_weighs && !standing_is_reported(a) && RULE(a_weight_outlasts_the_bridge)) {
 		keep_weight(a, s->reported);
 		s->awaits_bridge = true;
 	}
-	if (bridge_reports(a) || !counts_bridge)
+	if (standing_is_reported(a) || !counts_bridge)
 		s->awaits_bridge = false;
 	s->quorate = a->quorate;
 	s->reported = reported_weight(a);
@@ -113,8 +113,8 @@ static void update_unable(struct arb *a)
 
 	/* Without a report, the last state stays for a limited time. Otherwise a node that has left
 	 * standby in the meantime would lose every split. */
-	track_since(&s->unreported_ms, a->quorate && !bridge_reports(a), a->now_ms);
-	if (!bridge_reports(a) && RULE(standby_outlasts_the_bridge)) {
+	track_since(&s->unreported_ms, a->quorate && !standing_is_reported(a), a->now_ms);
+	if (!standing_is_reported(a) && RULE(standby_outlasts_the_bridge)) {
 		if (s->unreported_ms != 0 && a->now_ms - s->unreported_ms >= STANDING_KEEP_MS &&
 		    RULE(a_kept_standby_ends))
 			s->unable = UNABLE_NO;
@@ -180,7 +180,7 @@ void standing_adopt(struct arb *a, const struct slot *block)
 	 * counts as gained. */
 	keep_weight(a, block->weight);
 	s->others = 0;
-	if (bridge_reports(a))
+	if (standing_is_reported(a))
 		return;
 	s->awaits_bridge = a->policy.workload_auto;
 	s->unable = slot_unable(block);

@@ -102,7 +102,11 @@ enum {
 	READS_SHARED = 8,  /* the node understands shared leases */
 	READS_REST = 16,   /* the node understands calm hellos, and waits for a resting holder */
 	READS_TENURE = 32, /* the node obeys HINT_TENURE, and answers notes */
-	READS_BITS = 16,   /* the bits above these hold the writer's rest_ms, in seconds */
+	/* These two are hints, for which `hints` has no room. */
+	READS_SERVING = 64,  /* the node is able and runs a service; only with cold_start: last */
+	READS_IDLE = 0x3f80, /* see slot_idle_since() */
+	READS_IDLE_SHIFT = 7,
+	READS_BITS = 16, /* the bits above these hold the writer's rest_ms, in seconds */
 
 	HINT_UNABLE = 0xff,  /* enum unable */
 	HINT_COLD = 0x100,   /* the node has not had quorum since its corosync started */
@@ -120,6 +124,15 @@ static inline bool slot_reads(const struct slot *s, uint32_t what)
 static inline bool slot_is_marked(const struct slot *s)
 {
 	return (s->hints & HINT_TENURE) != 0;
+}
+
+/* returns: the slot of a node that has served later than the writer, which has now stopped; or
+ * SLOT_NONE. */
+static inline uint8_t slot_idle_since(const struct slot *s)
+{
+	uint32_t number = (s->reads & READS_IDLE) >> READS_IDLE_SHIFT;
+
+	return number != 0 && number <= NODES_MAX ? (uint8_t)(number - 1) : SLOT_NONE;
 }
 
 /* For how long the writer of this block may write nothing, although it runs. Whoever watches a slot

@@ -158,6 +158,8 @@ bool arb_lease_is_normal(const struct arb *a)
 		return true;
 	if (a->grace.ms != 0 || r->extra_ms > a->stretch.ms || slot_is_marked(&r->written))
 		return false;
+	if (slot_idle_since(&r->written) != slot_idle_since(&r->own))
+		return false;
 	return r->own.beats != 0 && r->own.timings.hold_ms <= normal_ms &&
 	       r->written.timings.hold_ms <= normal_ms && majority_is(a, ARBITER_UP_TO_DATE);
 }

@@ -37,6 +37,26 @@ static bool all_have_hint(const struct arb *a, uint64_t set, uint32_t hint)
 	return true;
 }
 
+/* Has every other node stopped, and been idle since a node of `set` served? The last grant then
+ * shows only which of them was the slowest. */
+static bool served_last(const struct arb *a, const struct agreed_state *last, uint64_t set)
+{
+	uint64_t others = value_named(last);
+
+	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
+		if (node_listed(a, a->map.node_id[i]) && RULE(all_others_must_be_idle))
+			others |= slot_bit(i);
+	}
+	others &= ~set;
+	FOR_EACH_SLOT (i, others) {
+		uint8_t server = slot_idle_since(&a->peer[i].slot);
+
+		if (!a->peer[i].read || server == SLOT_NONE || (set & slot_bit(server)) == 0)
+			return false;
+	}
+	return others != 0 && RULE(the_node_that_served_starts);
+}
+
 bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
 	       const struct members *members)
 {
@@ -46,7 +66,8 @@ bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t se
 		return false;
 	if (!all_have_hint(a, set, HINT_COLD))
 		return false;
-	if (a->policy.cold_start == COLD_START_LAST && (set & value_named(last)) != 0)
+	if (a->policy.cold_start == COLD_START_LAST &&
+	    ((set & value_named(last)) != 0 || served_last(a, last, set)))
 		return false;
 	/* A node that was just granted the vote stays cold until it has quorum. It must not lose
 	 * the vote in that time. */

@@ -479,6 +479,26 @@ scene_starts_in_vain()
 	lab_expect mayvote "$1"
 }
 
+# The first half of `pcs cluster stop --all`. The service does not move.
+scene_all_pacemakers_stop()
+{
+	local n
+	scene_bridges
+	sleep $((2 + LAB_DEAD_MS / 1000)) # the idle nodes see which node serves
+	lab_expect service "stop:$LAB_SERVICE_NODE"
+	for n in $(lab_node_names); do
+		[[ $n == "$LAB_SERVICE_NODE" ]] || lab_pacemaker_stop "$n"
+	done
+	lab_pacemaker_stop "$LAB_SERVICE_NODE"
+}
+
+scene_server_starts_alone()
+{
+	LAB_PACEMAKER=no lab_cluster_start "$LAB_SERVICE_NODE"
+	lab_demand 25 voting "the node that served has the vote alone" scene_alone_with_vote "$LAB_SERVICE_NODE"
+	lab_expect voting "$LAB_SERVICE_NODE"
+}
+
 scene_waits_for_others() { lab_status "$1" | jq -e '.attention | any(.id == "cold-start")' >/dev/null; }
 
 # One of two nodes loses power, and the other one keeps its quorum: scene_survives SURVIVOR VICTIM

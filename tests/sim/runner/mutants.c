@@ -87,6 +87,12 @@ static const struct mutant_rule {
 	/* nodes that cannot serve, and the cold start */
 	{ "able_nodes_win", 0, 0, "standby-split" },
 	{ "cold_starts_are_limited", 0, 0, "cold-last" },
+	{ "the_node_that_served_starts", 0, 0, "cold-stop-all" },
+	{ "a_service_ends_idleness", 0, 0, "cold-stop-moved" },
+	{ "a_survivor_is_not_idle", 0, 0, "cold-stop-later" },
+	{ "doubt_ends_idleness", 0, 0, "cold-stop-unseen" },
+	{ "only_a_last_block_is_idle", 0, 0, "cold-stop-resumed" },
+	{ "all_others_must_be_idle", 0, 0, "cold-stop-third" },
 	{ "a_restart_is_no_cold_start", 0, 0, "cold-running" },
 	/* blocks */
 	{ "a_complete_copy_is_kept", ANY, 100, NULL },
