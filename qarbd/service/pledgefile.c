@@ -26,8 +26,10 @@ static uint32_t pledgefile_read(const char *dir)
 	(void)snprintf(path, sizeof(path), "%s/" PLEDGE_FILE, dir);
 	if (access(path, F_OK) != 0 && (errno == ENOENT || errno == ENOTDIR))
 		return 0;
-	if (!smallfile_read_line(path, line, sizeof(line)) ||
-	    !number_read(line, UINT32_MAX, &heir_id))
+	if (!smallfile_read_line(path, line, sizeof(line)))
+		return PLEDGE_UNREADABLE;
+	line[strcspn(line, "\r")] = 0;
+	if (!number_read(line, UINT32_MAX, &heir_id))
 		return PLEDGE_UNREADABLE;
 	return heir_id != 0 ? (uint32_t)heir_id : PLEDGE_UNREADABLE;
 }
