@@ -218,25 +218,37 @@ static uint64_t warn_decided_ms(const struct policy *y)
 	return timing_own_takeover_ms(y) + 2 * (uint64_t)y->interval_ms;
 }
 
+/* A file does not show whether the long wait will apply.  returns: the condition, if that matters.
+ */
+static const char *warn_unless_waiting(const struct policy *y)
+{
+	struct policy waiting = *y;
+
+	waiting.wait_ms = STRETCH_MS;
+	if (y->wait_ms != 0 || warn_decided_ms(y) > timing_quorum_kept_ms(&waiting))
+		return "";
+	return "unless Pacemaker fences first, ";
+}
+
 /* votequorum's default times are much longer than an arbiter needs.
  * returns: whether such a default is in force and was reported. */
 static bool warn_of_missing_times(const struct config_items *items, const struct policy *y,
 				  unsigned long long takeover, struct config_problems *w)
 {
 	bool timeout = config_find(items, DEVICE "timeout") != NULL;
+	char harm[SENTENCE_SIZE] = "";
 
 	if (timeout && config_find(items, DEVICE "sync_timeout") != NULL)
 		return false;
-	config_problem(
-		w,
-		DEVICE "%stimeout = (not given): corosync then uses timeout %u and sync_timeout "
+	if (warn_decided_ms(y) > timing_quorum_kept_ms(y))
+		sentence_add(harm, ", and %sa survivor can lose quorum", warn_unless_waiting(y));
+	config_problem(w,
+		       DEVICE
+		       "%stimeout = (not given): corosync then uses timeout %u and sync_timeout "
 		       "%u, so a takeover from "
 		       "a dead node takes %llu.%llu s%s; set timeout: %u and sync_timeout: %u",
-		timeout ? "sync_" : "", y->timeout_ms, y->sync_timeout_ms, takeover / 1000,
-		takeover % 1000 / 100,
-		warn_decided_ms(y) > timing_quorum_kept_ms(y) ? ", and a survivor can lose quorum"
-							      : "",
-		y->dead_ms / 2, y->dead_ms);
+		       timeout ? "sync_" : "", y->timeout_ms, y->sync_timeout_ms, takeover / 1000,
+		       takeover % 1000 / 100, harm, y->dead_ms / 2, y->dead_ms);
 	return true;
 }
 
@@ -249,7 +261,10 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 	unsigned long long decided = warn_decided_ms(y);
 	unsigned long long kept = timing_quorum_kept_ms(y);
 	const char *harm = takeover > kept ? "loses" : "can lose";
+	const char *unless = warn_unless_waiting(y);
 
+	if (y->wait_ms != 0 && decided <= kept)
+		return false;
 	plain.heartbeat_ms = 0;
 	if (decided <= timing_quorum_kept_ms(&plain)) {
 		if (y->heartbeat_ms == 0 || decided <= timing_ring_ms(y))
@@ -258,9 +273,9 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 			w,
 			"totem.heartbeat_failures_allowed = (a timer of %u ms): the next "
 			"membership can form %llu ms after a node dies, but the vote takes up to "
-			"%llu ms, so a survivor %s quorum for a while%s; remove the key",
-			y->heartbeat_ms, (unsigned long long)timing_ring_ms(y), decided, harm,
-			decided > kept ? "" : " if the machine is busy");
+			"%llu ms, so %sa survivor %s quorum for a while%s; remove the key",
+			y->heartbeat_ms, (unsigned long long)timing_ring_ms(y), decided, unless,
+			harm, decided > kept ? "" : " if the machine is busy");
 		return true;
 	}
 	plain.consensus_ms = y->token_ms + y->token_ms / 5;
@@ -268,15 +283,16 @@ static bool warn_of_late_vote(const struct policy *y, struct config_problems *w)
 		config_problem(
 			w,
 			"totem.consensus = %u: corosync waits for the vote until %llu ms after a "
-			"node dies, but the vote takes up to %llu ms, so a survivor %s quorum for "
+			"node dies, but the vote takes up to %llu ms, so %sa survivor %s quorum "
+			"for "
 			"a while; leave the key out, or see qarbctl timing --suggest",
-			y->consensus_ms, kept, decided, harm);
+			y->consensus_ms, kept, decided, unless, harm);
 	else
 		config_problem(w,
 			       "takeover time = %llu ms: longer than corosync allows. It waits for "
-			       "the vote only until %llu ms after a node dies, so a survivor %s "
+			       "the vote only until %llu ms after a node dies, so %sa survivor %s "
 			       "quorum for a while; see qarbctl timing --suggest",
-			       takeover, kept, harm);
+			       takeover, kept, unless, harm);
 	return true;
 }
 

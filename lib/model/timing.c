@@ -248,7 +248,10 @@ uint64_t timing_ring_ms(const struct policy *p)
 
 uint64_t timing_quorum_kept_ms(const struct policy *p)
 {
-	return timing_ring_ms(p) + timing_sync_ms(p) - p->margin_ms;
+	uint64_t short_ms = timing_sync_ms(p) - p->margin_ms;
+	uint64_t long_ms = min_u64(short_ms + p->wait_ms, STRETCH_MS);
+
+	return timing_ring_ms(p) + max_u64(short_ms, long_ms);
 }
 
 uint32_t timing_hurry_ms(const struct policy *p)

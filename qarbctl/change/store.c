@@ -96,7 +96,8 @@ static void store_write_times(struct conf *f, const struct policy *now, struct t
 		    timing_quorum_kept_ms(&p))
 		config_problem(&f->notes,
 			       "the store is too slow for a token of %u ms: a survivor can lose "
-			       "its quorum for a moment. Choose a nearer store, or a longer token.",
+			       "its quorum for a moment, unless Pacemaker fences first. Choose a "
+			       "nearer store, or a longer token.",
 			       p.token_ms);
 }
 

@@ -103,6 +103,7 @@ static void timing_view_complete(struct timing_view *v)
 			     "--profile=default with --token",
 			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
+	s->wait_ms = v->policy.wait_ms;
 	v->advance = timing_advance_here(v, &v->policy, takeover_ms);
 	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
 	if (v->policy.qnetd)

@@ -18,6 +18,12 @@ void print_time(const char *name, uint64_t ms, const char *why, ...)
 	(void)putchar('\n');
 }
 
+/* How long a node lets corosync wait for a decision. */
+static uint64_t decision_limit_ms(const struct policy *p)
+{
+	return timing_quorum_kept_ms(p) - timing_ring_ms(p);
+}
+
 static void print_corosync(const struct policy *p)
 {
 	(void)printf("totem\n");
@@ -34,6 +40,9 @@ static void print_corosync(const struct policy *p)
 		   "corosync forgets a vote that is not renewed within this time");
 	print_time("sync_timeout", p->sync_timeout_ms,
 		   "how long a new membership waits for the first vote");
+	if (p->wait_ms != 0)
+		print_time("long wait", p->wait_ms,
+			   "added to sync_timeout, because Pacemaker fences first");
 }
 
 static void print_values(const struct policy *p)
@@ -226,8 +235,12 @@ static void print_meaning(const struct timing_view *v)
 
 	(void)printf("results\n");
 	print_time("decision", (uint64_t)p->settle_ms + p->interval_ms,
-		   "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64 " ms",
-		   timing_sync_ms(p) - p->margin_ms);
+		   "settle_ms + interval_ms, if no node is dead; corosync waits for %" PRIu64
+		   " ms%s",
+		   decision_limit_ms(p),
+		   v->live == NULL && decision_limit_ms(p) < STRETCH_MS
+			   ? ", or up to 30 s if Pacemaker fences first"
+			   : "");
 	print_advance(a);
 	if (a->in_time)
 		print_time("failover", a->failover_ms, "%s",
@@ -274,7 +287,8 @@ static void print_line(const struct timing_view *v)
 			   "how much longer that is than token + consensus are now");
 	if (timing_detection_ms(p) == timing_detection_ms(now))
 		return;
-	(void)printf("note: on this line a survivor could lose quorum unless totem waits longer\n"
+	(void)printf("note: on this line a survivor could lose quorum unless totem waits longer, "
+		     "or Pacemaker fences first\n"
 		     "totem {\n  token: %u\n",
 		     p->token_ms);
 	if (now->consensus_ms != now->token_ms + now->token_ms / 5)
@@ -400,7 +414,8 @@ static void emit_outlook(struct emit *e, const struct timing_view *v, const stru
 	FIELD(e, "change", timing_advice(v, p, a),
 	      "Advice for deciding in time, as free text, or empty.");
 	FIELD(e, "keeps_quorum", (bool)(a->decided_ms <= timing_quorum_kept_ms(p)),
-	      "False if a survivor can lose quorum while it waits for the vote.");
+	      "False if a survivor can lose quorum while it waits for the vote. For a file, it is "
+	      "assumed that Pacemaker does not fence first.");
 	field_close(e);
 	field_open(e, FIELD_OBJECT, "tolerates", "Faults that pass unnoticed, as lower bounds.");
 	FIELD(e, "link_cut_ms", t.link_cut_ms, "Longest failure of the cluster network.");
@@ -421,8 +436,8 @@ void timing_emit(const struct timing_view *v, enum command_form form)
 	FIELD(&e, "x_ms_max", v->advance.takeover_ms, "Longest takeover time of a live node.");
 	FIELD(&e, "worst_decision_ms", (uint64_t)p->settle_ms + p->interval_ms,
 	      "Longest time for a decision if no node is dead.");
-	FIELD(&e, "decision_limit_ms", timing_sync_ms(p) - p->margin_ms,
-	      "How long corosync waits for a decision.");
+	FIELD(&e, "decision_limit_ms", decision_limit_ms(p),
+	      "How long corosync waits for a decision. For a file, without the long wait.");
 	FIELD(&e, "failover_ms", v->advance.failover_ms,
 	      "Time from a node's power loss until the survivors have the vote.");
 	FIELD(&e, "stale_flag_ms", timing_detection_ms(p),

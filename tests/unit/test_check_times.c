@@ -37,7 +37,8 @@ static void times_of_totem_that_cost_quorum_are_named_by_check_and_timing(void *
 		const char *begin; /* NULL: no warning */
 		const char *harm;
 	} table[] = {
-		{ "consensus: 200", "totem.consensus = 200: ", "a survivor loses quorum" },
+		{ "consensus: 200", "totem.consensus = 200: ",
+		  "so unless Pacemaker fences first, a survivor loses quorum" },
 		{ "consensus: 1200", "totem.consensus = 1200: ", "a survivor can lose quorum" },
 		{ "consensus: 3000", NULL, NULL },
 		{ "token: 1000", "takeover time = 5107 ms: ", "a survivor loses quorum" },

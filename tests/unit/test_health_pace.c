@@ -315,6 +315,29 @@ static void a_bucket_without_rest_is_a_warning_with_the_cost(void **state)
 	free(l);
 }
 
+static void the_long_wait_counts_in_the_predictions(void **state)
+{
+	struct lab *l = cluster_new(resting);
+	struct policy *p = &shown.status.arb.policy;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	p->consensus_ms = 200;
+	assert_first("times");
+	p->wait_ms = 100;
+	assert_null(strstr(assert_first("times")->problem, "unless"));
+	p->wait_ms = STRETCH_MS;
+	assert_int_equal(health_judge(&shown)->problem_count, 0);
+	free(l);
+	l = begin_upload();
+	cluster_ask(l, 0, 0);
+	p->stretch_ms = p->stretch_max_ms = 0;
+	assert_first("slow-line-with-sbd");
+	p->wait_ms = 20000;
+	assert_first("slow-line");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -331,6 +354,7 @@ int main(void)
 		cmocka_unit_test(a_hand_over_is_no_stopped_daemon),
 		cmocka_unit_test(a_lasting_hindrance_of_the_rest_is_named),
 		cmocka_unit_test(a_bucket_without_rest_is_a_warning_with_the_cost),
+		cmocka_unit_test(the_long_wait_counts_in_the_predictions),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
