@@ -242,6 +242,7 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_ALONE:
 		bond_override(st);
+		wait_override(a);
 		break;
 	case EVENT_TYPE_COUNT:
 		CHECK(false);

@@ -354,8 +354,9 @@ struct grace {
 /* ---- vote/wait.c: corosync waits for an undecided node ---- */
 
 struct long_wait {
-	uint64_t since_ms; /* when the first ring formed that this node has not answered */
-	uint64_t until_ms; /* when the wait ends; 0: this node may not wait */
+	uint64_t since_ms;	    /* when the first ring formed that this node has not answered */
+	uint64_t until_ms;	    /* when the wait ends; 0: this node may not wait */
+	uint64_t declared_until_ms; /* `qarbctl alone` has ended the wait: vote until then */
 };
 
 /* ---- vote/vote.c: what the voter may poll ---- */

@@ -63,14 +63,15 @@ void answer_run(struct pair *p, struct pair_output *out)
 {
 	struct publication *pub = &p->publication;
 	enum answer answer = ANSWER_NO;
+	uint64_t yes_until_ms = max_u64(p->lease.vote_until_ms, p->declared_until_ms);
 	uint64_t until_ms = 0;
 	uint32_t repeat_ms = min_u32(p->policy.timeout_ms / 3, PAIR_POLL_MS);
 	bool changed, same_times;
 
 	p->reason = why_no_vote(p);
-	if (!is_due(p, p->lease.vote_until_ms)) {
+	if (!is_due(p, yes_until_ms)) {
 		answer = ANSWER_YES;
-		until_ms = p->lease.vote_until_ms;
+		until_ms = yes_until_ms;
 		p->reason = REASON_GRANTED;
 		p->no_generation = 0;
 		p->stopped = false;

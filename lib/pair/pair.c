@@ -90,6 +90,7 @@ static void take_corosync(struct pair *p, uint64_t host_life, struct pair_output
 	link_close(p, out);
 	lease_drop(p);
 	silence_end(p);
+	p->declared_until_ms = 0;
 	/* The vote ends with its corosync. The next one may count the yes of an earlier daemon. */
 	p->stopped = host_life == 0;
 	p->no_generation = 0;
@@ -162,6 +163,7 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 		break;
 	case EVENT_LEAVE:
 		p->leaving = true;
+		p->declared_until_ms = 0;
 		lease_drop(p);
 		silence_end(p);
 		break;
@@ -173,6 +175,9 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 		break;
 	case EVENT_WAKE:
 		p->link.echo_is_due = true;
+		break;
+	case EVENT_ALONE:
+		silence_override(p);
 		break;
 	case EVENT_TICK:
 	case EVENT_DISK_OPENED:
@@ -186,7 +191,6 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 	case EVENT_TENURE_PAST:
 	case EVENT_TENURE_NOTE:
 	case EVENT_PLEDGE_STORED:
-	case EVENT_ALONE:
 	case EVENT_TYPE_COUNT:
 		break;
 	}

@@ -109,6 +109,8 @@ void silence_members_change(struct pair *p);
 /* Call it before claim_nack(). */
 void silence_nack(struct pair *p);
 void silence_end(struct pair *p);
+/* An administrator has declared that the peer is off. */
+void silence_override(struct pair *p);
 void silence_run(struct pair *p);
 
 /* --- login.c: the settings that this node asks of the server */

@@ -18,6 +18,7 @@ void silence_members_change(struct pair *p)
 {
 	uint32_t sync_ms = p->policy.sync_timeout_ms;
 
+	p->declared_until_ms = 0;
 	silence_end(p);
 	if (is_alone(p) && !p->leaving && RULE(a_split_is_awaited))
 		p->silent_until_ms = p->now_ms + sync_ms -
@@ -27,6 +28,17 @@ void silence_members_change(struct pair *p)
 void silence_end(struct pair *p)
 {
 	p->silent_until_ms = 0;
+}
+
+/* Corosync takes the votes of `qarbctl alone` only after its wait. */
+void silence_override(struct pair *p)
+{
+	enum { RELOAD_MS = 10000 };
+
+	if (!is_silent(p) || !p->quorate)
+		return;
+	silence_end(p);
+	p->declared_until_ms = p->now_ms + RELOAD_MS;
 }
 
 /* After an outage the winner waits for the ring, so the loser need not give up before that. */

@@ -164,11 +164,12 @@ struct pair {
 
 	struct publication publication;
 	enum vote_reason reason;
-	uint64_t silent_until_ms; /* 0: corosync is not kept waiting */
-	uint64_t no_generation;	  /* the first "no" since the last yes; 0: none yet */
-	bool stopped;		  /* votequorum has taken that "no" */
-	bool voted_alone;	  /* the last yes was for a lone ring */
-	uint64_t polled_ms;	  /* the last sign that the voter and corosync work */
+	uint64_t silent_until_ms;   /* 0: corosync is not kept waiting */
+	uint64_t declared_until_ms; /* `qarbctl alone` has ended the silence: vote until then */
+	uint64_t no_generation;	    /* the first "no" since the last yes; 0: none yet */
+	bool stopped;		    /* votequorum has taken that "no" */
+	bool voted_alone;	    /* the last yes was for a lone ring */
+	uint64_t polled_ms;	    /* the last sign that the voter and corosync work */
 
 	bool leaving;
 	uint64_t goodbye_until_ms; /* how long the shutdown waits for its goodbye to come back */

@@ -315,6 +315,8 @@ static void decider_feed_service(struct decider *d)
 		decider_step(d, &(struct event){ .type = EVENT_WAKE });
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))
 		decider_step(d, &(struct event){ .type = EVENT_ASK, .u.ask = ask });
+	if (atomic_exchange(&d->m->alone_wanted, false))
+		decider_step(d, &(struct event){ .type = EVENT_ALONE });
 }
 
 static void decider_feed_tenure(struct decider *d)

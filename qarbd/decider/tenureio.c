@@ -51,8 +51,6 @@ bool tenureio_next(struct tenureio *io, struct event *e)
 		e->type = EVENT_TENURE_NOTE;
 	else if (LATEST_TAKE(&io->m->pledge_stored, io->stored_count, &e->u.pledge))
 		e->type = EVENT_PLEDGE_STORED;
-	else if (atomic_exchange(&io->m->alone_wanted, false))
-		e->type = EVENT_ALONE;
 	else
 		return false;
 	return true;

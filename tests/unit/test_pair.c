@@ -439,6 +439,21 @@ static void a_fencing_is_shown_until_the_peer_is_heard_again(void **state)
 	assert_false(status()->disk[0].peer[1].fenced);
 }
 
+static void alone_ends_the_silence_with_a_short_vote(void **state)
+{
+	(void)state;
+	pacemaker_fences_first();
+	vote_together(0);
+	tell((struct event){ .type = EVENT_QUORATE, .u.quorate = true });
+	enter(8, (struct members){ 1, { 1 } });
+	assert_int_equal(pair.publication.answer, ANSWER_SILENT);
+	tell((struct event){ .type = EVENT_ALONE });
+	assert_int_equal(pair.publication.answer, ANSWER_YES);
+	now_ms += 10001;
+	tell((struct event){ .type = EVENT_ALONE });
+	assert_int_equal(pair.publication.answer, ANSWER_NO);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -463,6 +478,7 @@ int main(void)
 				       start),
 		cmocka_unit_test_setup(a_peer_that_contends_later_causes_a_new_decision, start),
 		cmocka_unit_test_setup(a_fencing_is_shown_until_the_peer_is_heard_again, start),
+		cmocka_unit_test_setup(alone_ends_the_silence_with_a_short_vote, start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -189,6 +189,8 @@ static struct decision decide_answer(const struct arb *a)
 		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->tenure.memory.until_ms };
 	if (vote_granted(a))
 		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->cast.lease_until_ms };
+	if (a->now_ms < a->wait.declared_until_ms)
+		return (struct decision){ ANSWER_YES, REASON_GRANTED, a->wait.declared_until_ms };
 	patience_ms = patience_until_ms(a);
 	if (a->now_ms < patience_ms)
 		return (struct decision){ ANSWER_SILENT, REASON_UNDECIDED, patience_ms };
@@ -287,7 +289,7 @@ void vote_run(struct step *st)
 	if (!a->vote.publication_known)
 		return;
 	d = decide_answer(a);
-	if (d.answer == ANSWER_YES && votes_by_tenure(a))
+	if (d.answer == ANSWER_YES && (votes_by_tenure(a) || a->now_ms < a->wait.declared_until_ms))
 		counting_begins(a);
 	publish_answer(st, &d);
 }

@@ -31,6 +31,7 @@ void wait_view_changed(struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
 
+	a->wait.declared_until_ms = 0;
 	if (ring_none(&p->ring))
 		a->wait.since_ms = 0;
 	else if (p->answer != ANSWER_SILENT || !RULE(a_new_ring_prolongs_no_wait))
@@ -114,6 +115,16 @@ static bool may_wait(const struct arb *a)
 	if (!had_outage(a) && (is_hopeless(a) || must_make_way(a)))
 		return false;
 	return RULE(an_undecided_node_lets_corosync_wait);
+}
+
+/* Corosync takes the votes of `qarbctl alone` only after the wait. A "no" would end it too, but
+ * would stop the services. */
+void wait_override(struct arb *a)
+{
+	enum { RELOAD_MS = 10000 };
+
+	if (a->now_ms < a->wait.until_ms && a->view.members.count == 1)
+		a->wait.declared_until_ms = a->now_ms + RELOAD_MS;
 }
 
 void wait_run(struct arb *a)
