@@ -67,9 +67,9 @@
 	X(OUTPUT, "answer", FIELD_WORD(answer_words, r->publication.answer), \
 	  "Answer to votequorum. It is silent while the new membership is not decided yet.") \
 	X(NESTED, 11, 5, enum vote_reason reason, walk_reason(l, &r->reason)) \
-	X(OUTPUT, "reason", status_reason(r->reason), "Reason for the answer, as free text.") \
+	X(OUTPUT, "reason", status_vote_reason(s), "Reason for the answer, as free text.") \
 	X(OUTPUT, "vote_left_ms", FIELD_IF(status_has_vote(s), r->publication.until_ms - r->now_ms), \
-	  "Time until the vote expires unless a heartbeat renews it. Null without the vote.") \
+	  "Time until the vote expires unless a heartbeat or tenure renews it. Null without it.") \
 	X(MEMBER, 4, 5, uint64_t, host_life) /* ID of the corosync instance; 0: none runs */ \
 	X(OUTPUT, "corosync", (bool)(r->host_life != 0), "Whether corosync is running.") \
 	X(FIELD, 6, 5, bool, registered, "Whether the quorum device is registered.") \
@@ -423,7 +423,7 @@
 	X(FIELD, 12, 5, bool, contends, "Whether the partition was allowed to win.") \
 	X(FIELD, 14, 9, bool, serves, \
 	  "Whether a counted member can run resources, and is fit if any contending node is.") \
-	X(FIELD, 15, 9, bool, cold, "Whether cold_start denies the partition the vote.") \
+	X(FIELD, 15, 9, bool, cold, "Whether cold_start or a tenure denies the partition the vote.") \
 	X(NESTED, 13, 5, enum rank_step step, walk_rank(l, &r->step)) \
 	X(OUTPUT, "below_by", FIELD_WORD(rank_step_words, r->step), \
 	  "The step at which the partition lost. none: it won, or was not ranked.") \

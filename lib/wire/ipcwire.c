@@ -287,6 +287,10 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 	codec_bool(l, &s->arb.quorate);
 	walk_publication(l, &s->arb.publication);
 	walk_reason(l, &s->arb.reason);
+	if (l->version >= IPCWIRE_0_5) {
+		codec_bool(l, &s->arb.tenure);
+		codec_u32(l, &s->arb.bound_to);
+	}
 	codec_byte(l, &s->arb.arbiter_count, ARBITERS_MAX);
 	for (uint32_t i = 0; i < s->arb.arbiter_count && !l->failed; i++) {
 		struct disk_status *d = &s->arb.disk[i];

@@ -125,6 +125,8 @@ bool health_has_usual_quorum(const struct health *h)
 
 static bool lacks_votes(const struct health *h)
 {
+	if (h->s->arb.quorate && status_votes_by_tenure(h->s))
+		return false;
 	/* The last node may still have quorum from a long lease. */
 	if (!health_has(h, PROBLEM_ALONE))
 		return !h->s->arb.quorate || h->members == h->self;

@@ -45,7 +45,8 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 		return p->fenced ? PROBLEM_NODE_FENCED : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
-	return PROBLEM_NODE_DOWN;
+	/* A node with tenure may serve without writing to an arbiter. */
+	return p->node_id == h->s->arb.bound_to ? PROBLEM_NODE_ABSENT : PROBLEM_NODE_DOWN;
 }
 
 /* returns: NULL if nothing more is known. */
@@ -126,7 +127,7 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	if (id == PROBLEM_SPLIT)
 		f.detail = detail_of_split(h, n);
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
-		f.detail = status_reason(h->s->arb.reason);
+		f.detail = status_vote_reason(h->s);
 	else if (id == problem_of_unable(n->peer->unable))
 		f.detail = why_unable(n->peer->unable);
 	if (off && cannot_be_fenced(h, n->peer))
@@ -159,15 +160,34 @@ static bool gateway_fails(const struct health *h)
  * matters only if the winner has lost the vote since. */
 static void raise_cold_start(struct health *h)
 {
-	if (!health_has(h, PROBLEM_SPLIT)) {
-		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
-			      .what = "the whole cluster was down");
-		return;
-	}
+	bool split = health_has(h, PROBLEM_SPLIT);
+
 	FOR_EACH_SLOT (i, h->missing)
-		if (h->node[i].vote != ANSWER_NO)
+		if (split && h->node[i].vote != ANSWER_NO)
 			return;
-	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = "this node has restarted");
+	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
+		      .what = status_text("%s, and cold_start waits for %s",
+					  split ? "this node has restarted"
+						: "the whole cluster was down",
+					  health_names(h, h->missing, false, "and")));
+}
+
+/* A node with a retired arbiter must first get the new corosync.conf. */
+void detect_bond(struct health *h)
+{
+	if (health_has(h, PROBLEM_ARBITER_RETIRED) || h->s->arb.reason != REASON_COLD_START)
+		return;
+	FOR_EACH_SLOT (i, h->missing) {
+		const struct health_node *n = &h->node[i];
+
+		if (n->node_id != h->s->arb.bound_to)
+			continue;
+		PROBLEM_RAISE(h, COLD_START, .nodes = slot_bit(i),
+			      .what = status_text(
+				      "%s went on alone (tenure), so this node waits to rejoin it",
+				      n->name),
+			      .value = "; if it runs already, repair its network");
+	}
 }
 
 void detect_nodes(struct health *h)
@@ -199,6 +219,6 @@ void detect_nodes(struct health *h)
 		if (id != PROBLEM_NONE && a->host_life != 0)
 			raise_for_node(h, n, id);
 	}
-	if (a->reason == REASON_COLD_START)
+	if (a->reason == REASON_COLD_START && a->bound_to == 0)
 		raise_cold_start(h);
 }

@@ -9,9 +9,9 @@ const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-qu
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };
 
 static void (*const detectors[])(struct health *) = {
-	detect_nodes,	detect_arbiters,  detect_change, detect_absent,
-	detect_fencing, detect_pacemaker, detect_waits,	 detect_settings,
-	detect_facts,	detect_slow_line, detect_rest,
+	detect_nodes,	 detect_arbiters, detect_bond,	    detect_change,
+	detect_absent,	 detect_fencing,  detect_pacemaker, detect_waits,
+	detect_settings, detect_facts,	  detect_slow_line, detect_rest,
 };
 static void (*const slow_detectors[])(struct health *) = { detect_local,     detect_taker,
 							   detect_paths,     detect_votequorum,
@@ -57,6 +57,10 @@ static bool may_have_long_lease(const struct health_node *n)
 	const struct peer_status *p = n->peer;
 	uint32_t lease_ms = timing_long_lease_ms(&h->s->arb.policy);
 
+	if (h->s->arb.tenure)
+		return false;
+	if (n->node_id == h->s->arb.bound_to)
+		return true;
 	/* The lease that carries this node through an outage may carry that one, too. */
 	if (!status_current(h->s))
 		return status_has_vote(h->s);
@@ -107,6 +111,8 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 	uint32_t total = 0, votes = 0, most = 0, device = s->device_votes;
 	bool all_vote = true;
 
+	if (s->arb.tenure && s->arb.registered && nodes == h->self)
+		return (nodes & h->able) != 0;
 	failed |= h->without_storage;
 	for (uint32_t i = 0; i < s->node_count; i++) {
 		bool voter = (h->voters & slot_bit(i)) != 0;

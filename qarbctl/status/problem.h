@@ -119,6 +119,7 @@ void problem_sort(struct health *h);
 /* The detectors, in the order in which health.c calls them. */
 void detect_nodes(struct health *h);
 void detect_arbiters(struct health *h);
+void detect_bond(struct health *h);
 void detect_change(struct health *h);
 void detect_absent(struct health *h);
 void detect_fencing(struct health *h);

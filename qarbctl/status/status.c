@@ -32,7 +32,7 @@ static void print_vote(const struct ipc_status *s)
 	else
 		(void)printf("vote: %s, %s (ring %x.%" PRIx64 ", %s)\n",
 			     p->answer == ANSWER_SILENT ? "awaits decision" : "NO",
-			     status_reason(a->reason), a->view.ring.node_id, a->view.ring.seq,
+			     status_vote_reason(s), a->view.ring.node_id, a->view.ring.seq,
 			     a->quorate ? "quorate" : "not quorate");
 	if (a->leave_until_ms > a->now_ms)
 		(void)printf("      leaving: qarbd is shutting down, and hands over for at most %s "
@@ -54,6 +54,8 @@ static void print_rest(const struct arb_status *a)
 static const char *lease_text(const struct ipc_status *s, const struct disk_status *d)
 {
 	if (d->hold_ms <= s->arb.policy.hold_ms || s->arb.peer_client == CLIENT_STOCK)
+		return "";
+	if (status_votes_by_tenure(s))
 		return "";
 	if (s->arb.policy.qnetd && s->arb.view.members.count > 1)
 		return "";
@@ -91,8 +93,9 @@ static void print_arbiters(const struct ipc_status *s)
 	if (a->arbiter_count == 0)
 		(void)printf("arbiters: none configured\n");
 	else
-		(void)printf("arbiters: %u of %u grant the vote, more than half are needed\n",
-			     a->grants, a->arbiter_count);
+		(void)printf("arbiters: %u of %u grant the vote, %s\n", a->grants, a->arbiter_count,
+			     status_votes_by_tenure(s) ? "none is needed now"
+						       : "more than half are needed");
 	for (uint32_t i = 0; i < a->arbiter_count; i++) {
 		const struct disk_status *d = &a->disk[i];
 
@@ -130,6 +133,8 @@ static void print_peer(const struct ipc_status *s, const struct disk_status *d, 
 	} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
 		state = "silent";
 		cast = p->cast != CAST_NONE && silent_ms >= p->takeover_ms ? "expired" : cast;
+		if (p->node_id == s->arb.bound_to)
+			cast = "?";
 	}
 	(void)printf("  %-5u %-16s %-5s %-9s %-14s ring %x.%-6" PRIx64 " cast %-7s weight %u%s",
 		     p->node_id, status_node_name(s, p->node_id), life, state,

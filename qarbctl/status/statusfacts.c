@@ -117,12 +117,26 @@ static void check_corosync(const struct scope *w)
 		ADD(w, NO_FORCE_GATHER, 0);
 }
 
+static void check_tenure(const struct scope *w)
+{
+	const struct arb_status *a = &w->s->arb;
+
+	if (a->tenure)
+		ADD(w, TENURE, 0, status_tenure(w->s));
+	if (a->bound_to == 0 || a->reason != REASON_COLD_START)
+		return;
+	if (members_contain(&a->view.members, a->bound_to))
+		ADD(w, BOUND_TO_MEMBER, 0, status_node_called(w->s, a->bound_to));
+	else
+		ADD(w, BOUND, 0, status_node_called(w->s, a->bound_to));
+}
+
 static void check_settings(const struct scope *w)
 {
 	static struct config_problems warnings;
 	enum cold_start mode = w->s->arb.policy.cold_start;
 
-	if (w->s->arb.reason == REASON_COLD_START)
+	if (w->s->arb.reason == REASON_COLD_START && w->s->arb.bound_to == 0)
 		ADD(w, COLD_START, 0, config_key_word(KEY_cold_start, mode),
 		    mode == COLD_START_ALL ? "all nodes are up"
 					   : "one of the nodes that last had the vote is up",
@@ -210,7 +224,9 @@ static void add_outage(const struct scope *w)
 {
 	uint64_t left_ms = status_left(w->s, w->d->hold_until_ms);
 
-	if (status_shares_lease(w->s))
+	if (status_votes_by_tenure(w->s))
+		ADD(w, TENURE_OUTAGE, 0, w->d->beat_age_ms);
+	else if (status_shares_lease(w->s))
 		ADD(w, SHARED_OUTAGE, 0, w->d->beat_age_ms, left_ms);
 	else
 		ADD(w, OUTAGE, 0, w->d->beat_age_ms, left_ms);
@@ -379,6 +395,7 @@ const struct facts *statusfacts_collect(const struct ipc_status *s)
 
 	facts.count = 0;
 	check_corosync(&w);
+	check_tenure(&w);
 	check_settings(&w);
 	check_pace(&w);
 	check_fitness(&w);

@@ -75,6 +75,32 @@ const char *status_reason(enum vote_reason reason)
 	return COMMAND_WORD(words, reason);
 }
 
+const char *status_vote_reason(const struct ipc_status *s)
+{
+	if (status_votes_by_tenure(s))
+		return "granted by tenure";
+	if (s->arb.reason != REASON_COLD_START)
+		return status_reason(s->arb.reason);
+	if (s->arb.bound_to == 0)
+		return "the cluster was down, and cold_start waits for other nodes";
+	return status_text(
+		"%s went on alone (tenure), and its qarbd has not released this node yet",
+		status_node_called(s, s->arb.bound_to));
+}
+
+const char *status_tenure(const struct ipc_status *s)
+{
+	const struct ipc_node *peer = &s->node[s->node[0].node_id == s->arb.node_id ? 1 : 0];
+
+	return status_text("this node needs no arbiter now, because %s cannot get the vote alone",
+			   status_node_called(s, peer->node_id));
+}
+
+bool status_votes_by_tenure(const struct ipc_status *s)
+{
+	return s->arb.tenure && s->arb.view.members.count == 1 && status_has_vote(s);
+}
+
 bool status_usable(const struct ipc_status *s, uint32_t index)
 {
 	const struct disk_status *d = &s->arb.disk[index];

@@ -211,7 +211,9 @@ void why_print(const struct ipc_response *r)
 		(void)printf("warning: %s\n", r->text);
 	/* If cold_start excludes all partitions, there is no decision that shows this. */
 	if (s->arb.reason == REASON_COLD_START)
-		(void)printf("this node has no vote: %s\n", status_reason(s->arb.reason));
+		(void)printf("this node has no vote: %s\n", status_vote_reason(s));
+	if (s->arb.tenure)
+		(void)printf("tenure: %s\n", status_tenure(s));
 	if (s->arb.arbiter_count == 0)
 		(void)printf("no arbiter is configured: nothing is decided\n");
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {
