@@ -17,7 +17,7 @@
 
 static const char alone_help[] =
 	"Usage: qarbctl alone [OPTION]...\n"
-	"Give this partition quorum although its arbiter is gone, or cold_start waits for a node.\n"
+	"Give this partition quorum although its arbiter is gone, or it waits for a missing node.\n"
 	"Run it on one member.\n"
 	"\n"
 	"      --others-are-off  confirm that the missing nodes are switched off and stay off\n"
@@ -34,11 +34,24 @@ enum {
 static struct conf before, edited, usual;
 static struct config config; /* of the usual file */
 
-/* More votes do not always end that wait. */
-static void alone_cancel_wait_for_all(void)
+/* qarbd then ignores the tenure of a missing node. It also ends the long wait, in which corosync
+ * refuses a reload. An earlier qarbd has neither, and refuses the request. */
+static void alone_declare_others_off(void)
+{
+	static struct ipc_response r;
+
+	(void)ctl_try(&(struct ipc_request){ .type = IPC_ALONE }, &r);
+}
+
+static void alone_end_waits(void)
 {
 	const struct ipc_status *s = change_ask_qarbd();
 
+	/* qarbd forgets the declaration while the other node counts as live. That lasts for the
+	 * whole lease of that node. */
+	if (s != NULL && s->arb.bound_to != 0)
+		alone_declare_others_off();
+	/* More votes do not always end this wait. */
 	if (s != NULL && s->wait_for_all == IPC_WFA_WAITING)
 		(void)CHANGE_ASK("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1");
 }
@@ -50,7 +63,11 @@ static bool alone_switch(const struct conf *f)
 			  timing_grace_ms(config.policy.outage_ms) +
 			  2 * timing_own_takeover_ms(&config.policy);
 
-	if (!change_write(CTL_CONFIG, f->text, 0644) || !reload_corosync())
+	if (!change_write(CTL_CONFIG, f->text, 0644))
+		return false;
+	if (f == &edited)
+		alone_declare_others_off();
+	if (!reload_corosync())
 		return false;
 	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
 		/* Votequorum counts again only after the reload has returned. */
@@ -58,7 +75,7 @@ static bool alone_switch(const struct conf *f)
 		if (CHANGE_ASK("corosync-quorumtool", "-s"))
 			return true;
 		if (f == &edited)
-			alone_cancel_wait_for_all();
+			alone_end_waits();
 	}
 	return f == &before;
 }
@@ -202,7 +219,8 @@ static bool alone_sees_vote_of(const struct ipc_status *s, uint32_t node_id)
 	return false;
 }
 
-/* Each member counts the votes of the device only if it has the vote itself. */
+/* Each member counts the votes of the device only if it has the vote itself. Without the arbiters,
+ * a vote is about to run out. */
 static bool alone_all_have_vote(const struct ipc_status *s)
 {
 	const struct members *members = &s->arb.view.members;
@@ -213,7 +231,7 @@ static bool alone_all_have_vote(const struct ipc_status *s)
 		if (id != s->arb.node_id && !alone_sees_vote_of(s, id))
 			return false;
 	}
-	return status_has_vote(s);
+	return status_has_vote(s) && status_current(s);
 }
 
 static void alone_require_other_votes(const struct ipc_status *s)
@@ -328,12 +346,28 @@ static bool alone_device_suffices(const struct ipc_status *s)
 	return votes_suffice(&config, &s->arb.view.members, true);
 }
 
-/* Quorum can outlast the arbiter for outage_ms. That does not count. */
+/* Quorum can outlast the arbiter, for outage_ms or by tenure until a reboot. That does not count.
+ */
 static bool alone_has_lasting_quorum(const struct ipc_status *s)
 {
 	if (!s->arb.quorate)
 		return false;
 	return alone_device_suffices(s) || votes_suffice(&config, &s->arb.view.members, false);
+}
+
+static void alone_print_tenure(const struct ipc_status *s)
+{
+	if (s->arb.bound_to != 0)
+		(void)printf("warning: %s went on alone (tenure). It can serve without an arbiter, "
+			     "so only its power\n  switch shows that it is off.\n",
+			     status_node_called(s, s->arb.bound_to));
+	if (!status_votes_by_tenure(s))
+		return;
+	(void)puts("note: this node has tenure, and needs this command only to have quorum after a "
+		   "reboot.");
+	if (s->arb.policy.on_loss != SELF_NOTHING)
+		(void)puts("warning: this command ends the tenure, and without the arbiters "
+			   "on_loss then acts.");
 }
 
 static int alone_begin(const struct change_options *o, const struct ipc_status *s, bool saved)
@@ -345,6 +379,7 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 		(void)puts("Nothing to do: this node has quorum.");
 		return COMMAND_DONE;
 	}
+	alone_print_tenure(s);
 	conf_begin(&edited, usual.text);
 	if (alone_device_suffices(s) && !alone_has_taken_votes(s->arb.node_id)) {
 		conf_set(&edited, QARB "cold_start", "any");

@@ -25,6 +25,8 @@ static struct {
 	bool quorate_with_two_votes;	 /* as in a pair */
 	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at, wakes;
+	int declarations, ignored_declarations;
+	bool older_daemon;
 	uint64_t synchronises_until_ms;
 	uint64_t now_ms;
 	struct ipc_response answer;
@@ -53,6 +55,19 @@ void __wrap_ctl_wake(void);
 void __wrap_ctl_wake(void)
 {
 	node.wakes++;
+}
+
+struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r);
+
+struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r)
+{
+	(void)r;
+	assert_int_equal(q->type, IPC_ALONE);
+	if (node.older_daemon)
+		return (struct ctl_reply){ .exit_code = COMMAND_FAILED, .other_version = true };
+	if (++node.declarations > node.ignored_declarations)
+		arb->bound_to = 0;
+	return (struct ctl_reply){ .exit_code = COMMAND_DONE };
 }
 
 static void (*meanwhile)(void); /* happens once, while the question waits */
@@ -95,7 +110,7 @@ static inline bool is_quorate(void)
 		arb->view.members.count == (node.quorate_with_two_votes ? 2 : 3) ||
 		((arb->view.members.count == 2 || node.quorate_with_two_votes) &&
 		 has(node.loaded, "nodelist.node.1.quorum_votes", "2")) ||
-		(arb->disk[0].phase == DISK_BEATING &&
+		(arb->disk[0].phase == DISK_BEATING && arb->bound_to == 0 &&
 		 (arb->quorate || has(node.loaded, QARB "cold_start", "any"))));
 }
 

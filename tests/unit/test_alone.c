@@ -320,6 +320,51 @@ static void it_does_not_hide_that_the_watchdog_will_fire(void **state)
 	assert_non_null(strstr(out, "the watchdog will reset this node all the same"));
 }
 
+static void a_bond_ends_only_after_the_confirmation(void **state)
+{
+	(void)state;
+	arb->bound_to = 5;
+	assert_int_equal(alone("--others-are-off", "--dry-run"), COMMAND_DONE);
+	assert_non_null(strstr(out, "node 5 went on alone"));
+	meanwhile = edit_the_token;
+	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
+	assert_int_equal(node.declarations, 0);
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	set_members(3);
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_int_equal(node.declarations, 1);
+}
+
+static void the_declaration_is_repeated_until_it_holds(void **state)
+{
+	(void)state;
+	arb->bound_to = 5;
+	arb->disk[0].phase = DISK_BEATING;
+	node.ignored_declarations = 3;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_true(arb->quorate && is_as_usual());
+}
+
+static void an_older_daemon_needs_no_declaration(void **state)
+{
+	(void)state;
+	node.older_daemon = true;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_string_equal(err, "");
+}
+
+static void tenure_without_an_arbiter_is_no_lasting_quorum(void **state)
+{
+	(void)state;
+	give_the_vote();
+	arb->tenure = arb->quorate = true;
+	arb->disk[0].beat_age_ms = 60000;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_non_null(strstr(out, "only to have quorum after a reboot"));
+	assert_true(is_alone());
+	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -337,6 +382,10 @@ int main(void)
 		cmocka_unit_test(a_failure_is_undone_and_a_second_run_finishes_the_job),
 		cmocka_unit_test_setup(it_waits_until_a_new_daemon_has_read_the_arbiter, start),
 		cmocka_unit_test_setup(it_does_not_hide_that_the_watchdog_will_fire, start),
+		cmocka_unit_test_setup(a_bond_ends_only_after_the_confirmation, start),
+		cmocka_unit_test_setup(the_declaration_is_repeated_until_it_holds, start),
+		cmocka_unit_test_setup(an_older_daemon_needs_no_declaration, start),
+		cmocka_unit_test_setup(tenure_without_an_arbiter_is_no_lasting_quorum, start),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

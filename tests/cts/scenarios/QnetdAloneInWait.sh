@@ -1,0 +1,20 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The qnetd and the standby die: qarbctl alone ends the wait of corosync, and the service never stops"
+lab_qnetd_pair
+
+scenario()
+{
+	local since
+	scene_both_vote
+	scene_fences_first node1 true
+	since=$(lab_now_ns)
+	lab_expect fenced node2
+	lab_fault_signal qnetd TERM corosync-qnetd
+	lab_power_off node2
+	scene_health "next: corosync and Pacemaker wait for the arbiter.* run 'qarbctl alone --others-are-off'" node1
+	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+	lab_require 40 "node2 is fenced" lab_was_fenced node2
+	lab_demand 30 novote "the vote that has ended the wait runs out" lab_votes_not node1
+	scene_kept_quorum node1 "$since" "despite qarbctl alone"
+}
