@@ -108,13 +108,13 @@ static void absent_print_way_back(const struct job *job)
 			   "their services\n  stop. To keep quorum, finish the change instead.");
 }
 
-/* returns: how long the vote lasts that this node holds without the arbiters; 0 if it holds none.
- */
+/* returns: how long the vote lasts that this node holds without the arbiters; 0 if it holds none
+ * that runs out. */
 static uint64_t absent_held_vote_ms(void)
 {
 	const struct ipc_status *s = change_ask_qarbd();
 
-	if (s == NULL || !status_has_vote(s) || status_current(s))
+	if (s == NULL || !status_has_vote(s) || status_current(s) || status_votes_by_tenure(s))
 		return 0;
 	return status_left(s, s->arb.publication.until_ms);
 }

@@ -12,6 +12,8 @@
 #include "qarbctl/change/unit.h"
 #include "sys/clock.h"
 
+#define PLEDGE "/var/lib/qarb/pledge"
+
 enum { RELOAD_MS = 3000 };
 
 bool task_maintenance_on(const struct job *job)
@@ -107,6 +109,9 @@ bool task_stop(const struct job *job)
 	/* qarbd ends with an error if a dead arbiter could not record its shutdown. */
 	if (CHANGE_ASK("systemctl", "is-failed", "qarbd"))
 		(void)CHANGE_ASK("systemctl", "reset-failed", "qarbd");
+	/* A node that was declared off cannot release this one from its pledge. */
+	if (job->absent.count != 0 && access(PLEDGE, F_OK) == 0 && !CHANGE_RUN("rm", "-f", PLEDGE))
+		return false;
 	return CHANGE_RUN("systemctl", "mask", "qarbd");
 }
 
@@ -207,7 +212,7 @@ static const char *why_no_vote(const struct job *job)
 	if (!s->registered)
 		return "corosync has not registered the quorum device";
 	if (!status_has_vote(&r.status))
-		return status_reason(s->reason);
+		return status_vote_reason(&r.status);
 	if (job->flags.initialise && !job->flags.back && s->grants < s->arbiter_count)
 		return "not every arbiter grants it";
 	/* qarbd casts a new vote only after a test of the ring. */

@@ -553,6 +553,18 @@ static void a_node_misses_the_key_of_a_reinstalled_witness(void **state)
 	demand(arbiter("sync") == COMMAND_DONE && said("node2 is up to date"));
 }
 
+static void a_pledge_to_the_missing_node_is_deleted(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	mock_put(0, "/var/lib/qarb/pledge", "2\n");
+	meanwhile = wake_node2;
+	demand(replace() != 0 && mock_text(0, "/var/lib/qarb/pledge") != NULL);
+	meanwhile = NULL;
+	node2_writes = false;
+	demand(replace() == 0 && is_done() && mock_text(0, "/var/lib/qarb/pledge") == NULL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -584,6 +596,7 @@ int main(void)
 		cmocka_unit_test(the_last_line_is_true_if_corosync_hangs),
 		cmocka_unit_test(the_votes_stay_taken_until_corosync_counts_the_new_vote),
 		cmocka_unit_test(a_node_misses_the_key_of_a_reinstalled_witness),
+		cmocka_unit_test(a_pledge_to_the_missing_node_is_deleted),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
