@@ -20,6 +20,17 @@ static struct shm *shm;
 static pid_t decider_pid;
 static int life_ends[2];
 
+void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout);
+
+/* A qarbd on this machine may keep its tenure in the real file. */
+void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout)
+{
+	(void)path;
+	(void)size;
+	(void)layout;
+	return NULL;
+}
+
 static int start(void **state)
 {
 	static struct config config = { .own_node_id = 1,
