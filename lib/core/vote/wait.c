@@ -122,8 +122,9 @@ static bool may_wait(const struct arb *a)
 void wait_override(struct arb *a)
 {
 	enum { RELOAD_MS = 10000 };
+	bool arbiters_away = a->now_ms >= round_touch_ms(a) + a->policy.hold_ms;
 
-	if (a->now_ms < a->wait.until_ms && a->view.members.count == 1)
+	if (a->now_ms < a->wait.until_ms && a->view.members.count == 1 && arbiters_away)
 		a->wait.declared_until_ms = a->now_ms + RELOAD_MS;
 }
 
