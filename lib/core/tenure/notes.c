@@ -136,6 +136,8 @@ void notes_take(struct step *st, const struct tenure_note *n)
 /* Has this node no vote, or one for which the arbiters show the present ring? */
 static bool old_vote_is_over(const struct arb *a)
 {
+	if (a->tenure.recall.open)
+		return false;
 	return !a->vote.counting || (vote_granted(a) && a->cast.view_visible);
 }
 
