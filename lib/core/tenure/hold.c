@@ -237,11 +237,18 @@ void tenure_run(struct step *st)
 	a->tenure.claims = may_claim(a);
 }
 
+/* The yes of the previous decider may last for a whole term, even if its memory is lost. */
+static bool carries_old_yes(const struct arb *a)
+{
+	return a->vote.restart_lease_ms != 0 && !ring_none(&a->tenure.found) &&
+	       ring_same(&a->tenure.found, &a->view.ring) && RULE(a_carried_yes_keeps_the_mark);
+}
+
 uint32_t tenure_hint(const struct arb *a)
 {
 	const struct tenure *t = &a->tenure;
 
-	if (has_tenure(a) || t->claims || t->recall.open)
+	if (has_tenure(a) || t->claims || t->recall.open || carries_old_yes(a))
 		return HINT_TENURE;
 	return t->bound_to != 0 ? HINT_BOUND : 0;
 }
