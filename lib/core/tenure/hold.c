@@ -84,9 +84,18 @@ static bool must_end(const struct arb *a)
 	return a->leaving || (a->evictor.poisoned && RULE(poison_ends_tenure)) || is_superseded(a);
 }
 
+/* With ffsplit, the vote gives no quorum to the node with fewer votes. */
+static bool can_serve_alone(const struct arb *a)
+{
+	return a->policy.algorithm != ALGORITHM_FFSPLIT ||
+	       2 * (uint64_t)node_votes(a, a->node_id) >= node_votes_total(a) ||
+	       !RULE(a_hopeless_node_declines);
+}
+
 bool tenure_is_possible(const struct arb *a)
 {
-	return tenure_is_allowed(a) && !must_end(a) && a->tenure.bound_to == 0;
+	return tenure_is_allowed(a) && can_serve_alone(a) && !must_end(a) &&
+	       a->tenure.bound_to == 0;
 }
 
 void tenure_begin(struct step *st, uint64_t pledger)
