@@ -37,7 +37,7 @@ void tenure_corosync(struct arb *a)
 
 	t->recall.open = false;
 	t->found = (struct ring_id){ 0 };
-	if (a->host_life == 0 || a->host_life == t->memory.host_life)
+	if (a->host_life == t->memory.host_life)
 		return;
 	if (RULE(tenure_ends_with_corosync))
 		t->memory = (struct tenure_memory){ 0 };
