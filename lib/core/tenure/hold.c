@@ -213,12 +213,17 @@ void tenure_round(struct step *st)
 		tenure_begin(st, 0);
 }
 
-/* Has the peer come back with a release that does not know tenure? */
+/* Has the peer come back with a release that does not know tenure? The last block of a node that
+ * has pledged may be from before its upgrade. */
 static bool peer_ignores_tenure(const struct arb *a)
 {
 	const struct peer *p = find_peer(a);
+	const struct tenure_memory *m = &a->tenure.memory;
 
-	return p != NULL && p->classified && p->alive && !slot_reads(&p->slot, READS_TENURE);
+	if (p == NULL || !p->classified || !p->alive || slot_reads(&p->slot, READS_TENURE))
+		return false;
+	return m->pledger == 0 || p->slot.view.ring.seq > m->since_seq ||
+	       !RULE(a_pledge_shows_the_release);
 }
 
 /* Without a lease to go on with, the term may run out. */
