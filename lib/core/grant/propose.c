@@ -15,6 +15,9 @@ static bool has_stopped(const struct arb *a, uint8_t i, uint64_t heirs)
 
 	if (!p->read || (a->tenure.bound_to != 0 && p->slot.node_id == a->tenure.bound_to))
 		return false;
+	/* A holder votes again as soon as it is alone, whatever its slot shows now. */
+	if (i == a->own_slot && has_tenure(a) && (heirs & slot_bit(i)) == 0)
+		return false;
 	if (!RULE(fencing_shortens_nothing) && without_silence(a, p))
 		return true;
 	if (p->slot.cast == CAST_NONE)

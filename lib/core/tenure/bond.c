@@ -74,15 +74,23 @@ static bool is_freed(const struct tenure_memory *m, const struct slot *s)
 	return s->view.ring.seq <= m->freed_seq && RULE(an_answer_voids_the_mark);
 }
 
-/* A value names only this node if it has passed the mark before, by `qarbctl alone`. And a node
- * with enough votes of its own has quorum in any case. */
+/* No leader leaves out a node whose mark it has read. So the mark of a node that was left out came
+ * too late to give tenure, or `qarbctl alone` has passed it. */
+static bool has_valid_mark(const struct arb *a, uint8_t i)
+{
+	uint64_t named = a->reg.accepted_valid ? value_named(&a->reg.accepted) : 0;
+
+	if (named != 0 && (named & slot_bit(i)) == 0 && RULE(a_passed_mark_stays_void))
+		return false;
+	return slot_is_marked(&a->peer[i].slot);
+}
+
+/* A node with enough votes of its own has quorum in any case. */
 static bool may_pass_marks(const struct arb *a)
 {
 	if (has_tenure(a) || a->tenure.memory.declared_off || !RULE(a_mark_binds))
 		return true;
-	if (a->view.members.count == 1 && node_ring_suffices(a))
-		return true;
-	return a->reg.accepted_valid && value_named(&a->reg.accepted) == slot_bit(a->own_slot);
+	return a->view.members.count == 1 && node_ring_suffices(a);
 }
 
 static bool is_other_node(const struct arb *a, uint8_t i)
@@ -96,7 +104,7 @@ static uint32_t find_mark(const struct arb *a)
 	FOR_EACH_SLOT (i, slot_map_used(&a->map)) {
 		const struct slot *s = &a->peer[i].slot;
 
-		if (slot_is_marked(s) && is_other_node(a, i) && !is_freed(&a->tenure.memory, s))
+		if (has_valid_mark(a, i) && is_other_node(a, i) && !is_freed(&a->tenure.memory, s))
 			return may_pass_marks(a) ? 0 : s->node_id;
 	}
 	return 0;
@@ -112,7 +120,7 @@ static void forget_what_is_over(struct arb *a)
 	FOR_EACH_SLOT (i, peers_that(a, is_other_node)) {
 		const struct slot *s = &a->peer[i].slot;
 
-		if (peer_live(a, i) || !slot_is_marked(s))
+		if (peer_live(a, i) || !has_valid_mark(a, i))
 			m->declared_off = false;
 		if (s->node_id == m->freed_by && !slot_is_marked(s) &&
 		    s->view.ring.seq >= m->freed_seq)
