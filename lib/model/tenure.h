@@ -25,6 +25,7 @@ struct tenure_note {
 	struct ring_id ring;
 	uint64_t host_life; /* of the sender */
 	uint64_t asker;	    /* the incarnation that asks, or that is answered */
+	uint64_t read_life; /* in the block of its peer that the asker had read before it asked */
 };
 
 /* Stands for the other node of the pair, if the stored pledge cannot be read. */
@@ -45,6 +46,7 @@ struct tenure_memory {
 	/* The last NOTE_FREE, until the slot of its sender has caught up with it. */
 	uint64_t freed_seq;
 	uint64_t freed_life;
+	uint64_t ended_life; /* an earlier corosync instance of its sender, or 0 */
 	uint32_t freed_by;
 	bool declared_off; /* `qarbctl alone` has voided the mark of the other node */
 };

@@ -203,6 +203,7 @@ static void walk_note(struct line_codec *l, struct tenure_note *n)
 	walk_ring(l, &n->ring);
 	line_codec_hex(l, "life", &n->host_life);
 	line_codec_hex(l, "asker", &n->asker);
+	line_codec_hex(l, "read_life", &n->read_life);
 }
 
 static void walk_pledge(struct line_codec *l, struct pledge *p)
@@ -219,6 +220,7 @@ static void walk_past(struct line_codec *l, struct tenure_past *p)
 	line_codec_hex(l, "pledger", &p->memory.pledger);
 	line_codec_u64(l, "freed", &p->memory.freed_seq);
 	line_codec_hex(l, "freed_life", &p->memory.freed_life);
+	line_codec_hex(l, "ended_life", &p->memory.ended_life);
 	line_codec_u32(l, "freed_by", &p->memory.freed_by);
 	line_codec_bool(l, "declared_off", &p->memory.declared_off);
 	line_codec_u32(l, "heir", &p->heir_id);

@@ -108,6 +108,7 @@ static void hellocpg_walk_note(struct codec *l, struct tenure_note *n)
 	codec_u64(l, &n->ring.seq);
 	codec_u64(l, &n->host_life);
 	codec_u64(l, &n->asker);
+	codec_u64(l, &n->read_life);
 	l->failed |= magic != NOTE_MAGIC;
 }
 

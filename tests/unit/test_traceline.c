@@ -177,6 +177,7 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 			e.u.past.memory.freed_seq = 5;
 			e.u.past.memory.freed_life = 6;
 			e.u.past.memory.freed_by = 7;
+			e.u.past.memory.ended_life = 8;
 			e.u.past.memory.declared_off = true;
 			e.u.past.heir_id = PLEDGE_UNREADABLE;
 			break;
@@ -186,6 +187,7 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 			e.u.note.to_node_id = 2;
 			e.u.note.ring.seq = 3;
 			e.u.note.host_life = 4;
+			e.u.note.read_life = 5;
 			e.u.note.asker = UINT64_MAX;
 			break;
 		case EVENT_PLEDGE_STORED:

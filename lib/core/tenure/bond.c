@@ -32,6 +32,7 @@ void bond_free(struct step *st, const struct tenure_note *n)
 	m->freed_by = n->node_id;
 	m->freed_seq = n->ring.seq;
 	m->freed_life = n->host_life;
+	m->ended_life = n->read_life != n->host_life ? n->read_life : 0;
 	m->declared_off = false;
 	if (find_heir(st->a) == n->node_id)
 		bond_pledge(st, 0);
@@ -66,10 +67,14 @@ static bool pledge_is_void(const struct arb *a)
 }
 
 /* Was the block written before its node's last NOTE_FREE? That node may have rebooted in between,
- * so only the rings show the order. */
+ * and may even have lost the number of its ring. */
 static bool is_freed(const struct tenure_memory *m, const struct slot *s)
 {
-	if (s->node_id != m->freed_by || ring_none(&s->view.ring))
+	if (s->node_id != m->freed_by)
+		return false;
+	if (s->host_life == m->ended_life && RULE(an_answer_ends_an_earlier_life))
+		return true;
+	if (ring_none(&s->view.ring))
 		return false;
 	return s->view.ring.seq <= m->freed_seq && RULE(an_answer_voids_the_mark);
 }

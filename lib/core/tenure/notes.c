@@ -17,7 +17,7 @@ enum {
 	BEQUEST_MS = 3000,	/* a leaving node tries for this long */
 };
 
-static void send_note(struct step *st, enum note_kind kind, uint32_t to_node_id, uint64_t asker)
+static struct tenure_note *send_note(struct step *st, enum note_kind kind, uint32_t to_node_id)
 {
 	struct tenure_note *n = &step_action(st, NULL, ACTION_TENURE_NOTE)->u.note;
 
@@ -26,13 +26,31 @@ static void send_note(struct step *st, enum note_kind kind, uint32_t to_node_id,
 	n->to_node_id = to_node_id;
 	n->ring = st->a->view.ring;
 	n->host_life = st->a->host_life;
-	n->asker = asker;
+	return n;
+}
+
+static void send_answer(struct step *st, enum note_kind kind, const struct tenure_note *question)
+{
+	struct tenure_note *n = send_note(st, kind, question->node_id);
+
+	n->asker = question->asker;
+	n->read_life = question->read_life;
 }
 
 /* A node may still be bound when the cluster is no longer a pair. */
 static uint32_t other_node(const struct arb *a)
 {
 	return a->tenure.bound_to != 0 ? a->tenure.bound_to : node_peer_id(a);
+}
+
+static void send_question(struct step *st, enum note_kind kind)
+{
+	const struct arb *a = st->a;
+	struct tenure_note *n = send_note(st, kind, other_node(a));
+	uint8_t i = slot_map_find(&a->map, n->to_node_id);
+
+	n->asker = a->incarnation;
+	n->read_life = i != SLOT_NONE ? a->peer[i].slot.host_life : 0;
 }
 
 static void set_bequest(struct tenure *t, enum bequest bequest)
@@ -87,7 +105,7 @@ static void answer_pledge(struct step *st, const struct tenure_note *n)
 	st->a->tenure.owed.node_id = 0;
 	if (takes)
 		tenure_begin(st, n->asker);
-	send_note(st, takes ? NOTE_TAKEN : NOTE_DECLINE, n->node_id, n->asker);
+	send_answer(st, takes ? NOTE_TAKEN : NOTE_DECLINE, n);
 }
 
 static void take_answer(struct step *st, const struct tenure_note *n)
@@ -125,7 +143,7 @@ void notes_take(struct step *st, const struct tenure_note *n)
 			a->tenure.note_ms = 0;
 		a->tenure.owed = *n;
 	} else if (n->kind == NOTE_OFFER) {
-		send_note(st, goes_on_serving(a) ? NOTE_READY : NOTE_DECLINE, n->node_id, n->asker);
+		send_answer(st, goes_on_serving(a) ? NOTE_READY : NOTE_DECLINE, n);
 	} else if (n->kind == NOTE_PLEDGE) {
 		answer_pledge(st, n);
 	} else if (n->asker == a->incarnation) {
@@ -173,7 +191,7 @@ void notes_run(struct step *st)
 	enum note_kind question;
 
 	if (t->owed.node_id != 0 && old_vote_is_over(a)) {
-		send_note(st, NOTE_FREE, t->owed.node_id, t->owed.asker);
+		send_answer(st, NOTE_FREE, &t->owed);
 		t->owed.node_id = 0;
 	}
 	track_since(&t->met_ms, met, a->now_ms);
@@ -185,7 +203,7 @@ void notes_run(struct step *st)
 	if (question == NOTE_KIND_COUNT) {
 		t->note_ms = 0;
 	} else if (a->now_ms >= t->note_ms) {
-		send_note(st, question, other_node(a), a->incarnation);
+		send_question(st, question);
 		t->note_ms = a->now_ms + pause_ms(a);
 	}
 }
