@@ -430,10 +430,10 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		break;
 	case OP_SHUT_DOWN:
 		n->shuts_down = true;
-		proc_leave(w, n);
+		proc_leave(w, n, false);
 		break;
 	case OP_LEAVE:
-		proc_leave(w, n);
+		proc_leave(w, n, !w->story && rng_chance(&w->tenure.rng, 5000));
 		break;
 	case OP_CUT_AT_YES:
 		n->voter.cut_at_yes = param + 1;
@@ -487,7 +487,7 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		fencing_allowed(w, w->evict.maintenance, param != 0);
 		break;
 	default:
-		CHECK(false);
+		tenure_fault_do(w, op, n, param);
 	}
 }
 

@@ -105,6 +105,7 @@ static void heal(struct world *w)
 		n->voter.ipc_hang_until = n->decider.hello_lost_until = w->now;
 		n->device.away_until = n->device.away_until > w->now ? w->now
 								     : n->device.away_until;
+		n->shuts_down = false;
 		fault_do(w, OP_UNFIT, n, 0, 0);
 		/* The services that were stopped start again. */
 		if (n->weight < n->weight_lost)
@@ -269,7 +270,9 @@ static void faults(struct world *w)
 		fault_later(w, at, OP_STAND, 0, 0);
 		at += w->plan.bound_us / 2;
 	}
-	queue_push(w, at, EV_FAULT, 0, 0, w->class == CLASS_DIRECTED ? OP_PATTERN : OP_RANDOM);
+	if (!tenure_fault_plan(w))
+		queue_push(w, at, EV_FAULT, 0, 0,
+			   w->class == CLASS_DIRECTED ? OP_PATTERN : OP_RANDOM);
 	queue_push(w, w->plan.heal_at, EV_PHASE, 0, 0, 0);
 }
 

@@ -132,6 +132,8 @@ enum outside {
 	OUTSIDE_RELOADED,
 	OUTSIDE_FORGOTTEN,
 	OUTSIDE_OLD_YES,
+	OUTSIDE_RESTORED,
+	OUTSIDE_DOWNGRADED,
 	OUTSIDE_COUNT,
 	GUARANTEED = OUTSIDE_COUNT,
 };
@@ -145,6 +147,28 @@ void outside_sighted(const struct world *w, struct node *n, uint32_t arbiter);
 bool outside_unsighted(const struct world *w, const struct node *n);
 bool outside_blind(const struct world *w, const struct node *n);
 bool outside_forgetful(const struct world *w, const struct node *n);
+
+/* ---- holder.c: which yes needs no lease, and must go on (S1, L2) ---- */
+
+struct holder {
+	uint64_t life;	     /* of the corosync that this is about */
+	uint64_t since_at;   /* when it first logged a tenure since its last FREE; 0: it has not */
+	uint64_t since_seq;  /* the ring in which it last logged one */
+	uint64_t fencing_ms; /* when its decider last ran while Pacemaker fenced first */
+	uint64_t met_life, met_seq;   /* of the last FREE that it got */
+	bool heir;		      /* it has taken a pledge, and has sent no FREE since */
+	bool must_keep;		      /* nothing has happened for which a tenure may end */
+	bool reverted;		      /* a snapshot has brought its tenure back */
+	bool pledge_lost, downgraded; /* since the last FREE that it got */
+};
+
+void holder_step(struct world *w, struct node *n, const struct actions *out);
+void holder_note_arrives(struct world *w, struct node *n, const struct tenure_note *note);
+void holder_downgraded(struct world *w, struct node *n);
+/* Does a pledge or a mark back a yes of n that lasts until then? */
+bool holder_needs_no_lease(const struct world *w, const struct node *n, uint64_t until_ms);
+/* returns: why the tenure of n may not bind `other`; or GUARANTEED. */
+enum outside holder_outside(const struct world *w, const struct node *n, const struct node *other);
 
 /* ---- slots.c: which slot belongs to which node (S4) ---- */
 

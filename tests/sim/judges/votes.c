@@ -135,7 +135,8 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us)
 	keep_number(w, n);
 	v->shared = record_last(w, n) != NULL && record_last(w, n)->slot.timings.normal_ms != 0;
 	w->cover[COVER_SHARED_LEASE] += v->shared;
-	if (!v->late && !outside_forgetful(w, n))
+	v->by_tenure = holder_needs_no_lease(w, n, n->voter.poll.until_ms);
+	if (!v->by_tenure && !v->late && !outside_forgetful(w, n))
 		check_cast(w, n);
 }
 
@@ -156,7 +157,9 @@ void check_publication(struct world *w, const struct node *n, const struct publi
 		until_ms[s] = b->submit_ms + b->slot.timings.hold_ms;
 		poll_ms[s] = b->slot.timings.poll_ms;
 	}
-	if (p->until_ms > record_most(w, until_ms) || p->poll_ms > record_most(w, poll_ms))
+	if (holder_needs_no_lease(w, n, p->until_ms))
+		w->cover[COVER_BEYOND_LEASE] += clock_local_ms(w, n) > record_most(w, until_ms);
+	else if (p->until_ms > record_most(w, until_ms) || p->poll_ms > record_most(w, poll_ms))
 		fail(w, "T1: node %u publishes yes with longer times than its slot shows", n->id);
 }
 
@@ -186,6 +189,10 @@ static void print_outside(struct world *w, const struct node *a, const struct no
 static void violated(struct world *w, const struct node *a, const struct node *b, enum outside why,
 		     const char *what)
 {
+	if (why == GUARANTEED && a->vq.by_tenure)
+		why = holder_outside(w, a, b);
+	if (why == GUARANTEED && b->vq.by_tenure)
+		why = holder_outside(w, b, a);
 	if (why != GUARANTEED) {
 		print_outside(w, a, b, what);
 		w->outside[why]++;
@@ -231,13 +238,14 @@ static bool waits_for_fencing(const struct node *n)
 	return n->vq.wait && n->vq.waits_long;
 }
 
-/* Does the newest grant, which top casts, leave b out? A shared lease is judged by its ring alone.
- */
+/* Does the newest grant, which top casts, leave b out? A shared lease and a tenure are judged by
+ * their rings alone. */
 static bool left_out(struct world *w, const struct node *top, const struct node *b)
 {
 	const struct granted *g;
 
-	if (b == top || b->vq.shared || waits_for_fencing(b))
+	if (b == top || b->vq.shared || b->vq.by_tenure || top->vq.by_tenure ||
+	    waits_for_fencing(b))
 		return false;
 	w->cover[COVER_JUDGED_S1]++;
 	g = grants_find(w, &top->vq.yes_number);

@@ -16,6 +16,7 @@
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           an extended lease; grace yes: with a longer timeout
  *	fences-first yes    until "fencing 0"; corosync may then wait for long
+ *	tenure yes          the daemons know tenure
  *	line yes            times that follow slow rounds, and rare hellos; rest MS
  *	arbiters 3            disks, of which these are witnesses: witness yes|NUMBER ...
  *	private yes         each node has its own copies
@@ -105,6 +106,19 @@ const struct story_op story_op[OP_COUNT] = {
 	[OP_ARBITER_SLOW] = { .word = "arbiter-slow", .no_node = true, .number = true },
 	[OP_ARBITER_EMPTY] = { .word = "arbiter-empty", .no_node = true },
 	[OP_ARBITER_NEW] = { .word = "arbiter-new", .no_node = true },
+	[OP_CLUSTER_STOP] = { .word = "cluster-stop" },
+	[OP_LEAVE_IDLE] = { .word = "leave-idle" },
+	[OP_REPORT_FENCED] = { .word = "report-fenced" },
+	[OP_FENCES_FIRST] = { .word = "fences-first", .number = true },
+	[OP_STORE_SLOW] = { .word = "store-slow", .number = true },
+	[OP_STORE_FAILS] = { .word = "store-fails", .number = true },
+	[OP_OLDER_RELEASE] = { .word = "older-release", .number = true },
+	[OP_ALONE] = { .word = "alone" },
+	[OP_MEMORY_LOST] = { .word = "memory-lost" },
+	[OP_BACKUP] = { .word = "backup" },
+	[OP_RESTORE] = { .word = "restore" },
+	[OP_SNAPSHOT] = { .word = "snapshot" },
+	[OP_REVERT] = { .word = "revert" },
 };
 
 struct story {
@@ -116,6 +130,7 @@ struct story {
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
 	uint64_t absent, unregistered, unlisted, standby, old; /* by node id - 1 */
 	uint32_t on_loss, cut_off, cold_start, algorithm;
+	bool tenure;
 	bool notes; /* with what the core logs */
 	bool open, ended, private, wait_for_all, on_score, ahead, line_times, grace, fences_first;
 	uint32_t arbiters, witnesses; /* witnesses: by bit */
@@ -197,6 +212,7 @@ static bool set_up(struct story *s, FILE *out)
 		w->policy.grace_max_ms = timing_grace_ms(s->outage_ms);
 	w->policy.wait_max_ms = STRETCH_MS;
 	w->evict.first_chance = s->fences_first ? 10000 : 0;
+	w->tenure.known = s->tenure;
 	w->policy.rest_ms = s->rest_ms;
 	if (s->line_times || s->rest_ms != 0)
 		timing_derive_line(&w->policy);
@@ -291,6 +307,7 @@ static bool setting(struct story *s, const char *key, const char *value)
 		{ "rest", .number = &s->rest_ms, .min = 1, .max = REST_MS_MAX },
 		{ "grace", .yes = &s->grace },
 		{ "fences-first", .yes = &s->fences_first },
+		{ "tenure", .yes = &s->tenure },
 		{ "line", .yes = &s->line_times },
 		{ "algorithm", WORD(algorithm, algorithm, ALGORITHM_FFSPLIT) },
 		{ "on-loss", WORD(on_loss, on_loss, SELF_REBOOT) },

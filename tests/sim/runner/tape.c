@@ -17,7 +17,8 @@ static struct rng *stream(struct world *w, uint32_t i)
 	struct rng *const all[TAPE_STREAMS] = { &w->rng,	&w->frng,
 						&w->evict.rng,	&w->corruption.rng,
 						&w->clocks.rng, &w->ring_ids.rng,
-						&w->change.rng, &w->trouble.rng };
+						&w->change.rng, &w->trouble.rng,
+						&w->tenure.rng };
 
 	return all[i];
 }

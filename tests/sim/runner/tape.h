@@ -13,7 +13,7 @@
 
 #include "tests/sim/world/world.h"
 
-enum { TAPE_STREAMS = 8 };
+enum { TAPE_STREAMS = 9 };
 
 struct fault {
 	uint64_t at;

@@ -152,7 +152,7 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 	case ACTION_SELF:
 		fencing_self(w, n, a->u.self);
 		break;
-	case ACTION_TENURE_NOTE:
+	case ACTION_TENURE_NOTE: /* tenureio_step() keeps the order of these two */
 	case ACTION_PLEDGE:
 	case ACTION_VERDICT:
 	case ACTION_TYPE_COUNT:
@@ -175,6 +175,7 @@ static void step_core(struct world *w, struct node *n, struct event *e, uint64_t
 		record_read(w, n, e->arbiter_index, &e->u.io);
 	}
 	arb_step(n->decider.arb, e, &out);
+	tenureio_step(w, n, &out);
 	if (w->digesting)
 		digest_actions(w, n, &out);
 	for (uint32_t i = 0; i < out.count; i++)
@@ -190,10 +191,12 @@ static void step_core(struct world *w, struct node *n, struct event *e, uint64_t
 	if (n->proc[PROC_DECIDER].alive && n->proc[PROC_DECIDER].epoch == epoch) {
 		watchdog_alive(w, n);
 		decider_arm(w, n);
+		if (arb_is_outdated(n->decider.arb))
+			proc_kill(w, n, PROC_DECIDER);
 	}
 }
 
-static void decider_step(struct world *w, struct node *n, struct event *e)
+void decider_step(struct world *w, struct node *n, struct event *e)
 {
 	step_core(w, n, e, rng_next(&w->rng));
 }
@@ -426,6 +429,7 @@ void decider_start(struct world *w, struct node *n)
 	n->decider.world = w;
 	n->decider.feed = (struct feed){ .emit = decider_emit, .user = n, .node_id = n->id };
 	n->decider.started = false;
+	tenureio_decider_starts(w, n);
 	decider_feed_config(w, n);
 	feed_start(&n->decider.feed, NULL, &report, &left);
 	n->decider.started = true;

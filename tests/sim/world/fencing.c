@@ -32,7 +32,7 @@ void fencing_policy(struct world *w)
 	w->evict.maintenance = rng_chance(&r, 700);
 	w->evict.fabric = rng_chance(&r, 2000);
 	/* A daemon that was restarted cannot know that a disk is not shared. */
-	if (w->class != CLASS_PRIVATE && rng_chance(&r, 3000))
+	if (w->class != CLASS_PRIVATE && rng_chance(&r, w->tenure.favoured ? 500 : 3000))
 		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->takeover_ms);
 	p->evict_cut_off = (enum cut_off)rng_below(&r, CUT_OFF_OFF + 1);
 	w->evict.rng = r;
@@ -63,8 +63,25 @@ static bool draw_fences_first(struct world *w, struct node *n)
 	bool *fact = &n->fence.bridge.facts.fences_first;
 	bool before = *fact;
 
-	*fact = !w->evict.disabled && rng_chance(&w->evict.first_rng, w->evict.first_chance);
+	*fact = !w->evict.disabled && !n->fence.denies_first &&
+		rng_chance(&w->evict.first_rng, w->evict.first_chance);
 	return *fact != before;
+}
+
+void fencing_set_first(struct world *w, struct node *n, bool first)
+{
+	TRACE(w, "node %u: Pacemaker %s first", n->id, first ? "may fence" : "does not fence");
+	n->fence.denies_first = !first;
+	if (draw_fences_first(w, n))
+		decider_wake(w, n);
+}
+
+void fencing_announce(struct world *w, const struct node *t)
+{
+	TRACE(w, "node %u: is reported as fenced", t->id);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		if (i != t->index && w->node[i].power)
+			post_fenced(w, &w->node[i], t, w->now);
 }
 
 /* Pacemaker fences the nodes that left the ring. It may use a fabric that cuts other paths than

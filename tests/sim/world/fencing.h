@@ -28,8 +28,9 @@ struct fence {
 	struct bridge_record bridge;		    /* what the bridge of this node has reported */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* by this node */
 	uint64_t order_at[EVICT_ORDERS_MAX];
-	uint64_t at;	/* when this node was last fenced */
-	uint32_t count; /* how often it was fenced */
+	uint64_t at;	   /* when this node was last fenced */
+	uint32_t count;	   /* how often it was fenced */
+	bool denies_first; /* its bridge does not find that Pacemaker fences first */
 };
 
 struct dog {
@@ -51,6 +52,9 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing);
 /* The fence bridge of n reports what runs there, or reports nothing any more. */
 void fencing_report(struct world *w, struct node *n, uint32_t weight, enum unable unable);
 void fencing_bridge_gone(struct world *w, struct node *n);
+void fencing_set_first(struct world *w, struct node *n, bool first);
+/* The bridges of the other nodes report that t was fenced. */
+void fencing_announce(struct world *w, const struct node *t);
 void fencing_event(struct world *w, const struct ev *e);
 
 /* watchdog.c */

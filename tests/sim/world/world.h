@@ -24,6 +24,7 @@
 #include "tests/sim/world/fencing.h"
 #include "tests/sim/world/queue.h"
 #include "tests/sim/world/random.h"
+#include "tests/sim/world/tenure.h"
 #include "tests/sim/world/witness.h"
 #include "wire/slotwire.h"
 
@@ -52,6 +53,7 @@ struct node {
 	struct worker worker[ARBITERS_MAX]; /* by arbiter */
 	struct fence fence;
 	struct dog dog;
+	struct tenure_node tenure;
 	/* the judges' */
 	struct record record[ARBITERS_MAX]; /* by arbiter */
 	struct place place;
@@ -60,6 +62,7 @@ struct node {
 	struct history history;
 	struct silence silence; /* its last one that is over */
 	struct lasting lasting;
+	struct holder holder;
 	struct crash_loop loop;
 };
 
@@ -92,6 +95,7 @@ struct world {
 	struct network net;
 	struct mail mail;
 	struct fencing evict;
+	struct tenure_world tenure;
 	/* disks */
 	uint32_t arbiters;  /* arbiters: 1 to ARBITERS_MAX */
 	uint32_t witnesses; /* which of them are witnesses, by bit */

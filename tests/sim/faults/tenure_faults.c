@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* sim: what leads to a tenure, and what happens during one. This has its own random numbers. */
+#include "base/check.h"
+#include "model/timing.h"
+#include "tests/sim/world/world.h"
+
+/* ---- the operations ---- */
+
+static void restore(struct world *w, struct node *n)
+{
+	struct tenure_node *t = &n->tenure;
+
+	if (n->power)
+		return;
+	TRACE(w, "node %u: is restored from its backup", n->id);
+	if (t->heir_id != 0 && t->heir_id != t->backup.heir_id) {
+		w->cover[COVER_PLEDGE_LOST]++;
+		n->holder.pledge_lost = true;
+	}
+	w->cover[COVER_PLEDGE_STALE] += t->heir_id == 0 && t->backup.heir_id != 0;
+	t->heir_id = t->backup.heir_id;
+	n->vq.seq = t->backup.ring_seq;
+}
+
+/* Only in a story may the declaration be false. */
+static void declare_alone(struct world *w, struct node *n)
+{
+	for (uint32_t i = 0; i < w->nodes && !w->story; i++) {
+		if (i != n->index && w->node[i].power)
+			return;
+	}
+	if (!proc_runs(n, PROC_DECIDER) || !tenureio_is_known(w, n))
+		return;
+	TRACE(w, "node %u: qarbctl alone", n->id);
+	w->cover[COVER_DECLARED]++;
+	n->tenure.declared_life = n->vq.life;
+	decider_step(w, n, &(struct event){ .type = EVENT_ALONE });
+}
+
+bool tenure_fault_keeps_off(const struct world *w)
+{
+	for (uint32_t i = 0; i < w->nodes && !w->story && !w->plan.calm; i++) {
+		const struct node *n = &w->node[i];
+
+		if (n->vq.up && n->tenure.declared_life == n->vq.life)
+			return true;
+	}
+	return false;
+}
+
+static void lose_memory(struct world *w, struct node *n)
+{
+	if (n->vq.frozen)
+		return;
+	TRACE(w, "node %u: the memory of tenure is lost", n->id);
+	proc_kill(w, n, PROC_DECIDER);
+	n->tenure.memory = (struct tenure_memory){ 0 };
+	n->holder.must_keep = false;
+}
+
+void tenure_fault_do(struct world *w, enum op op, struct node *n, uint32_t param)
+{
+	struct tenure_node *t = &n->tenure;
+
+	switch (op) {
+	case OP_CLUSTER_STOP:
+		n->shuts_down = proc_runs(n, PROC_DECIDER);
+		proc_leave(w, n, true);
+		break;
+	case OP_LEAVE_IDLE:
+		proc_leave(w, n, true);
+		break;
+	case OP_REPORT_FENCED:
+		fencing_announce(w, n);
+		break;
+	case OP_FENCES_FIRST:
+		fencing_set_first(w, n, param != 0);
+		break;
+	case OP_STORE_SLOW:
+		t->store_ms = param;
+		break;
+	case OP_STORE_FAILS:
+		t->store_fails = param != 0;
+		break;
+	case OP_OLDER_RELEASE:
+		TRACE(w, "node %u: %s release is installed", n->id,
+		      param != 0 ? "an older" : "this");
+		t->older_installed = param != 0;
+		break;
+	case OP_ALONE:
+		declare_alone(w, n);
+		break;
+	case OP_MEMORY_LOST:
+		lose_memory(w, n);
+		break;
+	case OP_BACKUP:
+		t->backup = (struct backup){ t->heir_id, n->vq.seq };
+		break;
+	case OP_RESTORE:
+		restore(w, n);
+		break;
+	case OP_SNAPSHOT:
+		snapshot_take(w, n);
+		break;
+	case OP_REVERT:
+		snapshot_revert(w, n);
+		break;
+	default:
+		CHECK(false);
+	}
+}
+
+/* ---- random schedules ---- */
+
+/* From the time of a few notes to beyond the longest takeover time. */
+static uint32_t some_ms(struct world *w)
+{
+	uint64_t most_ms[] = { 50, w->policy.hold_ms, 2 * timing_own_takeover_ms(&w->policy),
+			       2 * w->takeover_ms };
+	uint64_t k = rng_below(&w->tenure.rng, 4);
+
+	return 1 + (uint32_t)rng_below(&w->tenure.rng, most_ms[k]);
+}
+
+static uint64_t after(struct world *w, uint64_t at)
+{
+	return at + some_ms(w) * MS;
+}
+
+static bool chance(struct world *w, uint32_t percent)
+{
+	return rng_chance(&w->tenure.rng, 100 * percent);
+}
+
+static void on_all_arbiters(struct world *w, uint64_t at, enum op op, uint32_t node, uint32_t param)
+{
+	fault_later_on(w, at, op, node, param, (1u << w->arbiters) - 1);
+}
+
+/* returns: when v has power again. */
+static uint64_t reboot(struct world *w, uint64_t at, uint32_t v)
+{
+	fault_later(w, at, OP_POWER_OFF, v, 0);
+	if (chance(w, 30))
+		fault_later(w, at, chance(w, 50) ? OP_BACKUP : OP_RESTORE, v, 0);
+	at = after(w, at);
+	fault_later(w, at, OP_POWER_ON, v, 0);
+	return at;
+}
+
+static void restart_daemon(struct world *w, uint64_t at, uint32_t v)
+{
+	fault_later(w, at, chance(w, 50) ? OP_LEAVE_IDLE : OP_KILL_ALL, v, 0);
+	fault_later(w, after(w, at + 100 * MS), OP_START, v, 0);
+}
+
+/* v goes, in a way that may give tenure to its peer. returns: when it runs again. */
+static uint64_t depart(struct world *w, uint64_t at, uint32_t v)
+{
+	if (chance(w, 50)) {
+		fault_later(w, at, OP_CLUSTER_STOP, v, 0);
+		at = after(w, at);
+		if (chance(w, 60))
+			fault_later(w, at, OP_ISOLATE, v, 0);
+		return reboot(w, at, v);
+	}
+	fault_later(w, at, OP_ISOLATE, v, 0);
+	at = after(w, at + timing_default_detection_ms(&w->policy, 2) * MS);
+	fault_later(w, at, OP_REPORT_FENCED, v, 0);
+	return chance(w, 40) ? reboot(w, at, v) : at;
+}
+
+static void disturb(struct world *w, uint64_t at, uint32_t v, uint32_t u)
+{
+	uint32_t ms = some_ms(w);
+
+	switch (rng_below(&w->tenure.rng, 10)) {
+	case 0:
+		fault_later(w, at, OP_FENCES_FIRST, v, 0);
+		fault_later(w, at + ms * MS, OP_FENCES_FIRST, v, 1);
+		break;
+	case 1:
+		fault_later(w, at, OP_STORE_SLOW, v, ms);
+		break;
+	case 2:
+		fault_later(w, at, OP_STORE_FAILS, v, chance(w, 70));
+		break;
+	case 3: /* Only an arbiter shows that a node runs an older release. */
+		if (!w->node[v].impaired)
+			fault_later(w, at, OP_OLDER_RELEASE, v, chance(w, 50));
+		restart_daemon(w, at, v);
+		break;
+	case 4:
+		fault_later(w, at, OP_POWER_OFF, u, 0);
+		fault_later(w, at + ms * MS, OP_ALONE, v, 0);
+		fault_later(w, after(w, at + (ms + w->takeover_ms) * MS), OP_POWER_ON, u, 0);
+		break;
+	case 5:
+		fault_later(w, at, chance(w, 70) ? OP_KILL : OP_MEMORY_LOST, v, PROC_DECIDER);
+		break;
+	case 6:
+		fault_later(w, at, OP_STOP, v,
+			    (uint32_t)rng_below(&w->tenure.rng, PROC_COUNT) + 8 * ms);
+		break;
+	case 7:
+		restart_daemon(w, at, v);
+		break;
+	case 8:
+		on_all_arbiters(w, at, OP_PATH_HANG, v, ms);
+		break;
+	default:
+		(void)depart(w, at, v);
+		break;
+	}
+}
+
+/* v goes and returns, and u often lacks the arbiters meanwhile. returns: the end of it. */
+static uint64_t episode(struct world *w, uint64_t at, uint32_t v, uint32_t u)
+{
+	uint64_t moment[4] = { at, after(w, at) };
+	uint64_t outage_at, end_at;
+
+	moment[2] = depart(w, moment[1], v);
+	moment[3] = after(w, moment[2] + (chance(w, 50) ? 2 * w->takeover_ms * MS : 0));
+	end_at = moment[3];
+	fault_later(w, end_at, OP_MERGE, 0, 0);
+	if (chance(w, 50)) {
+		end_at = after(w, end_at);
+		fault_later(w, end_at, OP_ISOLATE, v, 0);
+		end_at = after(w, end_at + w->takeover_ms * MS);
+		fault_later(w, end_at, OP_MERGE, 0, 0);
+	}
+	outage_at = after(w, moment[rng_below(&w->tenure.rng, 3)]);
+	if (outage_at < end_at && chance(w, 80)) {
+		uint32_t ms = (uint32_t)((after(w, end_at) - outage_at) / MS);
+
+		on_all_arbiters(w, outage_at, chance(w, 70) ? OP_PATH_HANG : OP_ARBITER_FAILS, u,
+				ms);
+	}
+	while (chance(w, 60)) {
+		uint64_t when = after(w, moment[rng_below(&w->tenure.rng, 4)]);
+
+		if (chance(w, 50))
+			disturb(w, when, v, u);
+		else
+			disturb(w, when, u, v);
+	}
+	return end_at;
+}
+
+static bool both_can_inherit(const struct world *w)
+{
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *n = &w->node[i];
+
+		if (!winner_can_cast(w, n) || n->impaired || !tenureio_is_known(w, n))
+			return false;
+	}
+	/* With wait_for_all, a node that has booted has no quorum before it has the vote. */
+	return w->nodes == 2 && !w->wait_for_all && w->tenure.favoured &&
+	       w->evict.first_chance == 10000;
+}
+
+/* The nodes reboot in turn without the arbiters, and the other one must keep its quorum. */
+static void rolling_reboots(struct world *w, uint32_t v)
+{
+	uint64_t turn_us = w->plan.bound_us / 2 + 10 * SEC;
+	enum op outage = chance(w, 50) ? OP_ARBITER_FAILS : OP_ARBITER_HANGS;
+
+	on_all_arbiters(w, after(w, w->now), outage, 0, 0);
+	for (uint64_t at = after(w, w->now); at + turn_us < w->plan.heal_at; at += turn_us) {
+		w->cover[COVER_ROLLING]++;
+		fault_later(w, at, OP_CLUSTER_STOP, v, 0);
+		fault_later(w, at + 4 * SEC, OP_POWER_OFF, v, 0);
+		fault_later(w, at + 9 * SEC, OP_POWER_ON, v, 0);
+		v = 1 - v;
+	}
+}
+
+bool tenure_fault_plan(struct world *w)
+{
+	uint64_t at = w->now;
+
+	if (!w->tenure.known || w->class == CLASS_PRIVATE)
+		return false;
+	if (w->class == CLASS_GENTLE) {
+		if (!both_can_inherit(w) || !chance(w, 50))
+			return false;
+		rolling_reboots(w, chance(w, 50));
+		return true;
+	}
+	if (!(w->nodes == 2 || (w->nodes == 3 && w->change.any)) ||
+	    !chance(w, w->tenure.favoured ? 90 : 40))
+		return false;
+	while (at < w->plan.heal_at) {
+		uint32_t v = (uint32_t)rng_below(&w->tenure.rng, w->nodes);
+
+		at = episode(w, at, v, (v + 1) % w->nodes) + 3 * SEC;
+	}
+	return chance(w, 40);
+}
+
+void tenure_fault_open(struct world *w)
+{
+	w->tenure.rng.state = w->seed ^ 0x7e2a7e;
+	w->tenure.known = !w->plain && !w->no_profiles;
+	if (!w->tenure.known || w->nodes < 2 || w->nodes > 3)
+		return;
+	w->tenure.favoured = chance(w, w->nodes == 2 ? 60 : 20);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		w->node[i].tenure.older = w->node[i].tenure.older_installed = chance(w, 5);
+}
