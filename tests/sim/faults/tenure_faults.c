@@ -25,15 +25,20 @@ static void restore(struct world *w, struct node *n)
 /* Only in a story may the declaration be false. */
 static void declare_alone(struct world *w, struct node *n)
 {
+	enum { DECLARED_MS = 10000 };
+
 	for (uint32_t i = 0; i < w->nodes && !w->story; i++) {
 		if (i != n->index && w->node[i].power)
 			return;
 	}
 	if (!proc_runs(n, PROC_DECIDER) || !tenureio_is_known(w, n))
 		return;
+	if (clock_local_ms(w, n) < n->holder.declared_until_ms)
+		return;
 	TRACE(w, "node %u: qarbctl alone", n->id);
 	w->cover[COVER_DECLARED]++;
 	n->tenure.declared_life = n->vq.life;
+	n->holder.declared_until_ms = clock_local_ms(w, n) + DECLARED_MS;
 	decider_step(w, n, &(struct event){ .type = EVENT_ALONE });
 }
 
@@ -43,6 +48,8 @@ bool tenure_fault_keeps_off(const struct world *w)
 		const struct node *n = &w->node[i];
 
 		if (n->vq.up && n->tenure.declared_life == n->vq.life)
+			return true;
+		if (n->vq.up && clock_local_ms(w, n) < n->holder.declared_until_ms)
 			return true;
 	}
 	return false;

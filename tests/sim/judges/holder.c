@@ -25,6 +25,8 @@ bool holder_needs_no_lease(const struct world *w, const struct node *n, uint64_t
 {
 	const struct holder *h = &n->holder;
 
+	if (h->declared_until_ms != 0 && until_ms == h->declared_until_ms)
+		return true;
 	if (h->since_at == 0 || h->fencing_ms == 0 || until_ms > h->fencing_ms + TERM_MS)
 		return false;
 	return h->heir || h->reverted || shows_mark(w, n);

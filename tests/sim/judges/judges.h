@@ -151,6 +151,8 @@ bool outside_forgetful(const struct world *w, const struct node *n);
 /* ---- holder.c: which yes needs no lease, and must go on (S1, L2) ---- */
 
 struct holder {
+	/* The end of the yes with which `qarbctl alone` may end a long wait. */
+	uint64_t declared_until_ms;
 	uint64_t life;	     /* of the corosync that this is about */
 	uint64_t since_at;   /* when it first logged a tenure since its last FREE; 0: it has not */
 	uint64_t since_seq;  /* the ring in which it last logged one */
