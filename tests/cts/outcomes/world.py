@@ -217,8 +217,9 @@ class World:
         for host in hosts:
             self.crash(host)
         time.sleep(2)
-        for host in hosts:
-            start_arbiter(self.c, host)
+        # All machines boot at once. After a crash, each of several witnesses needs some seconds.
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda host: start_arbiter(self.c, host), hosts))
         # The reboot has mounted the storage again, and started the server.
         self.active = [e for e in self.active if e.kind not in ("storage", *SERVER_FAULTS)]
         self.start(*event.nodes)
