@@ -444,6 +444,7 @@ struct tenure {
 	bool claims;	      /* the mark is written in order to get tenure */
 	struct ring_id found; /* the ring in which an earlier daemon had written the mark */
 	struct recall recall; /* open until the voter knows that the tenure has ended */
+	uint64_t sole_ms;     /* the start of the last round, if it confirmed a lone vote */
 	uint64_t rival_ms;    /* since when the peer's slot shows a vote of its own */
 	/* bond.c */
 	uint32_t heir_id;  /* of this node's pledge, or 0 */

@@ -43,6 +43,7 @@ struct tenure_memory {
 	uint64_t until_ms;  /* the end of this node's term; 0: it has no tenure */
 	uint64_t since_seq; /* the ring in which its tenure began */
 	uint64_t pledger;   /* the incarnation whose pledge gave it, or 0 */
+	bool unmarked;	    /* it rests on a report of a fencing alone */
 	/* The last NOTE_FREE, until the slot of its sender has caught up with it. */
 	uint64_t freed_seq;
 	uint64_t freed_life;

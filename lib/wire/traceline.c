@@ -218,6 +218,7 @@ static void walk_past(struct line_codec *l, struct tenure_past *p)
 	line_codec_u64(l, "until", &p->memory.until_ms);
 	line_codec_u64(l, "since", &p->memory.since_seq);
 	line_codec_hex(l, "pledger", &p->memory.pledger);
+	line_codec_bool(l, "unmarked", &p->memory.unmarked);
 	line_codec_u64(l, "freed", &p->memory.freed_seq);
 	line_codec_hex(l, "freed_life", &p->memory.freed_life);
 	line_codec_hex(l, "ended_life", &p->memory.ended_life);

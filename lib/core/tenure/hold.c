@@ -108,6 +108,7 @@ void tenure_begin(struct step *st, uint64_t pledger)
 	m->until_ms = a->now_ms + TERM_MS;
 	m->since_seq = a->view.ring.seq;
 	m->pledger = pledger;
+	m->unmarked = false;
 }
 
 void tenure_end(struct step *st)
@@ -135,14 +136,12 @@ void tenure_hello(struct step *st, const struct event_hello *h)
 		tenure_end(st);
 }
 
-/* Was the peer reported fenced in this ring, or since its last block? */
-static bool was_fenced(const struct arb *a, const struct peer *p)
+static bool was_fenced_since(const struct arb *a, const struct peer *p, uint64_t since_ms)
 {
 	const struct fencings *f = &a->evictor.fenced;
 	uint32_t i = fencings_find(f, p->slot.node_id);
 
-	return i < f->count &&
-	       f->node[i].at_ms[FENCING_DONE] >= min_u64(a->view_ms, p->first_end_ms);
+	return i < f->count && f->node[i].at_ms[FENCING_DONE] >= since_ms;
 }
 
 /* Does the peer serve nothing? A peer that is only silent must stay free, because this node may die
@@ -151,8 +150,9 @@ static bool is_out(const struct arb *a, const struct peer *p)
 {
 	if (peer_stopped(&p->slot) || (p->slot.hints & (HINT_COLD | HINT_BOUND)) != 0)
 		return true;
-	return was_fenced(a, p) || ring_same(&a->tenure.found, &a->view.ring) ||
-	       !RULE(a_silent_peer_stays_free);
+	if (was_fenced_since(a, p, min_u64(a->view_ms, p->first_end_ms)))
+		return true;
+	return ring_same(&a->tenure.found, &a->view.ring) || !RULE(a_silent_peer_stays_free);
 }
 
 static bool holds_vote_alone(const struct arb *a)
@@ -206,7 +206,11 @@ void tenure_round(struct step *st)
 	/* This round wrote the mark and then showed nothing newer. So each later cast of the peer
 	 * follows a read of the mark. */
 	bool confirmed = slot_is_marked(&a->round.written) && a->cast.confirmed;
+	bool sole = holds_vote_alone(a) && a->cast.confirmed;
 
+	a->tenure.sole_ms = sole ? a->round.complete_begin_ms : 0;
+	if (sole && confirmed)
+		a->tenure.memory.unmarked = false;
 	if (find_rival(a) && RULE(a_rival_ends_tenure))
 		tenure_end(st);
 	else if (!has_tenure(a) && may_claim(a) && (confirmed || !RULE(the_mark_is_written_first)))
@@ -240,14 +244,55 @@ static void follow_settings(struct step *st)
 	}
 }
 
+/* Is the last grant certainly still this node's, because its takeover time has not passed? */
+static bool has_last_grant(const struct arb *a)
+{
+	struct timings t = round_times_in_force(a);
+	uint64_t takeover_ms = (uint64_t)timings_normal_ms(&t) + t.poll_ms + t.counted_ms;
+
+	if (a->tenure.sole_ms <= a->view_ms || a->round.written.cast != CAST_GRANT)
+		return false;
+	return a->now_ms < a->tenure.sole_ms + takeover_ms || !RULE(a_late_fencing_gives_no_tenure);
+}
+
+/* The arbiters have failed between the decision and the fencing, so no mark can be written. But the
+ * peer is cold now and has not had the vote last, so cold_start bars it. */
+static bool peer_is_barred(const struct arb *a)
+{
+	const struct peer *p;
+
+	if (a->view.members.count != 1 || a->now_ms < round_touch_ms(a) + a->policy.hold_ms / 2)
+		return false;
+	if (!tenure_is_possible(a) || !has_last_grant(a))
+		return false;
+	p = find_peer(a);
+	if (p == NULL || p->slot.config_hash != a->wanted.hash ||
+	    !slot_reads(&p->slot, READS_TENURE))
+		return false;
+	return was_fenced_since(a, p, a->view_ms) && RULE(a_fencing_stands_in_for_the_mark);
+}
+
+/* In a common ring the peer gets quorum, and is no longer cold. This node may miss that ring. */
+static bool bar_may_be_lifted(const struct arb *a)
+{
+	const struct tenure_memory *m = &a->tenure.memory;
+
+	return m->unmarked && !ring_none(&a->view.ring) && a->view.ring.seq != m->since_seq &&
+	       RULE(an_unmarked_tenure_ends_with_its_ring);
+}
+
 void tenure_run(struct step *st)
 {
 	struct arb *a = st->a;
 
-	if (has_tenure(a) && must_end(a))
+	if (has_tenure(a) && (must_end(a) || bar_may_be_lifted(a))) {
 		tenure_end(st);
-	else if (has_tenure(a))
+	} else if (has_tenure(a)) {
 		follow_settings(st);
+	} else if (peer_is_barred(a)) {
+		tenure_begin(st, 0);
+		a->tenure.memory.unmarked = true;
+	}
 	a->tenure.claims = may_claim(a);
 }
 

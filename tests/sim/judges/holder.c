@@ -29,7 +29,7 @@ bool holder_needs_no_lease(const struct world *w, const struct node *n, uint64_t
 		return true;
 	if (h->since_at == 0 || h->fencing_ms == 0 || until_ms > h->fencing_ms + TERM_MS)
 		return false;
-	return h->heir || h->reverted || shows_mark(w, n);
+	return h->heir || h->reverted || h->unmarked || shows_mark(w, n);
 }
 
 static void note_is_sent(struct world *w, struct node *n, const struct tenure_note *note)
@@ -88,6 +88,8 @@ static bool may_give_up(const struct world *w, const struct node *n)
 {
 	if (n->decider.feed.leaving || n->history.poisoned != 0 || n->dog.held || n->unfit)
 		return true;
+	if (n->holder.unmarked && n->decider.feed.voter.ring.seq != n->holder.since_seq)
+		return true;
 	if (!n->fence.bridge.facts.fences_first || __builtin_popcountll(n->conf.listed) != 2 ||
 	    (n->conf.listed & slot_bit(n->index)) == 0)
 		return true;
@@ -121,6 +123,7 @@ void holder_step(struct world *w, struct node *n, const struct actions *out)
 				      .pledge_lost = h->pledge_lost,
 				      .downgraded = h->downgraded };
 	}
+	h->unmarked = n->tenure.memory.unmarked;
 	if (h->must_keep && may_give_up(w, n))
 		h->must_keep = false;
 	if (f->bridge.facts.fences_first || n->fence.bridge.facts.fences_first)
@@ -146,6 +149,8 @@ enum outside holder_outside(const struct world *w, const struct node *n, const s
 
 	if (h->downgraded || other->holder.downgraded)
 		return OUTSIDE_DOWNGRADED;
+	if (h->unmarked && h->misled_seq == h->since_seq)
+		return OUTSIDE_FALSE_REPORT;
 	if (h->reverted || (h->heir ? other->holder.pledge_lost : mark_lost || rings_went_back))
 		return OUTSIDE_RESTORED;
 	return GUARANTEED;

@@ -134,6 +134,7 @@ enum outside {
 	OUTSIDE_OLD_YES,
 	OUTSIDE_RESTORED,
 	OUTSIDE_DOWNGRADED,
+	OUTSIDE_FALSE_REPORT,
 	OUTSIDE_COUNT,
 	GUARANTEED = OUTSIDE_COUNT,
 };
@@ -157,10 +158,12 @@ struct holder {
 	uint64_t since_at;   /* when it first logged a tenure since its last FREE; 0: it has not */
 	uint64_t since_seq;  /* the ring in which it last logged one */
 	uint64_t fencing_ms; /* when its decider last ran while Pacemaker fenced first */
-	uint64_t met_life, met_seq;   /* of the last FREE that it got */
-	bool heir;		      /* it has taken a pledge, and has sent no FREE since */
-	bool must_keep;		      /* nothing has happened for which a tenure may end */
-	bool reverted;		      /* a snapshot has brought its tenure back */
+	uint64_t met_life, met_seq; /* of the last FREE that it got */
+	bool heir;		    /* it has taken a pledge, and has sent no FREE since */
+	bool unmarked;		    /* its last tenure has rested on a report of a fencing alone */
+	uint64_t misled_seq;	    /* its last ring in which a running node was reported fenced */
+	bool must_keep;		    /* nothing has happened for which a tenure may end */
+	bool reverted;		    /* a snapshot has brought its tenure back */
 	bool pledge_lost, downgraded; /* since the last FREE that it got */
 };
 

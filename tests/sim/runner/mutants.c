@@ -189,6 +189,9 @@ static const struct mutant_rule {
 	{ "a_queued_yes_prevents_the_wait", 0, 0, "wait-queued-yes" },
 	/* tenure */
 	{ "a_leaving_node_pledges", 0, 0, "tenure-rolling" },
+	{ "a_fencing_stands_in_for_the_mark", 0, 0, "tenure-by-fencing" },
+	{ "an_unmarked_tenure_ends_with_its_ring", 0, 0, "tenure-by-fencing" },
+	{ "a_late_fencing_gives_no_tenure", 0, 0, "tenure-late-fencing" },
 	{ "a_mark_binds", 0, 0, "tenure-winner-cut" },
 	{ "a_bound_node_does_not_contend", 0, 0, "tenure-loser-waits" },
 	{ "an_answer_voids_the_mark", 0, 0, "tenure-rejoin-unseen" },

@@ -76,12 +76,20 @@ void fencing_set_first(struct world *w, struct node *n, bool first)
 		decider_wake(w, n);
 }
 
+/* A report that t was fenced, although nobody has switched it off. */
+static void post_rumour(struct world *w, struct node *n, const struct node *t)
+{
+	if (t->power && n->vq.ring >= 0)
+		n->holder.misled_seq = w->net.ring[n->vq.ring].id.seq;
+	post_fenced(w, n, t, w->now);
+}
+
 void fencing_announce(struct world *w, const struct node *t)
 {
 	TRACE(w, "node %u: is reported as fenced", t->id);
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if (i != t->index && w->node[i].power)
-			post_fenced(w, &w->node[i], t, w->now);
+			post_rumour(w, &w->node[i], t);
 }
 
 /* Pacemaker fences the nodes that left the ring. It may use a fabric that cuts other paths than
@@ -96,7 +104,7 @@ void fencing_ring(struct world *w, struct node *n, uint64_t members)
 		if ((members & slot_bit(i)) != 0 || rng_chance(&w->evict.rng, 3000))
 			continue;
 		w->cover[COVER_FABRIC]++;
-		post_fenced(w, n, &w->node[i], w->now);
+		post_rumour(w, n, &w->node[i]);
 	}
 }
 
