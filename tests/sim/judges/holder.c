@@ -94,6 +94,8 @@ static bool may_give_up(const struct world *w, const struct node *n)
 	    (n->conf.listed & slot_bit(n->index)) == 0)
 		return true;
 	for (uint32_t i = 0; i < w->nodes; i++) {
+		if ((n->conf.listed & slot_bit(i)) != 0 && !tenureio_is_known(w, &w->node[i]))
+			return true;
 		if (i != n->index && holder_outside(w, n, &w->node[i]) != GUARANTEED)
 			return true;
 	}
