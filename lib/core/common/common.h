@@ -78,18 +78,6 @@ static inline bool has_tenure(const struct arb *a)
 	return a->tenure.memory.until_ms != 0 && a->tenure.memory.host_life == a->host_life;
 }
 
-/* Tenure gives the vote to a node that is alone. It also keeps a yes in the ring of the pledge.
- * That ring is about to break, and votequorum would deliver a late "no" in the next one. */
-static inline bool votes_by_tenure(const struct arb *a)
-{
-	if (!has_tenure(a))
-		return false;
-	if (a->view.members.count == 1)
-		return true;
-	return a->view.ring.seq == a->tenure.memory.since_seq &&
-	       a->vote.publication.answer == ANSWER_YES && RULE(an_heir_keeps_its_yes);
-}
-
 static inline bool several_arbiters(const struct arb *a)
 {
 	return a->policy.arbiter_count > 1;
