@@ -108,7 +108,9 @@ struct serving {
 	struct node_serving now; /* the result: `unable` and `weight` */
 	bool used;		 /* Pacemaker has been configured with this node */
 	bool clear;		 /* a clear state has been seen */
-	bool unmanaged;		 /* node_serving.unmanaged of the last known configuration */
+	/* Until then, a loss of the CIB belongs to the last shutdown. */
+	uint64_t ending_until_ms;
+	bool unmanaged; /* node_serving.unmanaged of the last known configuration */
 	enum cibnode_phase phase;
 	uint64_t since_ms; /* when the phase began */
 };

@@ -18,13 +18,13 @@ static bool serving_may_continue(const struct serving *s)
 	       (s->now.detached || s->phase == CIBNODE_UNJOINED);
 }
 
-/* Is the CIB gone for a reason that needs no grace? Pacemaker was shutting down, or no service can
- * have outlasted it. */
-static bool serving_has_ended(const struct serving *s)
+/* Is the CIB gone because of a shutdown? That needs no grace. Pacemaker may erase the attribute
+ * "shutdown" a moment before it ends. */
+static bool serving_has_ended(const struct serving *s, uint64_t now_ms)
 {
 	if (s->phase != CIBNODE_MISSING || !s->clear)
 		return false;
-	return s->now.unable == UNABLE_SHUTDOWN || !s->now.running;
+	return s->now.unable == UNABLE_SHUTDOWN || (!s->now.running && now_ms < s->ending_until_ms);
 }
 
 void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_state *live,
@@ -39,12 +39,14 @@ void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_sta
 	if (phase != s->phase || !s->used)
 		s->since_ms = now_ms;
 	s->phase = phase;
+	if (s->now.unable == UNABLE_SHUTDOWN)
+		s->ending_until_ms = now_ms + SERVING_GRACE_MS;
 	if (configured != NULL) {
 		s->used = true;
 		s->unmanaged = configured->unmanaged;
 	}
 	if (phase != CIBNODE_PROBED && now_ms - s->since_ms < SERVING_GRACE_MS &&
-	    !serving_has_ended(s))
+	    !serving_has_ended(s, now_ms))
 		return;
 	if (seen != NULL && phase >= CIBNODE_UNPROBED) {
 		s->now = *seen;

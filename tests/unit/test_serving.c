@@ -97,11 +97,21 @@ static void a_shutdown_counts_at_once_and_until_the_node_is_back(void **state)
 	AFTER(0, gone, UNABLE_STOPPED, 0);
 }
 
-static void an_idle_node_without_a_cib_is_stopped_at_once(void **state)
+static void a_node_with_only_clones_outlasts_a_crash_of_the_cib(void **state)
 {
 	(void)state;
 	AFTER(0, idle, UNABLE_NO, 0);
-	AFTER(SERVING_GRACE_MS - 1, unjoined, UNABLE_NO, 0);
+	AFTER(SERVING_GRACE_MS - 1, gone, UNABLE_NO, 0);
+	AFTER(1, gone, UNABLE_STOPPED, 0);
+}
+
+static void a_shutdown_outlasts_its_attribute(void **state)
+{
+	const struct node_serving leaving = { .phase = CIBNODE_PROBED, .unable = UNABLE_SHUTDOWN };
+
+	(void)state;
+	AFTER(0, leaving, UNABLE_SHUTDOWN, 0);
+	AFTER(100, idle, UNABLE_NO, 0);
 	AFTER(0, gone, UNABLE_STOPPED, 0);
 }
 
@@ -167,7 +177,8 @@ int main(void)
 		cmocka_unit_test_setup(a_restart_of_a_daemon_or_a_long_election_changes_nothing,
 				       setup),
 		cmocka_unit_test_setup(a_shutdown_counts_at_once_and_until_the_node_is_back, setup),
-		cmocka_unit_test_setup(an_idle_node_without_a_cib_is_stopped_at_once, setup),
+		cmocka_unit_test_setup(a_node_with_only_clones_outlasts_a_crash_of_the_cib, setup),
+		cmocka_unit_test_setup(a_shutdown_outlasts_its_attribute, setup),
 		cmocka_unit_test_setup(a_notification_shows_a_shutdown, setup),
 		cmocka_unit_test_setup(a_shutdown_that_was_not_seen_counts_later, setup),
 		cmocka_unit_test_setup(services_outlast_a_stop_in_maintenance, setup),
