@@ -115,8 +115,11 @@ static void cluster_refuse(struct cluster *c, bool running)
 	uint32_t count = c->problems.count;
 	bool device = config_has_device(&c->items);
 
-	if (!running)
+	if (!running) {
 		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
+		/* While qarbd waits, the other nodes may change to any configuration. */
+		keptconf_forget(KEPTCONF_PATH);
+	}
 	if (!running && !device) {
 		if (cluster_lines_changed(&c->problems, &c->problems_logged))
 			log_notice("corosync.conf has no quorum device yet: qarbd waits for one of "

@@ -53,11 +53,16 @@ static bool keptconf_write(const char *path, const char *head, const struct conf
 	return good;
 }
 
+void keptconf_forget(const char *path)
+{
+	(void)unlink(path);
+}
+
 void keptconf_save(const char *path, const struct config_items *items)
 {
 	char head[KEPTCONF_HEAD_SIZE];
 
-	(void)unlink(path);
+	keptconf_forget(path);
 	if (keptconf_head(head) && !keptconf_write(path, head, items))
 		log_warning("%s cannot be written: %s; do not restart qarbd after a refused reload",
 			    path, strerror(errno));

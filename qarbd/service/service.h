@@ -57,6 +57,7 @@ RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
 
 #define KEPTCONF_PATH "/run/qarb/config"
 
+void keptconf_forget(const char *path);
 void keptconf_save(const char *path, const struct config_items *items);
 /* in: refused, what cmap has now.  out: c, valid only if the result is true.
  * returns: false if nothing valid was saved for this corosync, or if cmap names a new arbiter. */

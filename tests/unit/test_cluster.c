@@ -61,6 +61,12 @@ void __wrap_nowayout_warn(const char *root, const struct config *c,
 			  struct config_problems *warnings);
 bool __wrap_keptconf_load(const char *path, const struct config_items *refused, struct config *c);
 void __wrap_keptconf_save(const char *path, const struct config_items *items);
+void __wrap_keptconf_forget(const char *path);
+
+void __wrap_keptconf_forget(const char *path)
+{
+	(void)path;
+}
 
 void __wrap_keptconf_save(const char *path, const struct config_items *items)
 {
