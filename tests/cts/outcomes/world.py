@@ -202,7 +202,7 @@ class World:
     def shut_down(self, node: int) -> None:
         """A shutdown that hangs is ended by the power switch."""
         self.note_down([node])
-        self.c.run(node, "sh", "-c", """systemctl stop qarb-fence-bridge pacemaker; touch /run/qarb/halting
+        self.c.run(node, "sh", "-c", """systemctl stop pacemaker qarb-fence-bridge; touch /run/qarb/halting
             systemctl stop qarbd corosync""", timeout=45)
         self.power_off([node])
 

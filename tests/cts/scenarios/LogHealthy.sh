@@ -44,7 +44,7 @@ scenario()
 	lab_demand 10 log "node2 names the ring $ring" scene_logged node2 "granted .*msg=\".* to node2 \(ring $ring\)\"$"
 	log_is_calm "a failover"
 
-	# Without pcs, qarbd outlives corosync.
+	# Without systemd, qarbd outlives corosync.
 	lab_expect unsteady node2
 	lab_signal node2 TERM pacemakerd
 	lab_require 60 "Pacemaker has stopped" lab_not_running node2 pacemakerd
