@@ -144,11 +144,20 @@ static bool was_fenced_since(const struct arb *a, const struct peer *p, uint64_t
 	return i < f->count && f->node[i].at_ms[FENCING_DONE] >= since_ms;
 }
 
+/* The loser of a split may only restart its daemon, while its Pacemaker goes on. */
+static bool may_only_restart(const struct slot *s)
+{
+	return s->view.members.count == 1 && slot_unable(s) == UNABLE_NO &&
+	       RULE(a_restarting_loser_stays_free);
+}
+
 /* Does the peer serve nothing? A peer that is only silent must stay free, because this node may die
  * before it has fenced that one. Safety rests on the mark, so a wrong answer does no other harm. */
 static bool is_out(const struct arb *a, const struct peer *p)
 {
-	if (peer_stopped(&p->slot) || (p->slot.hints & (HINT_COLD | HINT_BOUND)) != 0)
+	if (peer_stopped(&p->slot) && !may_only_restart(&p->slot))
+		return true;
+	if ((p->slot.hints & (HINT_COLD | HINT_BOUND)) != 0)
 		return true;
 	if (was_fenced_since(a, p, min_u64(a->view_ms, p->first_end_ms)))
 		return true;

@@ -205,6 +205,7 @@ static const struct mutant_rule {
 	{ "tenure_ends_with_corosync", 0, 0, "tenure-corosync-restart" },
 	{ "tenure_needs_fencing", 0, 0, "tenure-fencing-off" },
 	{ "a_silent_peer_stays_free", 0, 0, "tenure-silent-peer" },
+	{ "a_restarting_loser_stays_free", 0, 0, "tenure-loser-restarts" },
 	{ "the_mark_is_written_first", 0, 0, "tenure-loser-leaves" },
 	{ "both_nodes_know_tenure", 0, 0, "tenure-older-peer" },
 	{ "a_hello_ends_tenure", 0, 0, "tenure-downgrade" },
