@@ -24,8 +24,9 @@ static const char *const notes[PROBLEM_COUNT + 1] = {
 	[PROBLEM_NONE] = "",
 };
 
-static enum problem_id problem_of_missing(const struct health *h, const struct peer_status *p)
+static enum problem_id problem_of_missing(const struct health *h, const struct health_node *n)
 {
+	const struct peer_status *p = n->peer;
 	const struct policy *policy = &h->s->arb.policy;
 
 	/* A qarbd that has not met its peer logs in with ffsplit, but corosync-qdevice with lms. */
@@ -33,6 +34,9 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 	    status_failure(h->s, 0) == FAILURE_SETTINGS_DIFFER)
 		return PROBLEM_SPLIT;
 	if (!status_current(h->s) || !p->classified)
+		return PROBLEM_NODE_ABSENT;
+	/* A silent holder counts as live for its whole lease. */
+	if (p->live && n->reached == 0 && status_may_have_tenure(h->s, p))
 		return PROBLEM_NODE_ABSENT;
 	if (p->live)
 		return PROBLEM_SPLIT;
@@ -45,8 +49,7 @@ static enum problem_id problem_of_missing(const struct health *h, const struct p
 		return p->fenced ? PROBLEM_NODE_FENCED : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
-	/* A node with tenure may serve without writing to an arbiter. */
-	return p->node_id == h->s->arb.bound_to ? PROBLEM_NODE_ABSENT : PROBLEM_NODE_DOWN;
+	return status_may_have_tenure(h->s, p) ? PROBLEM_NODE_ABSENT : PROBLEM_NODE_DOWN;
 }
 
 /* returns: NULL if nothing more is known. */
@@ -161,14 +164,17 @@ static bool gateway_fails(const struct health *h)
 static void raise_cold_start(struct health *h)
 {
 	bool split = health_has(h, PROBLEM_SPLIT);
+	bool may_run = split;
 
-	FOR_EACH_SLOT (i, h->missing)
+	FOR_EACH_SLOT (i, h->missing) {
 		if (split && h->node[i].vote != ANSWER_NO)
 			return;
+		may_run |= status_may_have_tenure(h->s, h->node[i].peer);
+	}
 	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
 		      .what = status_text("%s, and cold_start waits for %s",
-					  split ? "this node has restarted"
-						: "the whole cluster was down",
+					  may_run ? "this node has restarted"
+						  : "the whole cluster was down",
 					  health_names(h, h->missing, false, "and")));
 }
 
@@ -203,8 +209,7 @@ void detect_nodes(struct health *h)
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
 		struct health_node *n = &h->node[i];
 		bool member = (h->members & slot_bit(i)) != 0;
-		enum problem_id id = member ? problem_of_member(h, n)
-					    : problem_of_missing(h, n->peer);
+		enum problem_id id = member ? problem_of_member(h, n) : problem_of_missing(h, n);
 
 		n->note = notes[id];
 		/* Its slots here say nothing about such a node, and it has its own problem. */

@@ -59,7 +59,7 @@ static bool may_have_long_lease(const struct health_node *n)
 
 	if (h->s->arb.tenure)
 		return false;
-	if (n->node_id == h->s->arb.bound_to)
+	if (status_may_have_tenure(h->s, p))
 		return true;
 	/* The lease that carries this node through an outage may carry that one, too. */
 	if (!status_current(h->s))

@@ -96,6 +96,17 @@ const char *status_tenure(const struct ipc_status *s)
 			   status_node_called(s, peer->node_id));
 }
 
+bool status_may_have_tenure(const struct ipc_status *s, const struct peer_status *p)
+{
+	if (s->arb.bound_to != 0)
+		return p->node_id == s->arb.bound_to;
+	if (s->node_count != 2 || !s->fences_first || s->arb.policy.qnetd)
+		return false;
+	/* A tenure by a fencing leaves no mark. */
+	return s->arb.reason == REASON_COLD_START && p->state == SLOT_RUNNING &&
+	       p->cast == CAST_GRANT;
+}
+
 bool status_votes_by_tenure(const struct ipc_status *s)
 {
 	return s->arb.tenure && s->arb.view.members.count == 1 && status_has_vote(s);

@@ -107,6 +107,40 @@ static void a_holder_that_is_silent_may_still_serve(void **state)
 	free(l);
 }
 
+static void a_dead_holder_is_not_reported_as_running(void **state)
+{
+	struct lab *l = begin_tenure();
+
+	(void)state;
+	l->node[0].up = false;
+	lab_run(l, 8000);
+	health_of(l, 1, 0);
+	assert_printed("problem: node1 went on alone");
+	assert_not_printed("node1 runs");
+	free(l);
+}
+
+/* A tenure by a fencing leaves no mark. */
+static void a_silent_winner_without_a_mark_may_still_serve(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	power_off(l, 1);
+	lab_run(l, 8000);
+	cluster_cut(0, 0, NO_ANSWER);
+	cluster_start(l, 1, 202);
+	cluster_ring(l, 2);
+	lab_run(l, 60000);
+	cluster_ask(l, 1, 0);
+	shown.status.fences_first = true;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_printed("problem: this node has restarted, and cold_start waits for node1");
+	assert_printed("node1  NO      ?");
+	assert_not_printed("down");
+	free(l);
+}
+
 static void a_pledge_is_named_on_a_warm_node_without_an_arbiter(void **state)
 {
 	struct lab *l = cluster_new(pair);
@@ -164,6 +198,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_holder_survives_its_arbiter_without_a_countdown),
 		cmocka_unit_test(a_holder_that_is_silent_may_still_serve),
+		cmocka_unit_test(a_dead_holder_is_not_reported_as_running),
+		cmocka_unit_test(a_silent_winner_without_a_mark_may_still_serve),
 		cmocka_unit_test(a_pledge_is_named_on_a_warm_node_without_an_arbiter),
 		cmocka_unit_test(alone_ends_the_long_wait_with_a_short_vote),
 	};
