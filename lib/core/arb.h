@@ -49,6 +49,9 @@ bool arb_is_outdated(const struct arb *a);
  * just come back, and report the result in the policy. */
 struct extras arb_extras(const struct arb *a);
 
+/* May this node's slot show the mark of tenure? */
+bool arb_is_marked(const struct arb *a);
+
 /* What the next decider must find. Store it before the actions of a step are carried out. */
 const struct tenure_memory *arb_tenure_memory(const struct arb *a);
 

@@ -447,8 +447,9 @@ struct tenure {
 	uint64_t sole_ms;     /* the start of the last round, if it confirmed a lone vote */
 	uint64_t rival_ms;    /* since when the peer's slot shows a vote of its own */
 	/* bond.c */
-	uint32_t heir_id;  /* of this node's pledge, or 0 */
-	uint32_t bound_to; /* the node whose tenure keeps this one from voting, or 0 */
+	uint32_t heir_id;    /* of this node's pledge, or 0 */
+	uint64_t pledge_seq; /* the ring of that pledge, or 0 */
+	uint32_t bound_to;   /* the node whose tenure keeps this one from voting, or 0 */
 	/* notes.c */
 	uint64_t met_ms;	 /* since when the other node can be asked in this ring */
 	uint64_t note_ms;	 /* when the open question is due again; 0: there is none */

@@ -35,6 +35,7 @@ struct tenure_note {
 struct pledge {
 	uint32_t heir_id;     /* 0: there is no pledge */
 	uint64_t incarnation; /* that has asked to store it; 0: it was found at the start */
+	uint64_t ring_seq;    /* in which it was made; 0: unknown */
 };
 
 /* What outlasts the daemon, but not its corosync. So no backup can bring it back. */
@@ -56,6 +57,7 @@ struct tenure_memory {
 struct tenure_past {
 	struct tenure_memory memory;
 	uint32_t heir_id; /* of the pledge */
+	uint64_t pledge_seq;
 };
 
 #endif

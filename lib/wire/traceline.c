@@ -210,6 +210,7 @@ static void walk_pledge(struct line_codec *l, struct pledge *p)
 {
 	line_codec_u32(l, "heir", &p->heir_id);
 	line_codec_hex(l, "incarnation", &p->incarnation);
+	line_codec_u64(l, "pledged_in", &p->ring_seq);
 }
 
 static void walk_past(struct line_codec *l, struct tenure_past *p)
@@ -225,6 +226,7 @@ static void walk_past(struct line_codec *l, struct tenure_past *p)
 	line_codec_u32(l, "freed_by", &p->memory.freed_by);
 	line_codec_bool(l, "declared_off", &p->memory.declared_off);
 	line_codec_u32(l, "heir", &p->heir_id);
+	line_codec_u64(l, "pledged_in", &p->pledge_seq);
 }
 
 static void walk_bridge(struct line_codec *l, struct bridge_facts *f)

@@ -277,11 +277,13 @@ static void decider_feed_weights(struct decider *d)
 	feed_weight(&d->feed, weight_table_sum(&d->weights, now_ms));
 }
 
-/* The service adds fences_first to the bridge's facts, so it is valid without a bridge.
+/* The service adds fences_first to the bridge's facts, so it is valid without a bridge. Without
+ * it, the core gives up its tenure and the long wait.
  * in: changed, whether anything else in d->bridge is new. */
 static void decider_feed_bridge(struct decider *d, bool changed)
 {
-	d->bridge.facts.fences_first = atomic_load(&d->m->fences_first);
+	d->bridge.facts.fences_first = atomic_load(&d->m->fences_first) &&
+				       !atomic_load(&d->m->unmarked_wanted);
 	if (changed || d->bridge.facts.fences_first != d->feed.bridge.facts.fences_first)
 		feed_bridge(&d->feed, &d->bridge);
 }
@@ -311,6 +313,7 @@ static void decider_feed_service(struct decider *d)
 	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
 	atomic_store(&d->m->normal_lease,
 		     d->pairio != NULL || (d->normal_lease && arb_lease_is_normal(&d->arb)));
+	atomic_store(&d->m->unmarked, !arb_is_marked(&d->arb));
 	if (atomic_exchange(&d->m->wake_wanted, false))
 		decider_step(d, &(struct event){ .type = EVENT_WAKE });
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))

@@ -26,6 +26,7 @@ void tenureio_past(const struct tenureio *io, struct event *e)
 		(void)LATEST_GET(&io->file->memory, &e->u.past.memory);
 	(void)LATEST_GET(&io->m->pledge_wanted, &pledge);
 	e->u.past.heir_id = pledge.heir_id;
+	e->u.past.pledge_seq = pledge.ring_seq;
 }
 
 void tenureio_remember(struct tenureio *io, const struct tenure_memory *memory)

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The file of the pledge (doc/protocol.md#tenure). Its one line is the node id of the heir. */
+/* The file of the pledge (doc/protocol.md#tenure). Its line has the heir's id and the ring. */
 #include "qarbd/service/service.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,39 +16,45 @@
 
 #define PLEDGE_FILE "pledge"
 
-enum { PLEDGE_LINE_SIZE = 16 };
+enum { PLEDGE_LINE_SIZE = 40 };
 
-static uint32_t pledgefile_read(const char *dir)
+static bool pledgefile_parse(char *line, struct pledge *p)
 {
-	char path[PATH_MAX];
-	char line[PLEDGE_LINE_SIZE];
+	char *blank = strchr(line, ' ');
 	uint64_t heir_id = 0;
 
-	(void)snprintf(path, sizeof(path), "%s/" PLEDGE_FILE, dir);
-	if (access(path, F_OK) != 0 && (errno == ENOENT || errno == ENOTDIR))
-		return 0;
-	if (!smallfile_read_line(path, line, sizeof(line)))
-		return PLEDGE_UNREADABLE;
+	if (blank == NULL)
+		return false;
 	line[strcspn(line, "\r")] = 0;
-	if (!number_read(line, UINT32_MAX, &heir_id))
-		return PLEDGE_UNREADABLE;
-	return heir_id != 0 ? (uint32_t)heir_id : PLEDGE_UNREADABLE;
+	*blank = 0;
+	if (!number_read(line, UINT32_MAX, &heir_id) || heir_id == 0)
+		return false;
+	p->heir_id = (uint32_t)heir_id;
+	return number_read(blank + 1, UINT64_MAX, &p->ring_seq);
 }
 
 void pledgefile_load(struct shm *m, const char *dir)
 {
-	struct pledge found = { .heir_id = pledgefile_read(dir) };
+	struct pledge found = { 0 };
+	char path[PATH_MAX];
+	char line[PLEDGE_LINE_SIZE];
 
+	(void)snprintf(path, sizeof(path), "%s/" PLEDGE_FILE, dir);
+	if (access(path, F_OK) == 0 || (errno != ENOENT && errno != ENOTDIR)) {
+		if (!smallfile_read_line(path, line, sizeof(line)) ||
+		    !pledgefile_parse(line, &found))
+			found = (struct pledge){ .heir_id = PLEDGE_UNREADABLE };
+	}
 	LATEST_PUT(&m->pledge_wanted, &found);
 }
 
-static bool pledgefile_change(int dir_fd, uint32_t heir_id)
+static bool pledgefile_change(int dir_fd, const struct pledge *p)
 {
 	char text[PLEDGE_LINE_SIZE];
 
-	if (heir_id == 0)
+	if (p->heir_id == 0)
 		return unlinkat(dir_fd, PLEDGE_FILE, 0) == 0 || errno == ENOENT;
-	(void)snprintf(text, sizeof(text), "%u\n", heir_id);
+	(void)snprintf(text, sizeof(text), "%u %" PRIu64 "\n", p->heir_id, p->ring_seq);
 	return smallfile_replace(dir_fd, PLEDGE_FILE, text, 0640);
 }
 
@@ -60,7 +67,7 @@ void pledgefile_follow(struct shm *m, const char *dir, uint64_t *count)
 		return;
 	fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	/* The new name outlasts a power cut only once the directory is flushed. */
-	if (fd >= 0 && pledgefile_change(fd, wanted.heir_id) && fsync(fd) == 0) {
+	if (fd >= 0 && pledgefile_change(fd, &wanted) && fsync(fd) == 0) {
 		LATEST_PUT(&m->pledge_stored, &wanted);
 		shm_wake(m, PROC_DECIDER);
 	} else if (wanted.heir_id != 0) {

@@ -160,6 +160,7 @@ struct shm {
 	/* The watchdog timeout to publish in this node's slot, or 0 if no watchdog is armed. */
 	_Atomic uint32_t watchdog_ms;
 	LATEST_OF(struct shm_trouble, watchdog); /* `failure`: why it could not be armed */
+	_Atomic bool unmarked_wanted;		 /* asks the decider to end its tenure */
 	_Atomic uint32_t normal_lease_wanted;	 /* asks the decider to end the extended lease */
 
 	/* service */
@@ -206,6 +207,7 @@ struct shm {
 	_Atomic uint32_t unwatched;   /* this node's slots now show "no watchdog" */
 	/* This node's slots show the normal lease again. This answers normal_lease_wanted. */
 	_Atomic uint32_t normal_lease;
+	_Atomic uint32_t unmarked;		/* this node's slots show no mark of tenure */
 	QUEUE_OF(1 << 17, log_events);		/* to the service */
 	LATEST_OF(struct evict_orders, orders); /* in force, to the service */
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */

@@ -21,6 +21,7 @@ enum {
 	SUPERVISOR_END_MS = 3000,	/* time for the children to exit before they are killed */
 	SUPERVISOR_ANSWER_MS = 120000,	/* longest wait for a pending registration */
 	SUPERVISOR_UNSTRETCH_MS = 1000,
+	SUPERVISOR_UNMARK_MS = 2000,
 	SUPERVISOR_FEED_MS = 250,   /* interval for feeding the watchdog */
 	SUPERVISOR_RETRY_MS = 5000, /* between attempts to arm the watchdog */
 };
@@ -328,6 +329,15 @@ static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
 	supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
 }
 
+/* A daemon that is stopped cannot free its peer. So erase the mark, if the arbiters answer. */
+static void supervisor_end_tenure(struct supervisor *s)
+{
+	if (s->restarting || atomic_load(&s->m->unmarked) != 0)
+		return;
+	atomic_store(&s->m->unmarked_wanted, true);
+	supervisor_wait_for_decider(s, &s->m->unmarked, clock_now_ms() + SUPERVISOR_UNMARK_MS, 10);
+}
+
 /* Exit without giving up the vote, as if all processes had been killed. This is safe, because
  * corosync counts the last yes for `timeout`, and the slot still names the grant. If qarbd is
  * restarted within that time, the node keeps the vote. */
@@ -378,6 +388,7 @@ static bool supervisor_stop(struct supervisor *s)
 		     unlink("/run/qarb/halting") == 0 && atomic_load(&s->m->pacemaker_stopped));
 	if (supervisor_keeps_vote(s)) {
 		supervisor_shorten_times(s, until);
+		supervisor_end_tenure(s);
 		supervisor_retire_watchdog(s, until);
 		/* Another node may have joined meanwhile. */
 		if (supervisor_keeps_vote(s)) {

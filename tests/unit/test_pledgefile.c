@@ -73,7 +73,7 @@ static uint32_t heir_in(const char *where)
 static bool store(const char *where, uint32_t heir_id)
 {
 	static uint64_t incarnation;
-	struct pledge wanted = { heir_id, ++incarnation }, stored = { 0 };
+	struct pledge wanted = { heir_id, ++incarnation, 9 }, stored = { 0 };
 	uint64_t count = 0;
 
 	warnings = 0;
@@ -88,10 +88,10 @@ static bool store(const char *where, uint32_t heir_id)
 static void any_content_binds(void **state)
 {
 	static const char *const garbage[] = {
-		"",	   "\n",       "0\n",	       "-2\n",
-		"node2\n", "\xff\xfe", "4294967296\n", "22222222222222222222222\n"
+		"",	    "\n",	"0 9\n",	  "-2 9\n",
+		"2 ring\n", "\xff\xfe", "4294967296 9\n", "22222222222222222222222\n"
 	};
-	static const char *const valid[] = { "2", "2\n", "2\r\n" };
+	static const char *const valid[] = { "2 9", "2 9\n", "2 9\r\n" };
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(garbage); i++) {

@@ -13,6 +13,7 @@ void bond_pledge(struct step *st, uint32_t heir_id)
 	p = &step_action(st, NULL, ACTION_PLEDGE)->u.pledge;
 	p->heir_id = heir_id;
 	p->incarnation = a->incarnation;
+	p->ring_seq = a->tenure.pledge_seq = a->view.ring.seq;
 }
 
 /* returns: 0 if there is no pledge, or if its heir has left the node list. */
@@ -56,6 +57,22 @@ static bool is_downgraded(const struct arb *a, uint32_t node_id)
 	return ring_same(&a->peer[i].slot.view.ring, &a->view.ring);
 }
 
+/* Has the heir written a block without the mark since the ring of the pledge? That stands in for
+ * the answer of a daemon that is stopped. While the nodes are apart, the pledge stays all the same,
+ * because it may be the only sign that the heir has newer data. */
+static bool is_spent(const struct arb *a, uint32_t heir_id)
+{
+	uint8_t i = slot_map_find(&a->map, heir_id);
+	const struct slot *s;
+
+	if (i == SLOT_NONE || a->tenure.pledge_seq == 0 ||
+	    !members_contain(&a->view.members, heir_id))
+		return false;
+	s = &a->peer[i].slot;
+	return s->node_id == heir_id && !slot_is_marked(s) &&
+	       s->view.ring.seq > a->tenure.pledge_seq;
+}
+
 /* A holder finds a pledge only if that could not be deleted. */
 static bool pledge_is_void(const struct arb *a)
 {
@@ -63,7 +80,7 @@ static bool pledge_is_void(const struct arb *a)
 
 	if (a->leaving)
 		return false;
-	return heir_id == 0 || has_tenure(a) || is_downgraded(a, heir_id);
+	return heir_id == 0 || has_tenure(a) || is_downgraded(a, heir_id) || is_spent(a, heir_id);
 }
 
 /* Was the block written before its node's last NOTE_FREE? That node may have rebooted in between,

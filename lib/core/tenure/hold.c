@@ -27,6 +27,7 @@ void tenure_past(struct arb *a, const struct tenure_past *past)
 	t->memory = past->memory;
 	if (a->now_ms >= t->memory.until_ms || !RULE(tenure_outlasts_a_restart))
 		t->memory.until_ms = 0;
+	t->pledge_seq = past->pledge_seq;
 	if (RULE(a_pledge_outlasts_a_reboot))
 		t->heir_id = past->heir_id;
 }
@@ -151,6 +152,14 @@ static bool may_only_restart(const struct slot *s)
 	       RULE(a_restarting_loser_stays_free);
 }
 
+/* A new daemon cannot date a fencing. But its predecessor may have had tenure in this ring. */
+static bool was_out_before(const struct arb *a)
+{
+	const struct tenure *t = &a->tenure;
+
+	return ring_same(&t->found, &a->view.ring) || t->memory.since_seq == a->view.ring.seq;
+}
+
 /* Does the peer serve nothing? A peer that is only silent must stay free, because this node may die
  * before it has fenced that one. Safety rests on the mark, so a wrong answer does no other harm. */
 static bool is_out(const struct arb *a, const struct peer *p)
@@ -161,7 +170,7 @@ static bool is_out(const struct arb *a, const struct peer *p)
 		return true;
 	if (was_fenced_since(a, p, min_u64(a->view_ms, p->first_end_ms)))
 		return true;
-	return ring_same(&a->tenure.found, &a->view.ring) || !RULE(a_silent_peer_stays_free);
+	return was_out_before(a) || !RULE(a_silent_peer_stays_free);
 }
 
 static bool holds_vote_alone(const struct arb *a)
@@ -239,15 +248,21 @@ static bool peer_ignores_tenure(const struct arb *a)
 	       !RULE(a_pledge_shows_the_release);
 }
 
-/* Without a lease to go on with, the term may run out. */
+/* The tenure ends early only when a round has just renewed the lease. Otherwise it would be lost
+ * together with an arbiter that has failed unnoticed. */
 static void follow_settings(struct step *st)
 {
 	struct arb *a = st->a;
 	struct tenure_memory *m = &a->tenure.memory;
 
 	if (!tenure_is_allowed(a) || peer_ignores_tenure(a)) {
-		if (vote_granted(a) || a->now_ms >= m->until_ms)
+		bool renewed = vote_granted(a) &&
+			       a->round.complete_end_ms + a->policy.interval_ms >= a->now_ms;
+
+		if (renewed || a->now_ms >= m->until_ms)
 			tenure_end(st);
+		else if (vote_granted(a))
+			round_now(a);
 	} else if (a->now_ms + TERM_MS >= m->until_ms + RENEWAL_MS) {
 		m->until_ms = a->now_ms + TERM_MS;
 	}
@@ -319,6 +334,14 @@ uint32_t tenure_hint(const struct arb *a)
 	if (has_tenure(a) || t->claims || t->recall.open || carries_old_yes(a))
 		return HINT_TENURE;
 	return t->bound_to != 0 ? HINT_BOUND : 0;
+}
+
+bool arb_is_marked(const struct arb *a)
+{
+	const struct round *r = &a->round;
+
+	return slot_is_marked(&r->own) || slot_is_marked(&r->written) ||
+	       (r->ready && slot_is_marked(&a->peer[a->own_slot].slot));
 }
 
 const struct tenure_memory *arb_tenure_memory(const struct arb *a)

@@ -18,7 +18,7 @@ scenario()
 	lab_device_start node2
 	scene_health "NO QUORUM problem: node1 went on alone.* run 'qarbctl alone --others-are-off'" node2
 	lab_answers node2 0 'dry run' "$LAB_QARBCTL" alone --others-are-off --dry-run
-	lab_answers node2 0 '^1$' cat /var/lib/qarb/pledge
+	lab_answers node2 0 '^1 [0-9]' cat /var/lib/qarb/pledge
 	lab_answers node2 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
 	lab_answers node2 4 'would lose quorum' "$LAB_QARBCTL" alone --undo --yes
 	LAB_PACEMAKER=no lab_cluster_stop node2

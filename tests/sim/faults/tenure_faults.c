@@ -13,12 +13,14 @@ static void restore(struct world *w, struct node *n)
 	if (n->power)
 		return;
 	TRACE(w, "node %u: is restored from its backup", n->id);
-	if (t->heir_id != 0 && t->heir_id != t->backup.heir_id) {
+	if (t->heir_id != 0 &&
+	    (t->heir_id != t->backup.heir_id || t->pledge_seq != t->backup.pledge_seq)) {
 		w->cover[COVER_PLEDGE_LOST]++;
 		n->holder.pledge_lost = true;
 	}
 	w->cover[COVER_PLEDGE_STALE] += t->heir_id == 0 && t->backup.heir_id != 0;
 	t->heir_id = t->backup.heir_id;
+	t->pledge_seq = t->backup.pledge_seq;
 	n->vq.seq = t->backup.ring_seq;
 }
 
@@ -101,7 +103,7 @@ void tenure_fault_do(struct world *w, enum op op, struct node *n, uint32_t param
 		lose_memory(w, n);
 		break;
 	case OP_BACKUP:
-		t->backup = (struct backup){ t->heir_id, n->vq.seq };
+		t->backup = (struct backup){ t->heir_id, t->pledge_seq, n->vq.seq };
 		break;
 	case OP_RESTORE:
 		restore(w, n);

@@ -17,7 +17,7 @@ void tenureio_daemon_starts(struct world *w, struct node *n)
 	if (t->older_installed && !t->older)
 		holder_downgraded(w, n);
 	t->older = t->older_installed;
-	t->wanted = (struct pledge){ .heir_id = t->heir_id };
+	t->wanted = (struct pledge){ .heir_id = t->heir_id, .ring_seq = t->pledge_seq };
 	t->store_at = 0;
 	t->out.count = t->in.count = 0;
 }
@@ -25,7 +25,8 @@ void tenureio_daemon_starts(struct world *w, struct node *n)
 void tenureio_decider_starts(struct world *w, struct node *n)
 {
 	struct event e = { .type = EVENT_TENURE_PAST,
-			   .u.past = { n->tenure.memory, n->tenure.wanted.heir_id } };
+			   .u.past = { n->tenure.memory, n->tenure.wanted.heir_id,
+				       n->tenure.wanted.ring_seq } };
 
 	if (tenureio_is_known(w, n))
 		decider_step(w, n, &e);
@@ -90,6 +91,7 @@ static void store_pledge(struct world *w, struct node *n)
 		return;
 	}
 	t->heir_id = t->wanted.heir_id;
+	t->pledge_seq = t->wanted.ring_seq;
 	TRACE(w, "node %u: its pledge is %s", n->id, t->heir_id != 0 ? "stored" : "deleted");
 	decider_post(w, n, &e, CHANNEL_STATE);
 }

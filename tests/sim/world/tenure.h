@@ -28,6 +28,7 @@ struct note_queue {
 /* The files of a node that matter to tenure. */
 struct backup {
 	uint32_t heir_id;
+	uint64_t pledge_seq;
 	uint64_t ring_seq;
 };
 
@@ -37,6 +38,7 @@ struct tenure_node {
 	struct tenure_memory memory;
 	struct pledge wanted; /* in the daemon's shared memory */
 	uint32_t heir_id;     /* in the file */
+	uint64_t pledge_seq;  /* the same */
 	uint64_t store_at;    /* when the file follows `wanted`; 0: nothing is to be stored */
 	uint32_t store_ms;    /* how much longer than usual that takes */
 	bool store_fails;
