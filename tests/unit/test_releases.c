@@ -274,7 +274,8 @@ static const uint8_t note[] = "QART\4"
 			      "\2\0\0\0"
 			      "\x11\0\0\0\0\0\0\0"
 			      "\x22\0\0\0\0\0\0\0"
-			      "\x33\0\0\0\0\0\0\0";
+			      "\x33\0\0\0\0\0\0\0"
+			      "\x44\0\0\0\0\0\0\0";
 enum { NOTE_SIZE = sizeof(note) - 1, NOTE_AT_KIND = 4 };
 
 static struct tenure_note note_taken;
@@ -316,6 +317,7 @@ static void a_note_keeps_its_bytes_and_may_grow(void **state)
 	assert_int_equal(note_taken.ring.seq, 0x11);
 	assert_int_equal(note_taken.host_life, 0x22);
 	assert_int_equal(note_taken.asker, 0x33);
+	assert_int_equal(note_taken.read_life, 0x44);
 	assert_int_equal(hellocpg_send_note(&note_taken), RC_OK);
 	assert_int_equal(sent_size, NOTE_SIZE);
 	assert_memory_equal(sent, note, NOTE_SIZE);
