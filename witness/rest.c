@@ -68,8 +68,8 @@ void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 				   SETTLE_MS_MIN) +
 			   2 * (uint64_t)times->rest_ms;
 	times->failover_ms = max_u64(2 * timing_takeover_ms(&s.timings), times->settle_ms);
-	/* With several arbiters, the others may renew the lease. */
-	if (s.order.claim == 0 && s.timings.hold_ms != 0)
+	/* With several arbiters, the others may renew the lease. Tenure needs none. */
+	if (s.order.claim == 0 && s.timings.hold_ms != 0 && !slot_is_marked(&s))
 		times->lapse_ms = timing_takeover_ms(&s.timings);
 	/* With several arbiters, nodes tell blocks apart by their order, so a raised block restarts
 	 * no silence. Whatever the lost heartbeats allowed their writer must have ended first. */
