@@ -156,7 +156,7 @@ static void a_silent_holder_has_the_vote_until_its_lease_is_over(void **state)
 	assert_int_equal(witness("status demo"), 0);
 	assert_printed("cluster demo: node 1 has the vote");
 	assert_printed("\n2          no       running ");
-	assert_int_equal(run("test $(" LOG " | wc -l) = 1"), 0);
+	assert_int_equal(run(LOG " | tail -n 1 | grep 'nodes 1,2 have'"), 0);
 
 	/* With several arbiters, the others may renew its lease. */
 	block[1].order.start = block[1].order.claim = 1;
