@@ -104,8 +104,16 @@ lab_bg()
 # file exists.
 lab_power_on()
 {
+	# A BMC may switch the node on at the same moment. The lock of a caller that was killed times out.
+	local lock=$LAB_DIR/state/$1.booting
+	lab_wait 15 mkdir "$lock" 2>/dev/null || :
+	lab_has_power "$1" || lab_boot_machine "$1"
+	rm -rf "$lock"
+}
+
+lab_boot_machine()
+{
 	local node=$1 dir=$LAB_DIR/$1 pid id end
-	lab_has_power "$node" && return 0
 	mkdir -p "$dir/log" "$LAB_RAM/$node"/{etc,etc.work,varlib,varlib.work}
 	rm -f "$dir/pid"
 	id=$(lab_id_of "$node")
