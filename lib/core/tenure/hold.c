@@ -49,11 +49,12 @@ void tenure_adopt(struct step *st, const struct slot *block)
 {
 	struct arb *a = st->a;
 
-	if (block->host_life != a->host_life || block->view.members.count != 1 ||
-	    !ring_same(&block->view.ring, &a->view.ring))
+	if (block->host_life != a->host_life)
 		return;
 	if (slot_is_marked(block))
-		a->tenure.found = a->view.ring;
+		a->tenure.found = block->view.ring;
+	if (block->view.members.count != 1 || !ring_same(&block->view.ring, &a->view.ring))
+		return;
 	/* An older release has served alone until now, so the pledge is from before a downgrade. */
 	if (!slot_reads(block, READS_TENURE) && block->cast == CAST_GRANT)
 		bond_pledge(st, 0);
@@ -324,7 +325,7 @@ void tenure_run(struct step *st)
 static bool carries_old_yes(const struct arb *a)
 {
 	return a->vote.restart_lease_ms != 0 && !ring_none(&a->tenure.found) &&
-	       ring_same(&a->tenure.found, &a->view.ring) && RULE(a_carried_yes_keeps_the_mark);
+	       RULE(a_carried_yes_keeps_the_mark);
 }
 
 uint32_t tenure_hint(const struct arb *a)
