@@ -125,7 +125,8 @@ void holder_step(struct world *w, struct node *n, const struct actions *out)
 				      .pledge_lost = h->pledge_lost,
 				      .downgraded = h->downgraded };
 	}
-	h->unmarked = n->tenure.memory.unmarked;
+	if (n->tenure.memory.until_ms != 0)
+		h->unmarked = n->tenure.memory.unmarked;
 	if (h->must_keep && may_give_up(w, n))
 		h->must_keep = false;
 	if (f->bridge.facts.fences_first || n->fence.bridge.facts.fences_first)
