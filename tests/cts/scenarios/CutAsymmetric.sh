@@ -7,6 +7,10 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_HEALED=yes
 
+# If totem gives up a ring during its synchronisation, corosync announces nothing, although the device has polled "no".
+# The audit "waiting" would take that for a wait of the device.
+scenario_audit() { scene_audit_except waiting; }
+
 # How often a node's corosync formed a ring, and how often one lived until all had agreed in it.
 rings_formed() { grep -c 'A new membership' "$LAB_DIR/$1/log/corosync/corosync.log" || :; }
 rings_agreed() { grep -c 'Completed service synchronization' "$LAB_DIR/$1/log/corosync/corosync.log" || :; }
