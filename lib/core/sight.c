@@ -7,9 +7,11 @@
  * node has no vote then. An old block may name a ring from before the ring ids were lost. */
 static bool has_moved_on(const struct arb *a, uint8_t i)
 {
-	const struct slot *s = &a->peer[i].slot;
+	const struct peer *p = &a->peer[i];
 
-	return peer_live(a, i) && s->view.ring.seq > a->view.ring.seq && s->cast != CAST_NONE;
+	if (!peer_live(a, i) || p->first_end_ms <= a->view_ms + p->unseen_ms)
+		return false;
+	return p->slot.view.ring.seq > a->view.ring.seq && p->slot.cast != CAST_NONE;
 }
 
 /* Did this node see the last block or calm hello arrive? After its own start or outage, a block
