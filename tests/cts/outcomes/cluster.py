@@ -66,6 +66,7 @@ class Cluster:
     def __init__(self, story: Story, programs: Path, control: bool) -> None:
         self.story, self.programs, self.control = story, programs, control
         self.qnetd = control or story.qnetd
+        self.begins_with_qdevice = self.qnetd or bool(story.heuristic)
         self.kinds = story.arbiters + ["witness"] * story.new_witnesses()
         self.all_arbiters = ["qnetd"] if control else lab_names(self.kinds)
         # Those that the cluster has now. A new one takes the place of one that has gone, which else stays empty.

@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import tempfile
+import time
 import xml.etree.ElementTree as ET
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -20,6 +21,11 @@ CLOSED_PORT = 1  # where a broken replica looks for its primary
 PG_CTL_STOPPED = 3  # an exit code of `pg_ctl status`
 WITNESS_STATE = "/var/lib/qarb-witness"
 ROUTER = "10.77.0.250"
+HEURISTIC_COMMANDS = {
+    "ping": f"/usr/bin/ping -q -c 2 -w 2 {ROUTER}",
+    "slow-ping": f"/usr/bin/ping -q -c 6 -w 6 {ROUTER}",
+    "primary": f'/bin/sh -c "ip -o address | grep -qw {ADDRESS}"',
+}
 PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
 DROPIN = "corosync-qdevice.service.d/qarbd.conf"
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
@@ -129,16 +135,24 @@ def section(name: str, *lines: str) -> str:
     return f"{name} {{\n    {body}\n}}"
 
 
+def heuristics_section(heuristic: str) -> str:
+    if not heuristic:
+        return ""
+    # The default timeout of 5 s is too short for the slow ping.
+    return section("heuristics", "mode: on", "timeout: 8000", f"exec_check: {HEURISTIC_COMMANDS[heuristic]}")
+
+
 def quorum_lines(c: Cluster) -> str:
-    if not c.qnetd:
+    if not c.begins_with_qdevice:
         return "two_node: 1" if c.story.count == 2 and not c.story.heavy else ""
     # corosync-qdevice recommends ffsplit only for an even number of nodes, and refuses it with unequal votes.
     suits = c.story.count % 2 == 0 and not c.story.heavy
     ffsplit = (suits and not c.story.lms) or c.story.begins_by_setting("algorithm=ffsplit")
     # Corosync derives the votes for lms only if each node has one.
     votes = 1 if ffsplit else c.story.votes(c.story.nodes) - 1
-    return section("device", "model: net", f"votes: {votes}", section(
-        "net", f"host: {c.arbiter_address(0)}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}"))
+    host = c.arbiter_address(0) if c.qnetd else f"10.{CLIENTS}.0.{id_of('qnetd')}"
+    net = section("net", f"host: {host}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}")
+    return section("device", "model: net", f"votes: {votes}", net, heuristics_section(c.story.heuristic))
 
 
 def corosync_conf(c: Cluster) -> str:
@@ -163,6 +177,14 @@ def add_pairs(parent: ET.Element, tag: str, owner: str, pairs: dict[str, str]) -
         ET.SubElement(group, "nvpair", id=f"{owner}-{name}", name=name, value=value)
 
 
+def add_priorities(configuration: ET.Element, priority: str) -> None:
+    if configuration.find("rsc_defaults") is None:
+        ET.SubElement(configuration, "rsc_defaults")
+    owners = {"default": "rsc_defaults", "small": "resources/primitive[@type='Dummy']", "database": "resources/clone"}
+    for i, owner in enumerate(configuration.findall(owners[priority])):
+        add_pairs(owner, "meta_attributes", f"ranked{i}", {"priority": "1"})
+
+
 def cib(c: Cluster) -> bytes:
     """The lab's CIB, with one fence device and the template `database` in place of its resources."""
     story = c.story
@@ -182,6 +204,8 @@ def cib(c: Cluster) -> bytes:
     for i, node in enumerate(story.small):
         ET.SubElement(resources, "primitive", {"class": "ocf"}, id=f"small{i}", provider="pacemaker", type="Dummy")
         ET.SubElement(constraints, "rsc_location", id=f"small{i}-at", rsc=f"small{i}", node=f"node{node}", score="50")
+    if story.priority:
+        add_priorities(root.findall("configuration")[0], story.priority)
     for n, element in zip(story.nodes, root.findall(".//nodes/node")):
         # These are PAF's own scores. It would write them only after some monitors.
         score = "1001" if n == story.primary else "-1000" if n == story.broken else "1000"
@@ -288,6 +312,11 @@ def is_ready(c: Cluster, users: Users) -> bool:
             and all(r.get("role") == "Started" for r in state.findall("resources/resource")))
 
 
+def await_ready(c: Cluster, users: Users) -> None:
+    if not wait(START_SECONDS, lambda: is_ready(c, users), 1):
+        raise Broken("the database does not start: " + c.run(c.story.primary, "crm_mon", "-1rfA")[1])
+
+
 def await_joined(c: Cluster, count: int) -> None:
     query = [*c.inside(c.story.desk), "cibadmin", "--query", "--scope", "status"]
     if not wait(START_SECONDS, lambda: c.execute(query)[1].count('join="member"') == count, 1):
@@ -313,6 +342,18 @@ def device_votes_everywhere(c: Cluster) -> bool:
     return c.run(1, "corosync-quorumtool", "-s")[1].count(" A,V,") == c.story.count
 
 
+def hinder_successor(c: Cluster) -> None:
+    """Leave behind what an earlier move or an earlier failure leaves."""
+    story = c.story
+    if story.banned:
+        c.must(story.primary, "crm_resource", "--ban", "--promoted", "-r", "pg-clone", "-N", f"node{story.banned}")
+    if story.failed:
+        for name, value in (("last-failure", str(int(time.time()))), ("fail-count", "INFINITY")):
+            c.must(story.failed, "attrd_updater", "--name", f"{name}-pg#start_0", "--update", value)
+        if not wait(START_SECONDS, lambda: not c.path(story.failed, f"{DATA}/postmaster.pid").exists()):
+            raise Broken(f"the fail count does not stop the database on node{story.failed}")
+
+
 def install(c: Cluster, users: Users) -> str:
     """Returns the profile that is in force."""
     story = c.story
@@ -326,12 +367,15 @@ def install(c: Cluster, users: Users) -> str:
             c.lab("lab_bucket_credentials", story.desk)
         elif not c.qnetd:
             c.must(host, "qarb-witness", "add", "lab")
+    moves = c.begins_with_qdevice and not c.qnetd
+    if moves:
+        c.lab("lab_qnetd_start")
 
     def prepare(node: int) -> None:
         install_database(c, node, archive)
         c.path(node, "/etc/corosync/corosync.conf").write_text(corosync_conf(c))
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
-        if c.qnetd:
+        if c.begins_with_qdevice:
             c.must(node, "systemctl", "enable", "corosync-qdevice")
         if story.sbd:
             c.path(node, "/etc/default/sbd").write_text(f"{SBD_SETTINGS}SBD_WATCHDOG_TIMEOUT={watchdog_seconds(c)}\n")
@@ -345,18 +389,20 @@ def install(c: Cluster, users: Users) -> str:
         if not wait(START_SECONDS, lambda: all_are_members(c), 0.5):
             raise Broken("the nodes do not find each other")
     start_pacemaker(c)
-    # Meanwhile Pacemaker starts the database.
+    if moves:
+        await_ready(c, users)  # a heuristic may depend on the service
+    # Otherwise Pacemaker starts the database meanwhile.
     profile = story.profile if c.qnetd else run_setup(c)
     if not c.control:
         keep_awake(c)
-    if not wait(START_SECONDS, lambda: is_ready(c, users), 1):
-        raise Broken("the database does not start: " + c.run(story.primary, "crm_mon", "-1rfA")[1])
+    await_ready(c, users)
     if story.qnetd and not c.control:
         replace_qdevice(c)
     if not wait(START_SECONDS, lambda: device_votes_everywhere(c), 1):
         raise Broken("the quorum device does not vote on all nodes")
     if "bucket" in c.arbiters:
         c.lab("scene_no_secret_is_logged")
+    hinder_successor(c)
     if story.setting:
         c.must(story.primary, "crm_attribute", "--name", story.setting, "--update", PROPERTIES[story.setting][0])
     return profile

@@ -22,6 +22,16 @@ NETWORKS = {
     "two": "Arbiters and fence devices have a second network",
     "two-links": "Arbiters and fence devices have a second network, which is also a second link of corosync",
 }
+HEURISTICS = {
+    "ping": "pings a host of the clients' network for 1 s",
+    "slow-ping": "pings a host of the clients' network for 5 s",
+    "primary": "passes only on the node that has the service's address",
+}
+PRIORITIES = {
+    "default": "All resources have the priority 1 by default",
+    "small": "Only the small services have a priority",
+    "database": "Only the database has a priority",
+}
 SENTENCES = {
     "power": "{nodes} loses power",
     "power-all": "the power fails everywhere, and then the cluster is started on {nodes}",
@@ -62,9 +72,11 @@ WITH_A_NODE_DOWN = ("replace-off", "alone", "alone-undo")
 NEW_WITNESSES = {"replace": 1, "replace-off": 1, "add": 2, "add-remove": 2}
 CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
-RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload", "rest")
+RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload", "rest",
+               "heuristic", "priority", "banned", "failed")
 SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
 FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
+FIRST_TUNED_SEED = 10000  # the same, for heuristics, priorities, bans and fail counts
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -100,6 +112,10 @@ class Story:
     sbd: bool = False  # the nodes have no fence device, but sbd without a disk
     beyond_repair: bool = False  # what has failed cannot be repaired until the last resort has been tried
     rest: bool = False  # the cluster keeps the rest_ms of `qarbctl setup`, and rests before the first fault
+    heuristic: str = ""  # a key of HEURISTICS. The cluster then begins with corosync-qdevice, whatever its arbiter is
+    priority: str = ""  # a key of PRIORITIES
+    banned: int = 0  # the node on which a constraint forbids the promotion
+    failed: int = 0  # the node that has the fail count of a failed start of the database
     # The other fields are for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
     lms: bool = False  # its corosync.conf has this algorithm
     by_package: bool = False  # the package qarb-qdevice lets qarbd take over, not `qarbctl setup`
@@ -165,6 +181,10 @@ class Story:
                     (self.broken, f"The replica on node{self.broken} is broken"),
                     (self.standby, f"node{self.standby} is in standby"),
                     (self.heavy, f"node{self.heavy} has two votes"),
+                    (self.heuristic, f"A heuristic of corosync-qdevice {HEURISTICS.get(self.heuristic)}"),
+                    (self.priority, PRIORITIES.get(self.priority, "")),
+                    (self.banned, f"A ban keeps the primary off node{self.banned}"),
+                    (self.failed, f"The database has failed to start on node{self.failed}"),
                     (self.autostart, "Corosync starts at boot"),
                     (self.sbd, "The nodes have no fence device, but sbd without a disk"),
                     (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried"),
@@ -421,7 +441,23 @@ def choose_people(seed: int, story: Story) -> Story:
     return choose_command(dice, story) if dice.chance(35) else story
 
 
+def choose_tuning(dice: Dice, story: Story) -> Story:
+    """Adds a heuristic, priorities, and a ban or a fail count."""
+    # corosync-qdevice cannot run beside the short watchdog timeout that sbd has with a witness or disk.
+    if story.qnetd or not story.sbd:
+        story = replace(story, heuristic=dice.weighted({"": 5, "ping": 2, "slow-ping": 2, "primary": 1}))
+    story = replace(story, priority=dice.weighted({"": 5, "default": 2, "small": 2 * bool(story.small), "database": 1}))
+    # A ban or a fail count needs a step of repair, and these stories have none to spare.
+    if any((story.setting, story.standby, story.broken, story.kept_off())):
+        return story
+    other = dice.one([n for n in story.nodes if n != story.primary])
+    obstacle = dice.weighted({"": 4, "banned": 1, "failed": 1})
+    return replace(story, banned=other if obstacle == "banned" else 0, failed=other if obstacle == "failed" else 0)
+
+
 def generate(seed: int, bucket: bool = False) -> Story:
     """Each later choice has dice of its own, so that it leaves the earlier ones as they are."""
     story = choose_people(seed, choose_faults(seed, bucket))
+    if seed >= FIRST_TUNED_SEED:
+        story = choose_tuning(Dice(f"tuning {seed}"), story)
     return replace(story, rest="witness" in story.arbiters and Dice(f"rest {seed}").chance(50))
