@@ -242,7 +242,8 @@ static enum rc main_send(struct evict_sync *s, struct evict_answer *answer)
 		enum rc rc;
 
 		s->has_serving = m.version >= EVICTWIRE_SERVING;
-		s->can_follow = m.version == EVICTWIRE_VERSION;
+		s->can_follow = m.version >= EVICTWIRE_FOLLOW;
+		s->examines = m.version == EVICTWIRE_VERSION;
 		rc = qarbd_link_sync(s, answer);
 		if (rc != RC_OK || answer->rc != RC_BADVERSION || m.version == EVICTWIRE_OLDEST)
 			return rc;

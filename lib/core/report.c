@@ -235,6 +235,7 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	s->slow_round_ms = a->pace.own_ms;
 	s->slowest_round_ms = a->pace.slowest_ms;
 	evict_status(a, now_ms, &s->evict);
+	suspects_name(a, &s->suspects);
 	for (uint32_t i = 0; i < a->policy.arbiter_count; i++) {
 		report_arbiter(a, &a->arbiter[i], now_ms, &s->disk[i]);
 		if (s->disk[i].casting && a->cast.lease_until_ms > now_ms)

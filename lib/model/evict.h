@@ -87,7 +87,10 @@ enum evict_progress { EVICT_STATES(ROW_ID) EVICT_PROGRESS_COUNT };
 	  "the node still responds and has only lost its arbiters (evict_cut_off)") \
 	X(EVICT_GATE_SHARED_OUTAGE, "shared_outage", \
 	  "this node lost the arbiters too, less than 5 minutes ago") \
-	X(EVICT_GATE_LAST_ABLE, "last_able", "no other node could run the resources")
+	X(EVICT_GATE_LAST_ABLE, "last_able", "no other node could run the resources") \
+	X(EVICT_GATE_SCHEDULER, "scheduler", "Pacemaker's scheduler has not answered yet") \
+	X(EVICT_GATE_MANAGED, "managed", "Pacemaker has not lost the node") \
+	X(EVICT_GATE_ANOTHER, "another", "another node is being fenced first")
 /* clang-format on */
 enum evict_gate { EVICT_GATES(ROW_ID) EVICT_GATE_COUNT };
 
@@ -143,6 +146,17 @@ struct node_facts {
 	bool maintenance;   /* node attribute */
 	bool shutting_down; /* transient attribute "shutdown", or its controller has left */
 	bool no_successor;  /* it has a promoted role that no other node may take over now */
+	/* `no_successor` is not known yet, or was not asked for: the node is no candidate. */
+	bool successor_unknown;
+	/* Pacemaker has lost the node: its controller does not answer while this node's does, or it
+	 * is the DC and lacks quorum. Only silent nodes are examined. */
+	bool lost;
+};
+
+/* The nodes that the daemon wants the fence bridge to examine. */
+struct suspects {
+	struct members silent;	   /* has Pacemaker lost them? */
+	struct members candidates; /* would their services be recovered? May include this node */
 };
 
 /* The Pacemaker state that protects nodes from eviction, and whether this node can run

@@ -120,6 +120,7 @@ struct evict_status {
 
 struct arb_status {
 	ARB_FIELDS(STATUS_DECLARE)
+	struct suspects suspects; /* only for the fence bridge */
 };
 
 /* returns: the node's status on this arbiter, or NULL if the node has no slot there. */

@@ -17,8 +17,12 @@ static void walk_facts(struct codec *l, struct bridge_facts *f)
 		codec_bool(l, &f->node[i].known);
 		codec_bool(l, &f->node[i].maintenance);
 		codec_bool(l, &f->node[i].shutting_down);
-		if (l->version == EVICTWIRE_VERSION)
+		if (l->version >= EVICTWIRE_FOLLOW)
 			codec_bool(l, &f->node[i].no_successor);
+		if (l->version < EVICTWIRE_VERSION)
+			continue;
+		codec_bool(l, &f->node[i].successor_unknown);
+		codec_bool(l, &f->node[i].lost);
 	}
 }
 
@@ -53,11 +57,12 @@ static void walk_sync(struct codec *l, void *value)
 		return;
 	if (l->reading) {
 		s->has_serving = true;
-		s->can_follow = l->version == EVICTWIRE_VERSION;
+		s->can_follow = l->version >= EVICTWIRE_FOLLOW;
+		s->examines = l->version == EVICTWIRE_VERSION;
 	}
 	codec_byte(l, &s->facts.unable, UNABLE_COUNT - 1);
 	codec_u32(l, &s->facts.weight);
-	if (l->version == EVICTWIRE_VERSION)
+	if (l->version >= EVICTWIRE_FOLLOW)
 		pacemakerwire_walk(l, &s->pacemaker);
 }
 
@@ -90,38 +95,48 @@ static void walk_answer(struct codec *l, void *value)
 		codec_u32(l, &a->node[i].node_id);
 		codec_text(l, a->node[i].name, sizeof(a->node[i].name));
 		codec_bool(l, &a->node[i].gone);
+		if (l->version < EVICTWIRE_VERSION)
+			continue;
+		codec_bool(l, &a->node[i].silent);
+		codec_bool(l, &a->node[i].candidate);
 	}
 	codec_byte(l, &a->orders.count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < a->orders.count && !l->failed; i++)
 		walk_order(l, &a->orders.order[i]);
 	if (l->version == EVICTWIRE_OLDEST)
 		return;
-	if (l->reading)
+	if (l->reading) {
 		a->has_follow = true;
+		a->has_suspects = l->version == EVICTWIRE_VERSION;
+	}
 	codec_bool(l, &a->follow_action);
 }
 
-static const struct codec_format sync_format = { "QEVT",
-						 1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_SERVING |
-							 1u << EVICTWIRE_VERSION,
-						 walk_sync };
-static const struct codec_format answer_format = { "QEVT",
-						   1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_VERSION,
-						   walk_answer };
+enum {
+	ANSWER_VERSIONS = 1u << EVICTWIRE_OLDEST | 1u << EVICTWIRE_FOLLOW | 1u << EVICTWIRE_VERSION,
+	SYNC_VERSIONS = ANSWER_VERSIONS | 1u << EVICTWIRE_SERVING,
+};
+
+static const struct codec_format sync_format = { "QEVT", SYNC_VERSIONS, walk_sync };
+static const struct codec_format answer_format = { "QEVT", ANSWER_VERSIONS, walk_answer };
 
 size_t evictwire_encode_sync(const struct evict_sync *s, uint8_t *out, size_t size)
 {
 	uint32_t version = EVICTWIRE_OLDEST;
 
 	if (s->has_serving)
-		version = s->can_follow ? EVICTWIRE_VERSION : EVICTWIRE_SERVING;
+		version = s->can_follow ? EVICTWIRE_FOLLOW : EVICTWIRE_SERVING;
+	if (s->examines)
+		version = EVICTWIRE_VERSION;
 	return codec_encode(&sync_format, version, TYPE_SYNC, s, out, size);
 }
 
 size_t evictwire_encode_answer(const struct evict_answer *a, uint8_t *out, size_t size)
 {
-	uint32_t version = a->has_follow ? EVICTWIRE_VERSION : EVICTWIRE_OLDEST;
+	uint32_t version = a->has_follow ? EVICTWIRE_FOLLOW : EVICTWIRE_OLDEST;
 
+	if (a->has_suspects)
+		version = EVICTWIRE_VERSION;
 	return codec_encode(&answer_format, version, TYPE_ANSWER, a, out, size);
 }
 

@@ -9,7 +9,7 @@
  *
  * During an upgrade the two sides may be from different releases. A daemon reads the syncs of all
  * earlier releases. If a bridge gets RC_BADVERSION, it repeats the sync in the version before.
- * The answer has the oldest version, unless the sync had the newest.
+ * The answer has the version of the sync, or the oldest one before EVICTWIRE_FOLLOW.
  */
 #ifndef QARB_WIRE_EVICTWIRE_H
 #define QARB_WIRE_EVICTWIRE_H
@@ -23,7 +23,8 @@
 enum {
 	EVICTWIRE_OLDEST = 2,	    /* release 0.1.0 */
 	EVICTWIRE_SERVING = 3,	    /* the sync has `unable` and `weight` */
-	EVICTWIRE_VERSION = 4,	    /* with `pacemaker`, `no_successor` and `follow_action` */
+	EVICTWIRE_FOLLOW = 4,	    /* with `pacemaker`, `no_successor` and `follow_action` */
+	EVICTWIRE_VERSION = 5,	    /* with the suspects, `lost` and `successor_unknown` */
 	EVICTWIRE_SIZE = 16 * 1024, /* the longest message of either kind */
 	EVICTWIRE_TEXT_SIZE = 128,
 	/* The id in libqb's request and response headers. */
@@ -40,6 +41,7 @@ enum {
 struct evict_sync {
 	bool has_serving; /* `unable` and `weight` are present; false in EVICTWIRE_OLDEST */
 	bool can_follow;  /* the bridge understands `follow_action`; needs has_serving */
+	bool examines;	  /* the bridge examines suspects; needs can_follow */
 	struct bridge_facts facts;
 	uint32_t report_count; /* every order that the bridge knows of, ended ones included */
 	struct evict_report report[EVICT_ORDERS_MAX];
@@ -52,6 +54,8 @@ struct evict_node {
 	uint32_t node_id;
 	char name[NAME_SIZE]; /* of corosync's nodelist; may be empty */
 	bool gone;	      /* not in the ring, and silent for its takeover time on a majority */
+	bool silent;	      /* see struct suspects */
+	bool candidate;
 };
 
 /* From the daemon to the bridge. */
@@ -63,6 +67,7 @@ struct evict_answer {
 	bool voting;	    /* this node has the vote and quorum; if not, start no fencing */
 	bool has_follow;    /* `follow_action` is present: only if the sync had `can_follow` */
 	bool follow_action; /* evict_action is not set: Pacemaker's action replaces an order's */
+	bool has_suspects;  /* `silent` and `candidate` are present: only if the sync `examines` */
 	uint32_t own_node_id;
 	uint32_t node_count;
 	struct evict_node node[NODES_MAX];

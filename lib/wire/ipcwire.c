@@ -68,9 +68,16 @@ static void walk_reason(struct codec *l, enum vote_reason *reason)
 	walk_extended_enum(l, reason, REASON_COLD_START, REASON_COUNT - 1, REASON_STARTING);
 }
 
+static enum evict_gate last_gate(uint32_t version)
+{
+	if (version >= IPCWIRE_0_5)
+		return EVICT_GATE_COUNT - 1;
+	return version >= IPCWIRE_0_4 ? EVICT_GATE_LAST_ABLE : EVICT_GATE_SHARED_OUTAGE;
+}
+
 static void walk_gate(struct codec *l, enum evict_gate *gate)
 {
-	uint32_t last = l->version >= IPCWIRE_0_4 ? EVICT_GATE_COUNT - 1 : EVICT_GATE_SHARED_OUTAGE;
+	uint32_t last = last_gate(l->version);
 	enum evict_gate known = *gate;
 
 	if (known > last && known < EVICT_GATE_COUNT)

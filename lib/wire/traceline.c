@@ -246,6 +246,9 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 		line_codec_bool(l, "shutting_down", &f->node[i].shutting_down);
 		f->node[i].no_successor = line_codec_option(l, " no_successor",
 							    f->node[i].no_successor);
+		f->node[i].successor_unknown = line_codec_option(l, " successor_unknown",
+								 f->node[i].successor_unknown);
+		f->node[i].lost = line_codec_option(l, " lost", f->node[i].lost);
 	}
 	if (line_codec_option(l, " own", f->unable != UNABLE_NO || f->weight != 0)) {
 		f->unable = walk_enum(l, "unable", NAMES(unable_words), f->unable);

@@ -102,15 +102,20 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 	ipc_bridge_publish();
 }
 
-/* Mark the nodes that are down according to the decider's last report, and request a new one. */
-static void ipc_bridge_fill_gone(struct evict_answer *a)
+/* Mark the nodes that are down or suspect in the decider's last report, and request a new one. */
+static void ipc_bridge_mark_nodes(struct evict_answer *a)
 {
 	struct arb_status report;
-	bool fresh = LATEST_GET(&bridge->m->report, &report) != 0 &&
-		     report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
+	bool known = LATEST_GET(&bridge->m->report, &report) != 0;
+	bool fresh = known && report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
 
-	for (uint32_t i = 0; i < a->node_count; i++)
-		a->node[i].gone = fresh && arb_status_gone(&report, a->node[i].node_id);
+	for (uint32_t i = 0; i < a->node_count; i++) {
+		struct evict_node *n = &a->node[i];
+
+		n->gone = fresh && arb_status_gone(&report, n->node_id);
+		n->silent = known && members_contain(&report.suspects.silent, n->node_id);
+		n->candidate = known && members_contain(&report.suspects.candidates, n->node_id);
+	}
 	atomic_fetch_add(&bridge->m->report_wanted, 1);
 	shm_wake(bridge->m, PROC_DECIDER);
 }
@@ -134,7 +139,7 @@ static void ipc_bridge_fill(struct evict_answer *a)
 	}
 	/* A qnetd does not show whether a node is down. */
 	if (!c.policy.qnetd)
-		ipc_bridge_fill_gone(a);
+		ipc_bridge_mark_nodes(a);
 	a->voting = bridge->voting = ipc_bridge_voting();
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
@@ -162,6 +167,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 		ipc_bridge_restart_timer();
 		ipc_bridge_record_sync(&sync);
 		answer.has_follow = sync.can_follow;
+		answer.has_suspects = sync.examines;
 		ipc_bridge_fill(&answer);
 	}
 	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, body,

@@ -130,7 +130,7 @@ static void a_message_cut_short_or_lengthened_anywhere_is_refused(void **state)
 }
 
 /* Release 0.3.0 sends syncs of version 3, and reads only answers of version 2. */
-static void the_newest_version_is_used_only_if_the_bridge_can_follow(void **state)
+static void version_4_is_used_only_if_the_bridge_can_follow(void **state)
 {
 	(void)state;
 	for (int can = 0; can < 2; can++) {
@@ -155,6 +155,32 @@ static void the_newest_version_is_used_only_if_the_bridge_can_follow(void **stat
 		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 2);
 		assert_int_equal(evictwire_decode_answer(message, size, &answer_got), RC_OK);
 		assert_int_equal(answer_got.follow_action, can);
+	}
+}
+
+static void suspects_are_named_only_to_a_bridge_that_examines_them(void **state)
+{
+	(void)state;
+	for (int can = 0; can < 2; can++) {
+		size_t size;
+
+		fullest_sync(&sync_sent);
+		sync_sent.can_follow = true;
+		sync_sent.examines = can;
+		sync_sent.facts.node[1].lost = sync_sent.facts.node[2].successor_unknown = true;
+		size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
+		assert_int_equal(evictwire_decode_sync(message, size, &sync_got), RC_OK);
+		assert_int_equal(sync_got.examines, can);
+		assert_int_equal(sync_got.facts.node[1].lost, can);
+		assert_int_equal(sync_got.facts.node[2].successor_unknown, can);
+		fullest_answer(&answer_sent);
+		answer_sent.has_follow = true;
+		answer_sent.has_suspects = can;
+		answer_sent.node[1].silent = answer_sent.node[2].candidate = true;
+		size = evictwire_encode_answer(&answer_sent, message, sizeof(message));
+		assert_int_equal(evictwire_decode_answer(message, size, &answer_got), RC_OK);
+		assert_int_equal(answer_got.node[1].silent, can);
+		assert_int_equal(answer_got.node[2].candidate, can);
 	}
 }
 
@@ -236,7 +262,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(rejects_what_is_no_message),
 		cmocka_unit_test(a_message_cut_short_or_lengthened_anywhere_is_refused),
-		cmocka_unit_test(the_newest_version_is_used_only_if_the_bridge_can_follow),
+		cmocka_unit_test(version_4_is_used_only_if_the_bridge_can_follow),
+		cmocka_unit_test(suspects_are_named_only_to_a_bridge_that_examines_them),
 		cmocka_unit_test(values_out_of_range_are_not_sent),
 		cmocka_unit_test(an_order_to_switch_on_or_without_a_number_is_refused),
 		cmocka_unit_test(the_fullest_messages_fit_and_are_read_back),

@@ -143,6 +143,8 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 				e.u.bridge.node[i].maintenance = i % 3 != 0;
 				e.u.bridge.node[i].shutting_down = i % 5 != 0;
 				e.u.bridge.node[i].no_successor = i != 1;
+				e.u.bridge.node[i].successor_unknown = i != 2;
+				e.u.bridge.node[i].lost = i != 3;
 			}
 			break;
 		case EVENT_EVICT_REPORT:
@@ -437,7 +439,7 @@ static void the_walk_knows_the_model_of_today(void **state)
 	assert_int_equal(sizeof(struct disk_facts), 300);
 	assert_int_equal(sizeof(struct event_hello), 48);
 	assert_int_equal(sizeof(struct event_io), 48);
-	assert_int_equal(sizeof(struct event), 560);
+	assert_int_equal(sizeof(struct event), 816);
 	assert_int_equal(sizeof(struct action), 344);
 }
 

@@ -40,6 +40,13 @@ bool able_lacks_successor(const struct arb *a, uint32_t node_id)
 	return n != NULL && n->no_successor;
 }
 
+bool able_awaits_scheduler(const struct arb *a, uint32_t node_id)
+{
+	const struct node_facts *n = gate_facts(a, node_id);
+
+	return n != NULL && n->successor_unknown;
+}
+
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why)
 {
 	uint8_t k = slot_map_find(&a->map, node_id);

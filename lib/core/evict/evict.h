@@ -16,6 +16,8 @@ void poison_status(const struct arb *a, struct evict_status *s);
 /* --- able.c: a node that can run resources must remain */
 /* Has the node a promoted role that no other node may take over, by the fence bridge's report? */
 bool able_lacks_successor(const struct arb *a, uint32_t node_id);
+/* Is the fence bridge still finding that out? */
+bool able_awaits_scheduler(const struct arb *a, uint32_t node_id);
 /* Must the eviction wait, because no other member could run the resources? */
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why);
 /* Must on_loss wait for the same reason, if this node is unfit, or if it has lost the vote? */
@@ -52,6 +54,10 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
 /* What the fence bridge has reported about the node; NULL if nothing. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
+
+/* --- suspects.c: the questions to the fence bridge */
+/* out: s, which the caller has zeroed. */
+void suspects_name(const struct arb *a, struct suspects *s);
 
 /* --- evict.c: eviction orders, from the first sign of trouble to their end */
 /* A node has joined this node's ring, or has registered its device. Its earlier blocks do not

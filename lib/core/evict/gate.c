@@ -318,5 +318,8 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 	if ((gate == EVICT_GATE_OPEN || gate == EVICT_GATE_NOT_ELECTED) &&
 	    able_spares_target(a, t->node_id, why))
 		gate = EVICT_GATE_LAST_ABLE;
+	if (gate == EVICT_GATE_OPEN && (why == EVICT_DEAD || why == EVICT_UNFIT) &&
+	    able_awaits_scheduler(a, t->node_id))
+		gate = EVICT_GATE_SCHEDULER;
 	return gate;
 }

@@ -59,6 +59,13 @@ static bool is_loss(enum vote_reason reason)
 	return false;
 }
 
+/* Without quorum this node cannot serve, whatever the scheduler answers. */
+static bool awaits_scheduler(const struct arb *a)
+{
+	return a->policy.on_loss != SELF_NOTHING && a->quorate &&
+	       able_awaits_scheduler(a, a->node_id);
+}
+
 /* on_loss also applies if this node has become unfit while other nodes are fit. But all nodes may
  * have the same failure, such as a rebooting router, and notice it at different times. So wait for
  * the other nodes first.
@@ -75,6 +82,8 @@ static bool self_policy_fitness(struct step *st)
 		return false;
 	if (a->policy.on_loss != SELF_NOTHING && able_spares_unfit_self(a))
 		return true;
+	if (awaits_scheduler(a))
+		return false;
 	v->unfit_acted = true;
 	step_log(st, LOG_LESS_FIT, a->now_ms - a->less_fit_ms, (uint64_t)a->policy.on_loss);
 	self_fence(st, a->policy.on_loss);
@@ -102,6 +111,8 @@ static bool self_policy_vote(struct step *st)
 		return false;
 	if (a->policy.on_loss != SELF_NOTHING && able_spares_voteless_self(a))
 		return true;
+	if (awaits_scheduler(a))
+		return false;
 	v->acted = true;
 	step_log(st, LOG_VOTE_LOST, a->now_ms - v->lost_ms, (uint64_t)a->policy.on_loss);
 	self_fence(st, a->policy.on_loss);
