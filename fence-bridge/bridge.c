@@ -106,11 +106,24 @@ static void bridge_take_order(struct bridge *b, uint64_t now_ms, const struct ev
 		bridge_withdraw(e, now_ms);
 }
 
+/* A controller that has stopped cleanly owes no answer. */
+static void bridge_watch_silent(struct bridge *b)
+{
+	for (uint32_t i = 0; i < b->answer.node_count; i++) {
+		const struct evict_node *n = &b->answer.node[i];
+		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
+		bool runs = f != NULL && !f->shutting_down && !f->controller_left;
+
+		contact_watch(&b->contact[i], n->silent && runs ? n->node_id : 0);
+	}
+}
+
 void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a)
 {
 	b->qarbd = true;
 	b->answered_ms = now_ms;
 	b->answer = *a;
+	bridge_watch_silent(b);
 	memmove(b->seen, b->seen + b->reported_count,
 		(b->seen_count - b->reported_count) * sizeof(b->seen[0]));
 	b->seen_count -= b->reported_count;
@@ -138,6 +151,7 @@ void bridge_lose_qarbd(struct bridge *b)
 {
 	/* A restarted daemon does not know the earlier reports: send the whole history again. */
 	b->qarbd = false;
+	memset(b->contact, 0, sizeof(b->contact));
 	b->reported_count = 0;
 	bridge_reread_history(b);
 }
@@ -437,6 +451,8 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 		o->known = f != NULL && f->node_id == n->node_id;
 		if (!o->known)
 			continue;
+		o->lost = contact_is_lost(&b->contact[i]) ||
+			  (n->silent && n->node_id == b->cib.inquorate_dc_id);
 		o->maintenance = f->maintenance;
 		o->shutting_down = f->shutting_down || f->controller_left;
 		o->no_successor = f->no_successor;

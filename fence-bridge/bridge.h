@@ -13,6 +13,7 @@
 #define QARB_FENCE_BRIDGE_BRIDGE_H
 
 #include "fence-bridge/cluster_state.h"
+#include "fence-bridge/contact.h"
 #include "wire/evictwire.h"
 
 /*
@@ -124,6 +125,7 @@ struct bridge {
 	struct pending_fencings pending;
 	/* By index of answer.node: the node's newest finished fencing, if that has failed. */
 	struct failed_fencing failed[NODES_MAX];
+	struct contact contact[NODES_MAX]; /* by the same index */
 };
 
 enum bridge_action_type {

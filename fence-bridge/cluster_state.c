@@ -210,6 +210,8 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 			cluster_state_says_off(&c, "stonith-action");
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
 	f->quorum_ignored = cibvalue_is(cluster_state_property(&c, "no-quorum-policy"), "ignore");
+	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 0 && !f->quorum_ignored)
+		f->inquorate_dc_id = (uint32_t)cibvalue_number(cibxml_attribute(cib, "dc-uuid"), 0);
 	timeout = cluster_state_property(&c, "fencing-timeout");
 	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
 						 : cluster_state_property(&c, "stonith-timeout"));

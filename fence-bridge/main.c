@@ -20,6 +20,7 @@
 
 #include "base/mutant.h"
 #include "cli/command.h"
+#include "fence-bridge/controller.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "model/status.h"
@@ -374,6 +375,7 @@ static void main_loop(void)
 				main_set_connected(&m.to_fencer,
 						   fencer_connect(&m.bridge, main_fencer_result) ==
 							   RC_OK);
+			controller_run(&m.bridge, clock_now_ms());
 		}
 		main_run();
 		main_wait(min_u64(tick_ms, bridge_deadline_ms(&m.bridge)));
@@ -445,6 +447,7 @@ int main(int argc, char **argv)
 	main_loop();
 	qarbd_link_disconnect();
 	fencer_disconnect();
+	controller_disconnect();
 	main_disconnect_cib();
 	return 0;
 }

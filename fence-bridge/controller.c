@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "fence-bridge/controller.h"
+
+#include <corosync/cpg.h>
+#include <glib-unix.h>
+#include <string.h>
+
+#include <crm/crm.h>
+#include <crm/common/ipc_controld.h>
+
+#include "client/peer.h"
+
+static struct {
+	struct bridge *bridge;
+	pcmk_ipc_api_t *api;
+	bool own_awaited; /* this node's controller has not answered its last ping */
+	cpg_handle_t group;
+	guint group_watch; /* 0: the group is not joined */
+} controller;
+
+/* ---- the echo through corosync ---- */
+
+static void controller_leave_group(void)
+{
+	if (controller.group_watch == 0)
+		return;
+	g_clear_handle_id(&controller.group_watch, g_source_remove);
+	(void)cpg_finalize(controller.group);
+}
+
+static void controller_on_echo(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
+			       uint32_t pid, void *message, size_t size)
+{
+	(void)handle;
+	(void)group;
+	(void)pid;
+	(void)message;
+	(void)size;
+	if (node_id != controller.bridge->answer.own_node_id)
+		return;
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		contact_echoed(&controller.bridge->contact[i]);
+}
+
+static gboolean controller_on_group(gint fd, GIOCondition condition, gpointer user)
+{
+	(void)fd;
+	(void)user;
+	if ((condition & (G_IO_HUP | G_IO_ERR)) != 0 ||
+	    cpg_dispatch(controller.group, CS_DISPATCH_ALL) != CS_OK)
+		controller_leave_group();
+	return G_SOURCE_CONTINUE;
+}
+
+static bool controller_join_group(void)
+{
+	static const char name[] = "qarb-fence-bridge";
+	cpg_callbacks_t callbacks = { .cpg_deliver_fn = controller_on_echo };
+	struct cpg_name group = { .length = sizeof(name) - 1 };
+	int fd = -1;
+
+	memcpy(group.value, name, sizeof(name));
+	if (peer_name_check("cpg") != RC_OK ||
+	    cpg_initialize(&controller.group, &callbacks) != CS_OK)
+		return false;
+	if (cpg_join(controller.group, &group) != CS_OK ||
+	    cpg_fd_get(controller.group, &fd) != CS_OK) {
+		(void)cpg_finalize(controller.group);
+		return false;
+	}
+	controller.group_watch = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR,
+					       controller_on_group, NULL);
+	return true;
+}
+
+/* corosync refuses or holds back the message until it has a working ring. */
+static void controller_send_echo(void)
+{
+	char nothing = 0;
+	struct iovec v = { .iov_base = &nothing, .iov_len = sizeof(nothing) };
+
+	if (controller.group_watch != 0 || controller_join_group())
+		(void)cpg_mcast_joined(controller.group, CPG_TYPE_AGREED, &v, 1);
+}
+
+/* ---- the controllers ---- */
+
+/* returns: Pacemaker's name for this node, which need not be corosync's; empty if it is unknown. */
+static const char *controller_own_name(const struct bridge *b)
+{
+	for (uint32_t i = 0; i < b->cib.node_count; i++)
+		if (b->cib.node[i].node_id == b->answer.own_node_id)
+			return b->cib.node[i].name;
+	return "";
+}
+
+/* in: name, NULL if the answer has not come through corosync. */
+static void controller_take_answer(const char *name)
+{
+	struct bridge *b = controller.bridge;
+
+	if (name == NULL || strcmp(name, controller_own_name(b)) == 0) {
+		controller.own_awaited = false;
+		controller_send_echo();
+		return;
+	}
+	for (uint32_t i = 0; i < b->answer.node_count; i++)
+		if (strcmp(name, b->answer.node[i].name) == 0)
+			contact_answered(&b->contact[i]);
+}
+
+static void controller_on_event(pcmk_ipc_api_t *api, enum pcmk_ipc_event event, crm_exit_t status,
+				void *data, void *user)
+{
+	const pcmk_controld_api_reply_t *reply = data;
+
+	(void)api;
+	(void)user;
+	if (event == pcmk_ipc_event_reply && status == CRM_EX_OK &&
+	    reply->reply_type == pcmk_controld_reply_ping)
+		controller_take_answer(reply->host_from);
+}
+
+void controller_disconnect(void)
+{
+	controller_leave_group();
+	g_clear_pointer(&controller.api, pcmk_free_ipc_api);
+	controller.own_awaited = false;
+}
+
+/* Connecting blocks if the controller hangs, so it is not put off until there is trouble. */
+static bool controller_connect(struct bridge *b)
+{
+	if (controller.api != NULL && pcmk_ipc_is_connected(controller.api))
+		return true;
+	controller_disconnect();
+	/* The answers to earlier pings will not arrive. */
+	memset(b->contact, 0, sizeof(b->contact));
+	if (!b->cib.known || pcmk_new_ipc_api(&controller.api, pcmk_ipc_controld) != pcmk_rc_ok)
+		return false;
+	pcmk_register_ipc_callback(controller.api, controller_on_event, NULL);
+	return pcmk_connect_ipc(controller.api, pcmk_ipc_dispatch_main) == pcmk_rc_ok;
+}
+
+static bool controller_ping(const char *name)
+{
+	return pcmk_controld_api_ping(controller.api, name) == pcmk_rc_ok;
+}
+
+void controller_run(struct bridge *b, uint64_t now_ms)
+{
+	bool overdue = false;
+
+	controller.bridge = b;
+	/* More requests to a controller that hangs would fill its queue, and then block. */
+	if (!controller_connect(b) || controller.own_awaited)
+		return;
+	for (uint32_t i = 0; i < b->answer.node_count; i++) {
+		struct contact *c = &b->contact[i];
+
+		if (!contact_take_ping(c, now_ms))
+			continue;
+		if (!controller_ping(b->answer.node[i].name))
+			contact_watch(c, 0);
+		overdue = overdue || c->overdue;
+	}
+	if (overdue && controller_own_name(b)[0] != 0)
+		controller.own_awaited = controller_ping(controller_own_name(b));
+}
