@@ -14,6 +14,7 @@
 
 #include "fence-bridge/cluster_state.h"
 #include "fence-bridge/contact.h"
+#include "fence-bridge/devices.h"
 #include "wire/evictwire.h"
 
 /*
@@ -109,7 +110,7 @@ struct bridge_seen {
 	struct fencing_seen fencing; /* node_id is set when it is reported */
 };
 
-/* Initialise it to zero. The caller keeps `cib` up to date. */
+/* Initialise it to zero. The caller keeps `cib` and `devices` up to date. */
 struct bridge {
 	bool fencer;	      /* the fencer is connected */
 	bool qarbd;	      /* qarbd has answered */
@@ -125,7 +126,9 @@ struct bridge {
 	struct pending_fencings pending;
 	/* By index of answer.node: the node's newest finished fencing, if that has failed. */
 	struct failed_fencing failed[NODES_MAX];
-	struct contact contact[NODES_MAX]; /* by the same index */
+	struct contact contact[NODES_MAX];	     /* by the same index */
+	struct verification verification[NODES_MAX]; /* likewise */
+	struct devices devices;
 };
 
 enum bridge_action_type {
@@ -133,6 +136,7 @@ enum bridge_action_type {
 	BRIDGE_ASK_HISTORY, /* read the history of `name`, or of all nodes if it is empty; then call
 			       bridge_take_fencing() for each entry, and bridge_history() */
 	BRIDGE_ASK_FENCE,   /* pass the answer to bridge_result() */
+	BRIDGE_VERIFY,	    /* verify the devices that are started on answer.node[token] */
 };
 
 struct bridge_action {

@@ -146,6 +146,43 @@ void fencer_fence(const struct bridge_action *a)
 			(void *)(uintptr_t)a->token, "qarb_fence", fencer_on_result);
 }
 
+static void fencer_on_verified(stonith_t *st, stonith_callback_data_t *data)
+{
+	struct verification *v = data->userdata;
+
+	(void)st;
+	if (v->open != 0)
+		v->open--;
+}
+
+/* Some agents have no action "list", and some no "status". Success in either one is enough. The
+ * fencer runs them in turn, so only the second is awaited. returns: whether an answer will come. */
+static bool fencer_verify_device(const char *id, const char *port, struct verification *v)
+{
+	const int timeout_s = DEVICES_ANSWER_MS / 1000;
+	int call;
+
+	if (!fencer_connected() || fencer_answer_overdue)
+		return false;
+	(void)fencer_api->cmds->list(fencer_api, st_opt_none, id, NULL, timeout_s);
+	call = fencer_api->cmds->status(fencer_api, st_opt_none, id, port, timeout_s);
+	if (call > 0)
+		(void)fencer_api->cmds->register_callback(fencer_api, call, timeout_s, st_opt_none,
+							  v, "qarb_verify", fencer_on_verified);
+	return call > 0;
+}
+
+void fencer_verify(uint32_t index)
+{
+	const struct evict_node *n = &fencer_bridge->answer.node[index];
+	const struct devices *d = &fencer_bridge->devices;
+	struct verification *v = &fencer_bridge->verification[index];
+
+	for (const struct started_device *s = d->started; s < d->started + d->count; s++)
+		if (s->node_id == n->node_id && !fencer_verify_device(s->id, n->name, v))
+			v->open--;
+}
+
 /* returns: the time of day at which a fencing ended, or INT64_MAX if it is pending. */
 static int64_t fencer_end_ns(const stonith_history_t *h)
 {

@@ -125,6 +125,7 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 {
 	struct cluster_state *f = &m.bridge.cib;
 	bool was_disabled = f->disabled != NULL;
+	uint32_t device_count = m.bridge.devices.count;
 
 	(void)msg;
 	(void)call_id;
@@ -134,6 +135,10 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 		bridge_log(LOG_ERR, "%s: no node can be evicted", f->disabled);
 	else if (f->known && f->disabled == NULL && was_disabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
+	devices_read(f->known ? output : NULL, &m.bridge.devices);
+	/* A device that has stopped is no longer verified. */
+	if (m.bridge.devices.count > device_count)
+		memset(m.bridge.verification, 0, sizeof(m.bridge.verification));
 	m.cib_asked = false;
 	main_update_serving();
 	if (m.cib_changed || !f->known) {
@@ -329,6 +334,8 @@ static void main_run(void)
 			bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a.token,
 				   fence_action_text(a.fence), a.name);
 			fencer_fence(&a);
+		} else if (a.type == BRIDGE_VERIFY) {
+			fencer_verify((uint32_t)a.token);
 		} else {
 			bridge_history(&m.bridge, clock_now_ms(), a.token,
 				       fencer_history(a.name) == RC_OK);

@@ -118,6 +118,38 @@ static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **stat
 	}
 }
 
+#define RESOURCE(id, class, operation, rc)                                                         \
+	"<lrm_resource id='" id "' class='" class "'><lrm_rsc_op id='" id                          \
+						  "_last_0' operation='" operation                 \
+						  "' rc-code='" rc "'/></lrm_resource>"
+#define STARTED RESOURCE("power", "stonith", "start", "0")
+#define STATE(id, all)                                                                             \
+	"<node_state id='" id "'><lrm><lrm_resources>" all "</lrm_resources></lrm></node_state>"
+#define STARTING RESOURCE("starting", "stonith", "start", "193")
+#define MOVED RESOURCE("moved", "stonith", "start", "0")
+#define STOPPED RESOURCE("moved", "stonith", "stop", "0")
+#define SERVICE RESOURCE("db", "ocf", "start", "0")
+
+static void the_request_waits_a_while_for_the_devices_of_a_hung_node(void **state)
+{
+	xmlNode *cib = parse("<cib><status>" STATE("2", STARTED STARTING STOPPED SERVICE)
+				     STATE("3", MOVED) "</status></cib>");
+
+	(void)state;
+	devices_read(cib, &bridge.devices);
+	cibxml_free(cib);
+	answer.node[BETA].silent = true;
+	(void)watch(10, true, true);
+	assert_nothing();
+	order(2, LIFE);
+	(void)watch(3, false, true);
+	assert_int_equal(next().type, BRIDGE_VERIFY);
+	assert_int_equal(bridge.verification[BETA].open, 2);
+	assert_nothing();
+	pass(DEVICES_ANSWER_MS);
+	(void)asks("beta");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -126,6 +158,8 @@ int main(void)
 		cmocka_unit_test_setup(a_controller_that_has_answered_may_be_busy_for_longer,
 				       setup),
 		cmocka_unit_test_setup(a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs,
+				       setup),
+		cmocka_unit_test_setup(the_request_waits_a_while_for_the_devices_of_a_hung_node,
 				       setup),
 	};
 
