@@ -31,8 +31,19 @@ static inline struct bridge_facts good_facts(const struct lab *l)
 	for (uint32_t i = 0; i < l->count; i++) {
 		f.node[i].node_id = i + 1;
 		f.node[i].known = true;
+		f.node[i].lost = true; /* as soon as it is silent */
 	}
 	return f;
+}
+
+/* The controllers of all nodes answer. */
+static inline void send_managed(struct lab *l, uint32_t i)
+{
+	struct bridge_facts f = good_facts(l);
+
+	for (uint32_t k = 0; k < l->count; k++)
+		f.node[k].lost = false;
+	send_facts(l, i, &f);
 }
 
 static inline void send_device(struct lab *l, uint32_t i, uint32_t node_id, bool registered)

@@ -5,7 +5,7 @@
 
 struct silence {
 	enum cut_off key;
-	bool witness, answers, old, shared;
+	bool witness, answers, old, shared, managed;
 	enum evict_gate gate; /* EVICT_GATE_OPEN: evicted */
 };
 
@@ -18,6 +18,8 @@ static enum evict_gate gate_after(const struct silence *c)
 	config.u.policy.evict_cut_off = c->key;
 	config.u.policy.witnesses = c->witness;
 	send_event(l, 0, &config);
+	if (c->managed)
+		send_managed(l, 0);
 	l->node[1].old = c->old;
 	lab_run(l, 500);
 	lose_disk(l, 1);
@@ -47,6 +49,12 @@ static void a_silent_member_is_treated_according_to_what_it_has_lost(void **stat
 		/* It hangs, or runs an earlier release. */
 		{ CUT_OFF_OFF, .witness = true },
 		{ CUT_OFF_OFF, .witness = true, .old = true },
+		/* Pacemaker has not lost it. */
+		{ CUT_OFF_AUTO, .managed = true, .gate = EVICT_GATE_MANAGED },
+		{ CUT_OFF_ON, .managed = true, .gate = EVICT_GATE_MANAGED },
+		{ CUT_OFF_ON, .managed = true, .old = true, .gate = EVICT_GATE_MANAGED },
+		{ CUT_OFF_AUTO, .managed = true, .answers = true },
+		{ CUT_OFF_ON, .managed = true, .witness = true, .answers = true },
 		/* The evictor had lost the arbiter too. */
 		{ CUT_OFF_ON, .answers = true, .shared = true, .gate = EVICT_GATE_SHARED_OUTAGE },
 		{ CUT_OFF_ON, .old = true, .shared = true, .gate = EVICT_GATE_SHARED_OUTAGE },
@@ -56,6 +64,55 @@ static void a_silent_member_is_treated_according_to_what_it_has_lost(void **stat
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++)
 		assert_int_equal(gate_after(&cases[i]), cases[i].gate);
+}
+
+/* Node 1 hears for some seconds that the nodes from first_id on have lost the disk. */
+static void hear_losses(struct lab *l, uint32_t first_id, uint32_t seconds)
+{
+	for (uint32_t second = 0; second < seconds; second++) {
+		for (uint32_t id = first_id; id <= l->count; id++) {
+			struct event e = { .type = EVENT_HELLO, .u.hello.node_id = id };
+
+			e.u.hello.incarnation = l->node[id - 1].arb.incarnation;
+			lose_disk(l, id - 1);
+			send_event(l, 0, &e);
+		}
+		lab_run(l, 1000);
+	}
+}
+
+static void a_short_loss_before_qarbd_hangs_is_no_lost_disk(void **state)
+{
+	static struct arb_status s;
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	send_managed(l, 0);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_int_equal(s.suspects.silent.count + s.suspects.candidates.count, 0);
+	hear_losses(l, 2, 2);
+	wait_evict(l);
+	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_MANAGED);
+	arb_report(&l->node[0].arb, l->now_ms, &s);
+	assert_true(members_contain(&s.suspects.silent, 2));
+	assert_true(members_contain(&s.suspects.candidates, 2));
+	free(l);
+}
+
+static void an_eviction_waits_for_the_scheduler(void **state)
+{
+	struct lab *l = lab_of(2);
+	struct bridge_facts f = good_facts(l);
+
+	(void)state;
+	f.node[1].successor_unknown = true;
+	send_facts(l, 0, &f);
+	hear_losses(l, 2, 30);
+	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_SCHEDULER);
+	send_managed(l, 0);
+	hear_losses(l, 2, 1);
+	assert_int_equal(l->node[0].orders, 1);
+	free(l);
 }
 
 /* With a long dead_ms nothing else wakes the core that often, and the evictor would see gaps. */
@@ -84,6 +141,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_silent_member_is_treated_according_to_what_it_has_lost),
+		cmocka_unit_test(a_short_loss_before_qarbd_hangs_is_no_lost_disk),
+		cmocka_unit_test(an_eviction_waits_for_the_scheduler),
 		cmocka_unit_test(hellos_for_a_lost_arbiter_come_every_second),
 	};
 

@@ -32,6 +32,7 @@ struct target {
 	bool fresh;   /* the fields below are from a recent round */
 	bool matched; /* the arbiters are known to be shared with the node */
 	bool cut_off; /* it has lost arbiters but still sends hellos, and evict_cut_off spares it */
+	bool greets;  /* such hellos are arriving now */
 	bool late;    /* both nodes lost the arbiters, and it still has time to come back */
 	bool ran;     /* this daemon has seen it running */
 	bool outweighed;   /* the dead members of the ring have more votes than the live ones */
@@ -47,6 +48,8 @@ struct target {
 bool eviction_is_open(const struct eviction *e);
 /* The takeover time that an eviction of the node in slot i waits for. */
 uint64_t gate_takeover_ms(const struct arb *a, uint8_t i);
+/* Does the node of slot i report a loss of arbiters for which it will not be evicted? */
+bool gate_tolerates_loss(const struct arb *a, uint8_t i);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);

@@ -88,20 +88,50 @@ static uint64_t written_ms(const struct peer *p)
 		       : p->first_end_ms - min_u64(p->unseen_ms, p->first_end_ms);
 }
 
+/* Do the node's hellos report lost arbiters now? */
+static bool greets(const struct arb *a, const struct peer *p)
+{
+	return p->cut_off_ms != 0 && a->now_ms < p->cut_off_ms + HELLO_GAP_MS;
+}
+
+static bool names_a_disk(const struct peer *p)
+{
+	return p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS;
+}
+
+static bool policy_tolerates(const struct arb *a, bool lost_disk)
+{
+	return a->policy.evict_cut_off == CUT_OFF_OFF ||
+	       (a->policy.evict_cut_off == CUT_OFF_AUTO && !lost_disk);
+}
+
+bool gate_tolerates_loss(const struct arb *a, uint8_t i)
+{
+	const struct peer *p = &a->peer[i];
+
+	return greets(a, p) && policy_tolerates(a, names_a_disk(p));
+}
+
+static bool pacemaker_has_lost(const struct arb *a, uint32_t node_id)
+{
+	const struct node_facts *n = gate_facts(a, node_id);
+
+	return n != NULL && n->lost;
+}
+
 /* A silent slot may only mean that the node has lost its arbiters. Such a node reports that in
  * hellos. Earlier releases send no such hellos, so their nodes always get EVICT_SHARED_OUTAGE_MS to
  * return after an outage that this node had too. */
 static void survey_answers(const struct arb *a, const struct peer *p, uint64_t need_ms,
 			   struct target *t)
 {
-	enum cut_off evict = a->policy.evict_cut_off;
 	bool answers = p->cut_off_ms != 0 &&
 		       a->now_ms < p->cut_off_ms + HELLO_INTERVAL_MS + need_ms;
 	/* If the node has lost its witnesses, a short stall of its disk is not yet a lost disk. */
-	bool lost_disk = p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS &&
-			 a->now_ms >= p->disk_since_ms + need_ms / 2;
+	bool lost_disk = names_a_disk(p) && a->now_ms >= p->disk_since_ms + need_ms / 2;
 
-	t->cut_off = answers && (evict == CUT_OFF_OFF || (evict == CUT_OFF_AUTO && !lost_disk));
+	t->cut_off = answers && policy_tolerates(a, lost_disk);
+	t->greets = greets(a, p);
 	t->late = (answers || !slot_reads(&p->slot, READS_CUT_OFF)) &&
 		  written_ms(p) < a->evictor.back_ms &&
 		  a->now_ms < a->evictor.back_ms + EVICT_SHARED_OUTAGE_MS;
@@ -304,9 +334,28 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 	return room && poison_room(a) ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
 }
 
+/* The gates that keep services running. If only qarbd is silent, the fault is most likely its own.
+ */
+static enum evict_gate check_services(const struct arb *a, const struct target *t,
+				      enum evict_why why)
+{
+	bool only_silent = why == EVICT_DEAD && !t->greets;
+
+	if (only_silent && !pacemaker_has_lost(a, t->node_id) && RULE(silence_alone_evicts_nobody))
+		return EVICT_GATE_MANAGED;
+	if (able_spares_target(a, t->node_id, why))
+		return EVICT_GATE_LAST_ABLE;
+	if (why == EVICT_ADMIN || why == EVICT_DISOBEDIENT)
+		return EVICT_GATE_OPEN;
+	if (able_awaits_scheduler(a, t->node_id))
+		return EVICT_GATE_SCHEDULER;
+	return EVICT_GATE_OPEN;
+}
+
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why)
 {
 	enum evict_gate gate = check_local(a, t, why);
+	enum evict_gate services;
 
 	if (gate == EVICT_GATE_OPEN)
 		gate = gate_check_pacemaker(a, t->node_id);
@@ -314,12 +363,11 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 		gate = check_fencing(a, t);
 	if (gate == EVICT_GATE_OPEN)
 		gate = check_orders(a, t, why);
-	/* A node that is not elected reports this too, because no other node will evict either. */
-	if ((gate == EVICT_GATE_OPEN || gate == EVICT_GATE_NOT_ELECTED) &&
-	    able_spares_target(a, t->node_id, why))
-		gate = EVICT_GATE_LAST_ABLE;
-	if (gate == EVICT_GATE_OPEN && (why == EVICT_DEAD || why == EVICT_UNFIT) &&
-	    able_awaits_scheduler(a, t->node_id))
-		gate = EVICT_GATE_SCHEDULER;
+	if (gate != EVICT_GATE_OPEN && gate != EVICT_GATE_NOT_ELECTED)
+		return gate;
+	/* A node that is not elected reports these too, because no other node will evict either. */
+	services = check_services(a, t, why);
+	if (services != EVICT_GATE_OPEN)
+		return services;
 	return gate;
 }

@@ -8,12 +8,8 @@
 
 static bool is_silent(const struct arb *a, uint8_t i)
 {
-	struct target t;
-
-	if (a->peer[i].alive || a->peer[i].slot.state != SLOT_RUNNING)
-		return false;
-	gate_survey(a, a->map.node_id[i], &t);
-	return !t.cut_off;
+	return !a->peer[i].alive && a->peer[i].slot.state == SLOT_RUNNING &&
+	       !gate_tolerates_loss(a, i);
 }
 
 /* May on_loss become due? */

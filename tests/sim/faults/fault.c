@@ -376,6 +376,9 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 	case OP_UNABLE:
 		fencing_report(w, n, n->fence.bridge.facts.weight, (enum unable)param);
 		break;
+	case OP_MANAGED:
+		fencing_set_managed(w, n, param != 0);
+		break;
 	case OP_BRIDGE_GONE:
 		fencing_bridge_gone(w, n);
 		break;

@@ -105,6 +105,7 @@ enum op {
 	OP_SERVICES,	  /* param: the weight that its fence bridge reports */
 	OP_UNABLE,	  /* param: the enum unable that its fence bridge reports */
 	OP_BRIDGE_GONE,	  /* its fence bridge reports nothing until one of these two */
+	OP_MANAGED,	  /* param: whether its controller answers while the node is silent */
 	OP_TAPE,	  /* faults of a tape are due */
 	OP_SUSPEND,	  /* param: ms */
 	OP_PAUSE,	  /* param: ms */

@@ -106,6 +106,18 @@ void eviction_submit(struct world *w, struct node *n, uint32_t arbiter, const st
 	}
 }
 
+static bool is_managed(const struct world *w, const struct node *t)
+{
+	return (w->evict.managed & slot_bit(t->index)) != 0;
+}
+
+/* A node that Pacemaker still manages is evicted only for a lost arbiter. */
+static void check_managed(struct world *w, const struct node *n, const struct node *t)
+{
+	if (t->fence.cut_off_at == 0 || w->now > t->fence.cut_off_at + EVICT_TAKEOVER_MS * MS)
+		fail(w, "V: node %u evicts node %u, where only qarbd is silent", n->id, t->id);
+}
+
 /* A node that keeps writing must not be evicted as dead. */
 void eviction_ordered(struct world *w, struct node *n, const struct evict_order *o)
 {
@@ -114,6 +126,8 @@ void eviction_ordered(struct world *w, struct node *n, const struct evict_order 
 
 	if (!judged(w) || !check_allowed(w, n, t) || o->why != EVICT_DEAD)
 		return;
+	if (is_managed(w, t))
+		check_managed(w, n, t);
 	silent_us = w->now - t->history.landed_at;
 	/* The read that confirms the poison order may be the first one that shows t's block. */
 	if (silent_us < (uint64_t)w->policy.evict_after_ms * 990 &&

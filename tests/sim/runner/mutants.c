@@ -279,6 +279,7 @@ static const struct mutant_rule {
 	{ "the_watchdog_covers_old_times", 0, 0, "watchdog-longer-again" },
 	/* eviction, poison, watchdog */
 	{ "answering_nodes_are_not_evicted", 0, 0, "evict-cut-off" },
+	{ "silence_alone_evicts_nobody", 0, 0, "evict-managed" },
 	{ "a_shared_outage_gives_time", 0, 0, "evict-shared-outage" },
 	{ "an_able_node_remains", 0, 0, "evict-last-able" },
 	{ "the_last_able_node_stays", 0, 0, "on-loss-last-able" },

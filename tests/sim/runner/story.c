@@ -93,6 +93,7 @@ const struct story_op story_op[OP_COUNT] = {
 	[OP_FENCING] = { .word = "fencing", .no_node = true, .number = true },
 	[OP_SERVICES] = { .word = "services", .number = true },
 	[OP_UNABLE] = { .word = "unable", .number = true },
+	[OP_MANAGED] = { .word = "managed", .number = true },
 	[OP_BRIDGE_GONE] = { .word = "bridge-gone" },
 	[OP_LINK] = { .word = "link", .names = link_fault_name, .name_count = LINK_FAULTS },
 	[OP_WITNESS_AWAY] = { .word = "witness",

@@ -137,6 +137,8 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 		publish(w, n, &a->u.publication);
 		break;
 	case ACTION_HELLO:
+		if (a->u.hello.sequence == HELLO_CUT_OFF)
+			n->fence.cut_off_at = w->now;
 		hello(w, n, a);
 		break;
 	case ACTION_LOG:

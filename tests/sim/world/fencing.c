@@ -36,6 +36,8 @@ void fencing_policy(struct world *w)
 		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->takeover_ms);
 	p->evict_cut_off = (enum cut_off)rng_below(&r, CUT_OFF_OFF + 1);
 	w->evict.rng = r;
+	for (uint32_t i = 0; i < w->nodes; i++)
+		w->evict.managed |= rng_chance(&r, 3000) ? slot_bit(i) : 0;
 }
 
 struct node *fencing_node(struct world *w, uint32_t id)
@@ -117,7 +119,22 @@ static void post_bridge(struct world *w, struct node *n)
 	facts->unable = n->standby ? UNABLE_STANDBY : UNABLE_NO;
 	(void)draw_fences_first(w, n);
 	facts->maintenance = w->evict.maintenance;
+	facts->count = w->nodes;
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		facts->node[i].node_id = w->node[i].id;
+		facts->node[i].lost = (w->evict.managed & slot_bit(i)) == 0;
+	}
 	decider_wake(w, n);
+}
+
+void fencing_set_managed(struct world *w, const struct node *t, bool managed)
+{
+	TRACE(w, "node %u: its controller %s", t->id, managed ? "answers" : "hangs");
+	w->evict.managed &= ~slot_bit(t->index);
+	if (managed)
+		w->evict.managed |= slot_bit(t->index);
+	for (uint32_t i = 0; i < w->nodes; i++)
+		post_bridge(w, &w->node[i]);
 }
 
 void fencing_allowed(struct world *w, bool maintenance, bool fencing)

@@ -19,18 +19,20 @@ struct fencing {
 	bool maintenance, disabled; /* disabled: stonith-enabled is false */
 	uint32_t first_chance;	    /* of 10000, that a node finds that Pacemaker fences first */
 	struct rng first_rng;
-	bool fabric;	 /* fencing succeeds but does not stop the node */
-	bool reborn;	 /* a node rebooted itself after everything was healed */
-	uint32_t dog_ms; /* timeout of every node's watchdog; 0: there is none */
+	uint64_t managed; /* Pacemaker loses all other nodes as soon as they are silent */
+	bool fabric;	  /* fencing succeeds but does not stop the node */
+	bool reborn;	  /* a node rebooted itself after everything was healed */
+	uint32_t dog_ms;  /* timeout of every node's watchdog; 0: there is none */
 };
 
 struct fence {
 	struct bridge_record bridge;		    /* what the bridge of this node has reported */
 	struct evict_order order[EVICT_ORDERS_MAX]; /* by this node */
 	uint64_t order_at[EVICT_ORDERS_MAX];
-	uint64_t at;	   /* when this node was last fenced */
-	uint32_t count;	   /* how often it was fenced */
-	bool denies_first; /* its bridge does not find that Pacemaker fences first */
+	uint64_t at;	     /* when this node was last fenced */
+	uint32_t count;	     /* how often it was fenced */
+	uint64_t cut_off_at; /* when its daemon last reported a lost arbiter */
+	bool denies_first;   /* its bridge does not find that Pacemaker fences first */
 };
 
 struct dog {
@@ -52,6 +54,8 @@ void fencing_allowed(struct world *w, bool maintenance, bool fencing);
 /* The fence bridge of n reports what runs there, or reports nothing any more. */
 void fencing_report(struct world *w, struct node *n, uint32_t weight, enum unable unable);
 void fencing_bridge_gone(struct world *w, struct node *n);
+/* From now on, the controller of t answers even while t is silent, or it does not. */
+void fencing_set_managed(struct world *w, const struct node *t, bool managed);
 void fencing_set_first(struct world *w, struct node *n, bool first);
 /* The bridges of the other nodes report that t was fenced. */
 void fencing_announce(struct world *w, const struct node *t);
