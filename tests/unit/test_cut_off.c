@@ -115,6 +115,29 @@ static void an_eviction_waits_for_the_scheduler(void **state)
 	free(l);
 }
 
+static void the_lighter_node_goes_first_and_the_other_follows_in_the_next_ring(void **state)
+{
+	struct lab *l = lab_of(4);
+
+	(void)state;
+	send_managed(l, 0);
+	hear_losses(l, 3, 1);
+	l->disk[2].weight = 1;
+	l->disk[2].sequence++;
+	l->disk[3].sequence++;
+	hear_losses(l, 3, 30);
+	assert_true(order_for(&l->node[0], 4)->id != 0);
+	assert_int_equal(held(&l->node[0], l->now_ms, 3), EVICT_GATE_ANOTHER);
+	/* No hello arrives until corosync has a ring without node 4. */
+	lab_run(l, 5000);
+	lab_view(l, 0, 6, all, 3);
+	lab_view(l, 1, 6, all, 3);
+	send_fenced(l, 0, 4, FENCING_DONE, l->now_ms);
+	hear_losses(l, 3, 3);
+	assert_true(order_for(&l->node[0], 3)->id != 0);
+	free(l);
+}
+
 /* With a long dead_ms nothing else wakes the core that often, and the evictor would see gaps. */
 static void hellos_for_a_lost_arbiter_come_every_second(void **state)
 {
@@ -143,6 +166,8 @@ int main(void)
 		cmocka_unit_test(a_silent_member_is_treated_according_to_what_it_has_lost),
 		cmocka_unit_test(a_short_loss_before_qarbd_hangs_is_no_lost_disk),
 		cmocka_unit_test(an_eviction_waits_for_the_scheduler),
+		cmocka_unit_test(
+			the_lighter_node_goes_first_and_the_other_follows_in_the_next_ring),
 		cmocka_unit_test(hellos_for_a_lost_arbiter_come_every_second),
 	};
 

@@ -94,6 +94,13 @@ static bool greets(const struct arb *a, const struct peer *p)
 	return p->cut_off_ms != 0 && a->now_ms < p->cut_off_ms + HELLO_GAP_MS;
 }
 
+/* Do they show that the daemon of its last block still runs in this ring? */
+static bool same_daemon_greets(const struct arb *a, const struct peer *p)
+{
+	return greets(a, p) && p->cut_off_ms > a->view_ms &&
+	       p->cut_off_incarnation == p->slot.incarnation;
+}
+
 static bool names_a_disk(const struct peer *p)
 {
 	return p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS;
@@ -176,7 +183,8 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 	t->outweighed = dead_outweigh_live(a);
 	/* A member may have restarted between two rings that have the same members. Its new daemon
 	 * may wait one takeover time before it writes, so count the silence only after that. */
-	if (written_ms(p) < a->view_ms && RULE(members_have_time_to_start))
+	if (written_ms(p) < a->view_ms && !same_daemon_greets(a, p) &&
+	    RULE(members_have_time_to_start))
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms excludes the time in which this node did not read, because silence in that time
 	 * proves nothing. */
@@ -274,6 +282,14 @@ static enum evict_gate check_local(const struct arb *a, const struct target *t, 
 	return EVICT_GATE_OPEN;
 }
 
+static bool is_being_fenced(const struct arb *a, const struct fenced *f)
+{
+	uint64_t started_ms = f->at_ms[FENCING_STARTED];
+
+	return started_ms > max_u64(f->at_ms[FENCING_DONE], f->at_ms[FENCING_FAILED]) &&
+	       a->now_ms < started_ms + EVICT_TAKEOVER_MS;
+}
+
 static enum evict_gate check_fencing(const struct arb *a, const struct target *t)
 {
 	uint32_t i = fencings_find(&a->evictor.fenced, t->node_id);
@@ -284,8 +300,7 @@ static enum evict_gate check_fencing(const struct arb *a, const struct target *t
 	if (!RULE(a_fencing_under_way_counts))
 		return EVICT_GATE_OPEN;
 	at_ms = a->evictor.fenced.node[i].at_ms;
-	if (at_ms[FENCING_STARTED] > max_u64(at_ms[FENCING_DONE], at_ms[FENCING_FAILED]) &&
-	    a->now_ms < at_ms[FENCING_STARTED] + EVICT_TAKEOVER_MS)
+	if (is_being_fenced(a, &a->evictor.fenced.node[i]))
 		return EVICT_GATE_FENCING;
 	if (at_ms[FENCING_DONE] != 0 && at_ms[FENCING_DONE] + FENCED_SLACK_MS >= t->last_ms)
 		return EVICT_GATE_FENCED;
@@ -334,6 +349,34 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 	return room && poison_room(a) ? EVICT_GATE_OPEN : EVICT_GATE_FULL;
 }
 
+static bool another_is_being_fenced(const struct arb *a, uint32_t node_id)
+{
+	const struct evictor *v = &a->evictor;
+
+	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++)
+		if (eviction_is_open(&v->eviction[i]) && v->eviction[i].order.node_id != node_id)
+			return true;
+	for (uint32_t i = 0; i < v->fenced.count; i++)
+		if (is_being_fenced(a, &v->fenced.node[i]) && v->fenced.node[i].node_id != node_id)
+			return true;
+	return false;
+}
+
+/* If members fall silent together, the lighter ones get a head start. Otherwise the services could
+ * move to a node that is evicted next. */
+static bool a_lighter_goes_first(const struct arb *a, const struct target *t)
+{
+	uint32_t weight = a->peer[slot_map_find(&a->map, t->node_id)].slot.weight;
+
+	FOR_EACH_SLOT (i, node_slots(a, &a->view.members)) {
+		const struct peer *p = &a->peer[i];
+
+		if (!p->alive && greets(a, p) && p->slot.weight < weight)
+			return a->now_ms < t->due_ms + a->policy.dead_ms;
+	}
+	return false;
+}
+
 /* The gates that keep services running. If only qarbd is silent, the fault is most likely its own.
  */
 static enum evict_gate check_services(const struct arb *a, const struct target *t,
@@ -349,6 +392,10 @@ static enum evict_gate check_services(const struct arb *a, const struct target *
 		return EVICT_GATE_OPEN;
 	if (able_awaits_scheduler(a, t->node_id))
 		return EVICT_GATE_SCHEDULER;
+	/* A node that still works may be running the fence agent for another one. */
+	if (!only_silent && RULE(working_nodes_are_evicted_in_turn) &&
+	    (another_is_being_fenced(a, t->node_id) || a_lighter_goes_first(a, t)))
+		return EVICT_GATE_ANOTHER;
 	return EVICT_GATE_OPEN;
 }
 

@@ -68,12 +68,28 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r)
 	return was_shared && s->not_shared;
 }
 
-static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p)
+/* Has the node had its disks since it last reported one as lost? A gap in all its hellos does not
+ * show that, because corosync delivers none while it forms a ring. */
+static bool had_disks(const struct arb *a, const struct peer *p)
 {
+	if (p->disk_lost_ms == 0)
+		return true;
+	if (a->now_ms <= p->disk_lost_ms + HELLO_GAP_MS)
+		return false;
+	return p->first_end_ms > p->disk_lost_ms ||
+	       p->cut_off_ms > p->disk_lost_ms + HELLO_INTERVAL_MS;
+}
+
+static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p,
+			 const struct event_hello *h)
+{
+	bool begins = had_disks(a, p);
+
 	p->cut_off_ms = a->now_ms;
+	p->cut_off_incarnation = h->incarnation;
 	if (arbiter_is_witness(a, s) || s->phase != DISK_BEATING || s->lost_logged)
 		return;
-	if (p->disk_lost_ms == 0 || a->now_ms > p->disk_lost_ms + HELLO_GAP_MS)
+	if (begins)
 		p->disk_since_ms = a->now_ms;
 	p->disk_lost_ms = a->now_ms;
 }
@@ -110,7 +126,7 @@ void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h)
 	if (a->now_ms >= s->hello_sent_ms + 2 * (uint64_t)HELLO_INTERVAL_MS)
 		s->hello_due_ms = 0;
 	if (w->heard_lost) {
-		take_cut_off(a, s, &a->peer[i]);
+		take_cut_off(a, s, &a->peer[i], h);
 		return;
 	}
 	if (s->phase != DISK_BEATING || !RULE(hellos_are_matched))

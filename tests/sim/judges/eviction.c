@@ -111,11 +111,21 @@ static bool is_managed(const struct world *w, const struct node *t)
 	return (w->evict.managed & slot_bit(t->index)) != 0;
 }
 
-/* A node that Pacemaker still manages is evicted only for a lost arbiter. */
+/* A node that Pacemaker still manages is evicted only for a lost arbiter, and one at a time. */
 static void check_managed(struct world *w, const struct node *n, const struct node *t)
 {
 	if (t->fence.cut_off_at == 0 || w->now > t->fence.cut_off_at + EVICT_TAKEOVER_MS * MS)
 		fail(w, "V: node %u evicts node %u, where only qarbd is silent", n->id, t->id);
+	for (uint32_t i = 0; i < EVICT_ORDERS_MAX; i++) {
+		const struct evict_order *o = &n->fence.order[i];
+		const struct node *other = fencing_node(w, o->node_id);
+
+		if (o->id == 0 || o->withdrawn || o->why != EVICT_DEAD)
+			continue;
+		if (other != NULL && other != t && is_managed(w, other))
+			fail(w, "V: node %u evicts nodes %u and %u together", n->id, other->id,
+			     t->id);
+	}
 }
 
 /* A node that keeps writing must not be evicted as dead. */

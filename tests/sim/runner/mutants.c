@@ -280,6 +280,7 @@ static const struct mutant_rule {
 	/* eviction, poison, watchdog */
 	{ "answering_nodes_are_not_evicted", 0, 0, "evict-cut-off" },
 	{ "silence_alone_evicts_nobody", 0, 0, "evict-managed" },
+	{ "working_nodes_are_evicted_in_turn", 0, 0, "evict-two" },
 	{ "a_shared_outage_gives_time", 0, 0, "evict-shared-outage" },
 	{ "an_able_node_remains", 0, 0, "evict-last-able" },
 	{ "the_last_able_node_stays", 0, 0, "on-loss-last-able" },
