@@ -189,6 +189,7 @@ struct peer {
 	uint64_t unfit_since_ms;  /* when it became unfit; 0: it is fit */
 	uint64_t cut_off_ms;	  /* when it last reported a lost arbiter in a hello; 0: never */
 	uint64_t cut_off_incarnation; /* of the daemon that sent that hello */
+	uint64_t locked_out_ms;	      /* when such a hello last named wrong credentials */
 	uint64_t disk_lost_ms;	 /* when it last reported losing a disk that this node reaches */
 	uint64_t disk_since_ms;	 /* when the present series of those reports began */
 	uint64_t poison_seen_ms; /* when its slot began to hold poison orders; 0: it has none */

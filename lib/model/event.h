@@ -89,6 +89,10 @@ struct event_poll {
 
 enum { HELLO_CUT_OFF = 0 }; /* no block has this sequence */
 
+/* Such a hello has this byte throughout its UUID if the sender only lacks valid credentials.
+ * Earlier releases ignore that UUID. */
+enum { HELLO_LOCKED_OUT = 0xff };
+
 struct event_hello {
 	uint32_t node_id;
 	uint8_t uuid[UUID_SIZE];

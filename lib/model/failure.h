@@ -92,4 +92,12 @@ static inline bool failure_concerns_key(enum arbiter_failure failure)
 	return failure == FAILURE_NO_KEY || failure == FAILURE_BAD_KEY;
 }
 
+/* Whether the path works, as far as is known, and only the login of this node fails. */
+static inline bool failure_concerns_login(enum arbiter_failure failure)
+{
+	if (failure >= FAILURE_NO_CREDENTIALS && failure <= FAILURE_STORE_CERTIFICATE)
+		return true;
+	return failure >= FAILURE_TLS_DIFFERS && failure <= FAILURE_REFUSED;
+}
+
 #endif

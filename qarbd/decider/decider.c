@@ -56,6 +56,14 @@ static void apply_publish(struct decider *d, const struct publication *p)
 	shm_publish(d->m, p);
 }
 
+static bool is_locked_out(struct decider *d, uint32_t arbiter_index)
+{
+	struct shm_trouble trouble;
+
+	return LATEST_GET(&d->m->diskio[arbiter_index].trouble, &trouble) != 0 &&
+	       failure_concerns_login(trouble.code);
+}
+
 static void apply_hello(struct decider *d, const struct action *a, uint64_t now_ms)
 {
 	struct hello_record r = { a->arbiter_index, a->u.hello };
@@ -64,6 +72,8 @@ static void apply_hello(struct decider *d, const struct action *a, uint64_t now_
 	if (a->u.hello.sequence == HELLO_CUT_OFF &&
 	    diskio_poll_hangs(&d->diskio[a->arbiter_index], now_ms))
 		return;
+	if (a->u.hello.sequence == HELLO_CUT_OFF && is_locked_out(d, a->arbiter_index))
+		memset(r.hello.uuid, HELLO_LOCKED_OUT, UUID_SIZE);
 	LATEST_PUT(&d->m->hello[a->arbiter_index], &r);
 	shm_wake(d->m, PROC_CLUSTER);
 }

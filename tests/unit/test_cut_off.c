@@ -5,7 +5,7 @@
 
 struct silence {
 	enum cut_off key;
-	bool witness, answers, old, shared, managed;
+	bool witness, answers, old, shared, managed, locked_out;
 	enum evict_gate gate; /* EVICT_GATE_OPEN: evicted */
 };
 
@@ -30,6 +30,8 @@ static enum evict_gate gate_after(const struct silence *c)
 
 		lab_run(l, 1000);
 		l->node[0].path = l->node[0].path || second == 3;
+		if (c->locked_out)
+			memset(hello.u.hello.uuid, HELLO_LOCKED_OUT, UUID_SIZE);
 		if (c->answers)
 			send_event(l, 0, &hello);
 	}
@@ -46,6 +48,8 @@ static void a_silent_member_is_treated_according_to_what_it_has_lost(void **stat
 		{ CUT_OFF_AUTO, .answers = true },
 		{ CUT_OFF_ON, .witness = true, .answers = true },
 		{ CUT_OFF_OFF, .answers = true, .gate = EVICT_GATE_ANSWERS },
+		{ CUT_OFF_ON, .witness = true, .answers = true, .locked_out = true,
+		  .gate = EVICT_GATE_ANSWERS },
 		/* It hangs, or runs an earlier release. */
 		{ CUT_OFF_OFF, .witness = true },
 		{ CUT_OFF_OFF, .witness = true, .old = true },

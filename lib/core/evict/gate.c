@@ -106,17 +106,23 @@ static bool names_a_disk(const struct peer *p)
 	return p->disk_lost_ms != 0 && p->cut_off_ms <= p->disk_lost_ms + HELLO_GAP_MS;
 }
 
-static bool policy_tolerates(const struct arb *a, bool lost_disk)
+/* A key or certificate that comes late shows no fault of the node or its network. */
+static bool policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk)
 {
-	return a->policy.evict_cut_off == CUT_OFF_OFF ||
-	       (a->policy.evict_cut_off == CUT_OFF_AUTO && !lost_disk);
+	if (a->policy.evict_cut_off == CUT_OFF_OFF)
+		return true;
+	if (lost_disk)
+		return false;
+	if (a->policy.evict_cut_off == CUT_OFF_AUTO)
+		return true;
+	return p->locked_out_ms != 0 && p->cut_off_ms < p->locked_out_ms + a->policy.evict_after_ms;
 }
 
 bool gate_tolerates_loss(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
 
-	return greets(a, p) && policy_tolerates(a, names_a_disk(p));
+	return greets(a, p) && policy_tolerates(a, p, names_a_disk(p));
 }
 
 static bool pacemaker_has_lost(const struct arb *a, uint32_t node_id)
@@ -137,7 +143,7 @@ static void survey_answers(const struct arb *a, const struct peer *p, uint64_t n
 	/* If the node has lost its witnesses, a short stall of its disk is not yet a lost disk. */
 	bool lost_disk = names_a_disk(p) && a->now_ms >= p->disk_since_ms + need_ms / 2;
 
-	t->cut_off = answers && policy_tolerates(a, lost_disk);
+	t->cut_off = answers && policy_tolerates(a, p, lost_disk);
 	t->greets = greets(a, p);
 	t->late = (answers || !slot_reads(&p->slot, READS_CUT_OFF)) &&
 		  written_ms(p) < a->evictor.back_ms &&

@@ -80,6 +80,14 @@ static bool had_disks(const struct arb *a, const struct peer *p)
 	       p->cut_off_ms > p->disk_lost_ms + HELLO_INTERVAL_MS;
 }
 
+static bool is_locked_out(const struct event_hello *h)
+{
+	for (size_t i = 0; i < UUID_SIZE; i++)
+		if (h->uuid[i] != HELLO_LOCKED_OUT)
+			return false;
+	return true;
+}
+
 static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p,
 			 const struct event_hello *h)
 {
@@ -87,6 +95,8 @@ static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p,
 
 	p->cut_off_ms = a->now_ms;
 	p->cut_off_incarnation = h->incarnation;
+	if (is_locked_out(h))
+		p->locked_out_ms = a->now_ms;
 	if (arbiter_is_witness(a, s) || s->phase != DISK_BEATING || s->lost_logged)
 		return;
 	if (begins)
