@@ -193,10 +193,10 @@ static void poison_outlives_the_evictors_restart(void **state)
 	free(l);
 }
 
-/* Its target may have come back since, with a slot that still shows its previous incarnation: only
- * a run that this daemon saw counts. */
-static void a_restarted_evictor_orders_nothing_for_whom_it_did_not_see_run(void **state)
+/* Its target may have come back since, with a slot that still shows its previous incarnation. */
+static void a_restarted_evictor_goes_on_only_if_the_target_still_hangs(void **state)
 {
+	struct bridge_facts f;
 	struct lab *l = lab_evicting(2);
 
 	(void)state;
@@ -204,10 +204,26 @@ static void a_restarted_evictor_orders_nothing_for_whom_it_did_not_see_run(void 
 	l->node[0].orders = 0;
 	lab_start(l, 0, 101);
 	introduce(l, 0);
-	greet(l, 0);
+	send_managed(l, 0);
 	lab_run(l, l->policy.evict_after_ms + 10000);
 	assert_int_equal(l->node[0].orders, 0);
 	assert_int_not_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_OPEN);
+	f = good_facts(l);
+	send_facts(l, 0, &f);
+	lab_run(l, 1000);
+	assert_int_equal(l->node[0].orders, 1);
+	free(l);
+}
+
+static void an_order_that_has_expired_is_repeated(void **state)
+{
+	struct lab *l = lab_evicting(2);
+
+	(void)state;
+	lab_run(l, 170000);
+	assert_int_equal(l->node[0].orders, 1);
+	lab_run(l, 20000);
+	assert_int_equal(l->node[0].orders, 2);
 	free(l);
 }
 
@@ -244,7 +260,8 @@ int main(void)
 		cmocka_unit_test(an_order_is_withdrawn_with_the_vote),
 		cmocka_unit_test(a_new_ring_takes_back_what_the_fencer_was_not_asked_yet),
 		cmocka_unit_test(poison_outlives_the_evictors_restart),
-		cmocka_unit_test(a_restarted_evictor_orders_nothing_for_whom_it_did_not_see_run),
+		cmocka_unit_test(a_restarted_evictor_goes_on_only_if_the_target_still_hangs),
+		cmocka_unit_test(an_order_that_has_expired_is_repeated),
 		cmocka_unit_test(an_order_outlives_the_bridge),
 	};
 

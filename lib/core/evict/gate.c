@@ -12,6 +12,8 @@ enum { FENCED_SLACK_MS = 2000 };
 /* Extra time before the order of a silent evictor is ignored. Its fence bridge may start new
  * attempts until the daemon has not answered for BRIDGE_STALE_MS. */
 enum { AUTHOR_GRACE_MS = 3000 };
+/* An order that was given up is repeated after the next evictor has had its turn. */
+enum { REORDER_MS = 2 * EVICT_TAKEOVER_MS };
 
 bool eviction_is_open(const struct eviction *e)
 {
@@ -205,6 +207,17 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 		add_reason(t, EVICT_UNFIT, p->unfit_since_ms + need_ms);
 }
 
+/* Poison in this node's slot shows that a daemon here has seen the target run on the same arbiters.
+ * The target may have rebooted since, so it must still be the same daemon, or hang. */
+static bool resumes_eviction(const struct arb *a, const struct peer *p, const struct target *t)
+{
+	const struct slot *own = &a->round.own;
+
+	if (!poison_has(own->poison, own->poison_count, t->node_id, t->incarnation))
+		return false;
+	return t->greets ? same_daemon_greets(a, p) : pacemaker_has_lost(a, t->node_id);
+}
+
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 {
 	uint8_t k = slot_map_find(&a->map, node_id);
@@ -226,6 +239,8 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 	 * That daemon needs time to start. */
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
+	if (p->ran_incarnation == 0 && resumes_eviction(a, p, t))
+		t->ran = t->matched = true;
 	t->other_evicts = other_evicts(a, node_id, t->incarnation);
 }
 
@@ -346,8 +361,10 @@ static enum evict_gate check_orders(const struct arb *a, const struct target *t,
 			continue;
 		if (eviction_is_open(e))
 			return EVICT_GATE_FENCING;
-		if (e->progress == EVICT_DONE ||
-		    (e->progress == EVICT_GAVE_UP && why != EVICT_ADMIN))
+		if (e->progress == EVICT_DONE)
+			return EVICT_GATE_TWICE;
+		if (e->progress == EVICT_GAVE_UP && why != EVICT_ADMIN &&
+		    a->now_ms < e->ordered_ms + REORDER_MS)
 			return EVICT_GATE_TWICE;
 	}
 	if (RULE(one_node_evicts) && (t->other_evicts || (why != EVICT_ADMIN && !is_elected(a, t))))
