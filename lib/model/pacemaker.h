@@ -17,6 +17,7 @@ struct failed_fencing {
 
 struct pacemaker_report {
 	bool quorum_ignored; /* no-quorum-policy=ignore */
+	bool fences_off;     /* Pacemaker's action is "off"; the status has this in evict_action */
 	/* The nodes that Pacemaker expects to run, or has not yet seen, one bit for each index of
 	 * the node list. If such a node is missing, it must be fenced. */
 	uint64_t expected;

@@ -32,6 +32,8 @@ static void walk_sync(struct codec *l, void *value)
 
 	l->failed |= l->type != TYPE_SYNC;
 	walk_facts(l, &s->facts);
+	if (l->version == EVICTWIRE_VERSION)
+		codec_bool(l, &s->pacemaker.fences_off);
 	codec_byte(l, &s->report_count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < s->report_count && !l->failed; i++) {
 		struct evict_report *r = &s->report[i];

@@ -93,6 +93,8 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	s->gathers_since_ms = atomic_load(&m->gathers_since_ms);
 	s->lacks_force_gather = atomic_load(&m->lacks_force_gather) != 0;
 	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
+	if (s->pacemaker.fences_off && !config->evict_action_is_set)
+		s->arb.policy.evict_action = FENCE_OFF;
 	fill_fitness(m, s);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;

@@ -138,7 +138,10 @@ static void version_4_is_used_only_if_the_bridge_can_follow(void **state)
 
 		fullest_sync(&sync_sent);
 		sync_sent.can_follow = can;
-		sync_sent.pacemaker = (struct pacemaker_report){ true, 5, NODES_MAX, { { 7, 8 } } };
+		sync_sent.pacemaker = (struct pacemaker_report){ .quorum_ignored = true,
+								 .expected = 5,
+								 .failed_count = NODES_MAX,
+								 .failed = { { 7, 8 } } };
 		sync_sent.facts.node[1].no_successor = true;
 		size = evictwire_encode_sync(&sync_sent, message, sizeof(message));
 		assert_int_equal(bytes_load_u32(message + 4), can ? 4 : 3);

@@ -9,6 +9,7 @@ LAB_STONITH_ACTION=off
 scenario()
 {
 	scene_bridges
+	[[ $(lab_status node2 | jq -r .policy.evict_action) == off ]] || lab_blame action "status does not show the action"
 	lab_expect steady node2
 	lab_expect fenced node1
 	lab_expect service start:node2
