@@ -2,6 +2,27 @@
 /* The line `next:` of `qarbctl health`: what is about to happen, and when. */
 #include "qarbctl/status/health.h"
 
+/* Has qarbd found that the node's eviction is due, but needless? */
+static bool is_spared(const struct evict_status *e, uint32_t node_id)
+{
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (t->node_id == node_id && !t->ordered)
+			return t->gate == EVICT_GATE_MANAGED || t->gate == EVICT_GATE_ANSWERS;
+	return false;
+}
+
+/* What is decided only when the eviction is due. */
+static const char *condition_of(const struct health *h, const struct health_node *n)
+{
+	if (n->peer->watchdog_armed)
+		return "";
+	if (!n->cut_off)
+		return ", if Pacemaker loses it too";
+	if ((n->lost & ~h->s->arb.policy.witnesses) == 0)
+		return ", unless only its credentials are wrong";
+	return "";
+}
+
 /* When is a member fenced that has lost the arbiters? core/evict/gate.c has the exact rules. */
 static const char *foresee_fencing(const struct health *h, const struct health_node *n)
 {
@@ -17,6 +38,8 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 	    !p->evict || !e->known || !e->fencing_enabled || h->voters == 0 ||
 	    (h->voters & h->able) == 0 || n->peer->no_successor ||
 	    (e->maintenance && !p->evict_in_maintenance))
+		after_ms = UINT64_MAX;
+	if (is_spared(e, n->node_id))
 		after_ms = UINT64_MAX;
 	if (n->peer->watchdog_armed)
 		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
@@ -34,10 +57,10 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 			return status_text("%s will be fenced in %s", n->name,
 					   status_time(status_left(h->s, t->until_ms)));
 	if (n->peer->silent_ms < after_ms)
-		return status_text("%s will be fenced in %s", n->name,
-				   status_time(after_ms - n->peer->silent_ms));
-	return status_text("%s is due to be fenced: see 'qarbctl status' on a node with the vote",
-			   n->name);
+		return status_text("%s will be fenced in %s%s", n->name,
+				   status_time(after_ms - n->peer->silent_ms), condition_of(h, n));
+	return status_text("%s is due to be fenced%s: see 'qarbctl status' on a node with the vote",
+			   n->name, condition_of(h, n));
 }
 
 static bool lacks_successor(const struct health *h, uint32_t node_id)
