@@ -97,6 +97,17 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 	free(output);
 }
 
+bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms)
+{
+	const char *const argv[] = { "crmadmin", "--status", node, NULL };
+	const struct child_options options = { .prepare = extend_path, .timeout_ms = timeout_ms };
+	char *output = NULL;
+	int code = child_run(argv, &options, &output);
+
+	free(output);
+	return code == CHILD_TIMED_OUT;
+}
+
 char *crmcheck_state(uint32_t timeout_ms)
 {
 	static const char *const argv[] = { "crm_mon",

@@ -35,4 +35,7 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
 /* returns: the XML of crm_mon, for the caller to free; or NULL. */
 char *crmcheck_state(uint32_t timeout_ms);
 
+/* Does a ping of Pacemaker's controller on that node get no answer in time? */
+bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms);
+
 #endif

@@ -10,6 +10,7 @@
 #include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
+#define NODES_ONLINE "/*/nodes/node[@online='true' and @shutdown='false']"
 /* A fence device works without being managed, and an instance of a clone has nowhere to move. */
 #define SERVICES                                                                                   \
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
@@ -68,6 +69,17 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 		PROBLEM_RAISE(h, NODE_UNMANAGED, .node = n);
 	}
 	return found;
+}
+
+static void check_controllers(struct health *h, xmlXPathContext *x)
+{
+	const char *names[NODES_MAX] = { 0 };
+
+	FOR_EACH_SLOT (i, h->members)
+		names[i] = text_of(x, root_of(x),
+				   status_text(NODES_ONLINE "[@id='%u']/@name",
+					       h->node[i].node_id));
+	detect_controllers(h, names);
 }
 
 static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *service,
@@ -213,6 +225,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	int count;
 	xmlXPathObject *found = select_all(x, SERVICES "[@managed='false']", &count);
 
+	check_controllers(h, x);
 	if ((h->able & in_maintenance) != 0)
 		health_count_without(in_maintenance);
 	for (int i = 0; i < count; i++)

@@ -135,6 +135,8 @@ void detect_taker(struct health *h);
 void detect_paths(struct health *h);
 void detect_votequorum(struct health *h);
 void detect_links(struct health *h);
+/* A part of detect_resources(). in: names, Pacemaker's name of each member; empty if offline. */
+void detect_controllers(struct health *h, const char *const names[NODES_MAX]);
 void detect_cib(struct health *h);
 void detect_resources(struct health *h);
 void detect_successors(struct health *h);

@@ -192,6 +192,18 @@ lab_daemon_signal()
 	done
 }
 
+# So are Pacemaker's daemons and the fence bridge.
+lab_pacemaker_signal()
+{
+	lab_stamp "$1" fault signal "$2" all-of-pacemaker
+	# shellcheck disable=SC2016
+	lab_in "$1" sh -c '
+		for d in /proc/[0-9]*; do
+			read -r name <$d/comm || continue
+			case $name in pacemaker* | qarb-fence-*) kill "-$1" "${d#/proc/}" || : ;; esac
+		done 2>/dev/null' sh "$2"
+}
+
 # The fencer of a node ends and does not come back, because pacemakerd, which would restart it, is stopped.
 lab_fencer_gone()
 {

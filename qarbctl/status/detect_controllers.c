@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds a member whose qarbd works while its Pacemaker hangs. No eviction recovers from that. */
+#include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/status/health.h"
+#include "sys/clock.h"
+
+/* A controller that works can sleep for two seconds. */
+enum { CONTROLLER_WAIT_MS = 4000 };
+
+/* returns: the first of these nodes whose controller does not answer, as a set. */
+static uint64_t first_hung(const char *const names[NODES_MAX], uint64_t nodes)
+{
+	FOR_EACH_SLOT (i, nodes)
+		if (names[i][0] != 0 && crmcheck_controller_hangs(names[i], CONTROLLER_WAIT_MS))
+			return slot_bit(i);
+	return 0;
+}
+
+void detect_controllers(struct health *h, const char *const names[NODES_MAX])
+{
+	static uint64_t hung, keep_until_ms;
+
+	/* corosync may be about to form a ring, and then delivers no ping. */
+	if (h->voters != h->members)
+		return;
+	if (clock_now_ms() >= keep_until_ms) {
+		/* This node's controller passes the other pings on. */
+		hung = first_hung(names, h->members & h->self);
+		if (hung == 0)
+			hung = first_hung(names, h->members & ~h->self);
+		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+	}
+	FOR_EACH_SLOT (i, hung & h->members)
+		PROBLEM_RAISE(h, CONTROLLER_HANGS, .node = &h->node[i]);
+}
