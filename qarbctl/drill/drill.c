@@ -20,7 +20,7 @@ static const char drill_help[] =
 	"\n"
 	"  split [NODE]   cut corosync on NODE (default: this node) off from the other nodes\n"
 	"  arbiter        take all arbiters away from this node\n"
-	"  hang NODE      make qarbd on another node hang\n"
+	"  hang NODE      make qarbd and Pacemaker on another node hang\n"
 	"\n"
 	"  -y, --yes            do not ask before the fault\n"
 	"  -n, --dry-run        only say what would happen\n"
@@ -163,7 +163,8 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 			     "node that hangs cannot watch the result");
 	if (!p->evict || !fencing_works(&s->arb.evict))
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
-	(void)printf("Drill: make qarbd on %s hang.\nIt should be evicted after about %.1f s.\n",
+	(void)printf("Drill: make qarbd and Pacemaker on %s hang.\nIt should be evicted after "
+		     "about %.1f s.\n",
 		     status_node_called(s, d->node_id), (double)after_ms / 1000);
 	expect(d, SIGN_DOWN, after_ms + DRILL_FENCING_MS);
 }

@@ -55,25 +55,26 @@ static long parent_of(const char *stat, const char *prefix)
 	return strtol(end + strlen(") S"), NULL, 10);
 }
 
-/* Pause the daemon's processes with this name. Unlike SIGSTOP, a tracer's stop ends with the
- * tracer. A container on this machine may run another qarbd, so start from the one that answers
- * here. */
-static bool pause_processes(const char *prefix)
+/* Unlike SIGSTOP, a tracer's stop ends with the tracer. */
+static bool pause_process(pid_t pid)
+{
+	return ptrace(PTRACE_SEIZE, pid, NULL, NULL) == 0 &&
+	       ptrace(PTRACE_INTERRUPT, pid, NULL, NULL) == 0;
+}
+
+/* Pause the children whose name begins with the prefix. in: parent, 0 if it was not found. */
+static bool pause_children(long parent, const char *prefix)
 {
 	uint32_t paused = 0;
-	int32_t service;
-	long supervisor;
 	glob_t all;
 
 	errno = ESRCH;
-	if (peer_find("qarb", &service) == RC_OK && glob("/proc/[0-9]*/stat", 0, NULL, &all) == 0) {
-		supervisor = parent_of(status_text("/proc/%d/stat", service), "qarbd");
-		for (size_t i = 0; i < all.gl_pathc && supervisor != 0; i++) {
+	if (parent != 0 && glob("/proc/[0-9]*/stat", 0, NULL, &all) == 0) {
+		for (size_t i = 0; i < all.gl_pathc; i++) {
 			pid_t pid = (pid_t)strtol(all.gl_pathv[i] + strlen("/proc/"), NULL, 10);
 
-			if (parent_of(all.gl_pathv[i], prefix) == supervisor)
-				paused += ptrace(PTRACE_SEIZE, pid, NULL, NULL) == 0 &&
-					  ptrace(PTRACE_INTERRUPT, pid, NULL, NULL) == 0;
+			if (parent_of(all.gl_pathv[i], prefix) == parent)
+				paused += pause_process(pid);
 		}
 		globfree(&all);
 	}
@@ -83,15 +84,51 @@ static bool pause_processes(const char *prefix)
 	return paused != 0;
 }
 
+/* A container on this machine may run another qarbd, so start from the one that answers here. The
+ * supervisor goes on, because systemd would restart it. It leaves a traced child alone. */
+static bool pause_in_qarbd(const char *prefix)
+{
+	int32_t service;
+	long supervisor = 0;
+
+	if (peer_find("qarb", &service) == RC_OK)
+		supervisor = parent_of(status_text("/proc/%d/stat", service), "qarbd");
+	return pause_children(supervisor, prefix);
+}
+
+/* Pause those daemons that run. pacemakerd comes first, because it would restart the others. They
+ * are found by their sockets, because they outlive a restart of their parent. */
+static bool pause_pacemaker(void)
+{
+	static const char *const sockets[] = { "pacemakerd", "crmd", "stonith-ng" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(sockets); i++) {
+		int32_t pid = 0;
+
+		if (peer_find(sockets[i], &pid) == RC_NOTFOUND || pause_process(pid))
+			continue;
+		(void)command_refuse(COMMAND_FAILED, "cannot pause Pacemaker: %s", strerror(errno));
+		return false;
+	}
+	return true;
+}
+
+static bool fault_begin(enum fault fault, uint32_t seconds)
+{
+	if (fault == FAULT_SPLIT)
+		return block_corosync(seconds);
+	if (fault == FAULT_ARBITER)
+		return pause_in_qarbd("qarbd-disk");
+	return pause_in_qarbd("qarbd-decider") && pause_pacemaker();
+}
+
 int fault_cause(enum fault fault, uint32_t seconds)
 {
 	struct pollfd reader = { .fd = STDOUT_FILENO };
 
 	change_catch_signals();
 	(void)signal(SIGTSTP, SIG_IGN);
-	if (!(fault == FAULT_SPLIT
-		      ? block_corosync(seconds)
-		      : pause_processes(fault == FAULT_HANG ? "qarbd-decider" : "qarbd-disk")))
+	if (!fault_begin(fault, seconds))
 		return COMMAND_FAILED;
 	(void)fputs(FAULT_BEGUN, stdout);
 	(void)fflush(stdout);

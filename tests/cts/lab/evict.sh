@@ -204,6 +204,13 @@ lab_pacemaker_signal()
 		done 2>/dev/null' sh "$2"
 }
 
+# Of the cluster's daemons on a node, only corosync goes on.
+lab_hang()
+{
+	lab_pacemaker_signal "$1" STOP
+	lab_daemon_signal "$1" STOP
+}
+
 # The fencer of a node ends and does not come back, because pacemakerd, which would restart it, is stopped.
 lab_fencer_gone()
 {
