@@ -173,6 +173,51 @@ scene_nobody_evicted()
 	done
 }
 
+# An eviction becomes due, and this node names the reason against it: scene_spared SECONDS NODE REASON
+scene_spared() { lab_demand "$1" asked "$2 evicts nobody, because $3" lab_eviction_held "$2" "$3"; }
+
+lab_eviction_held() { [[ $(lab_in "$1" "$LAB_QARBCTL" status) == *"blocked for "*"$2"* ]]; }
+
+# The service starts on NODE at most this long after the first event that matches: scene_serves_within MS NODE PATTERN
+scene_serves_within()
+{
+	local ms
+	lab_demand 90 late "$2 serves" lab_service_runs "$2"
+	ms=$(awk -v node="$2" -v pattern="$3" '
+		$2 == "lab" && $3 == "begin" { begun = 1 }
+		begun && !from && $0 ~ pattern { from = $1 }
+		$2 == node && $3 == "service" && $4 == "start" { to = $1 }
+		END { printf "%d", (to - from) / 1000000 }' "$LAB_DIR/events")
+	echo "  $2 serves $ms ms after: $3" >>"$LAB_DIR/timeline"
+	((ms <= $1)) || lab_blame late "$2 serves after $ms ms, not within $1"
+}
+
+# All but corosync hangs on node1, which serves: scene_hung_replaced MS
+scene_hung_replaced()
+{
+	lab_expect steady node2
+	lab_expect fenced node1
+	lab_expect service start:node2
+	lab_hang node1
+	scene_serves_within "$1" node2 "node1 fault"
+	lab_request_within node1 $(($(scene_evict_after) - 450)) 40000
+	scene_asked_once node1
+	lab_expect voting node2
+}
+
+# Start the fence device for a node on this one: lab_place_device TARGET NODE
+lab_place_device()
+{
+	lab_configure_live node1 "<constraints><rsc_location id=\"fence-not-$(lab_id_of "$1")\" rsc=\"fence-$1\"
+		node=\"$2\" score=\"100\"/></constraints>"
+	lab_require 30 "fence-$1 runs on $2" lab_device_runs_on "$1" "$2"
+}
+
+lab_device_runs_on()
+{
+	lab_crm node1 | grep -A 1 "<resource id=\"fence-$1\".* role=\"Started\"" | grep -q "<node name=\"$2\""
+}
+
 # A disk path of node1 fails while the ring is intact.
 scene_disk_lost()
 {

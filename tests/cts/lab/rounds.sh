@@ -252,11 +252,12 @@ rounds_do()
 	disk-back) lab_disk_repair "$n" ;;
 	daemon-stop)
 		lab_stamp "$n" fault voter-dead
-		lab_daemon_signal "$n" STOP
+		lab_hang "$n"
 		;;
 	daemon-kill)
 		lab_stamp "$n" fault voter-dead
 		lab_fault_signal "$n" KILL qarbd
+		lab_pacemaker_signal "$n" STOP
 		;;
 	daemon-crash)
 		lab_stamp "$n" fault voter-dead
@@ -336,6 +337,9 @@ rounds_heal()
 		# A node that was fenced has rebooted, so nothing in it is stopped.
 		! rounds_has "node-freeze $n" || lab_was_fenced "$n" || lab_thaw "$n"
 		! rounds_has "daemon-stop $n" || lab_was_fenced "$n" || lab_daemon_signal "$n" CONT
+		if rounds_has "daemon-stop $n" || rounds_has "daemon-kill $n"; then
+			lab_was_fenced "$n" || lab_pacemaker_signal "$n" CONT
+		fi
 		! rounds_has "daemon-" || lab_stamp "$n" fault voter-alive
 	done
 	[[ -z $ROUND_SHUTDOWN ]] || wait "$ROUND_SHUTDOWN" || :

@@ -13,8 +13,8 @@ scenario()
 	lab_expect steady node2
 	lab_expect fenced node1
 	lab_expect service start:node2
-	lab_daemon_signal node1 STOP
-	scene_evicted node1
+	lab_hang node1
+	scene_evicted node1 10000 # the pings and the scheduler need most of this short evict_after
 	lab_require 40 "node2 serves" lab_service_runs node2
 	! grep -q ' node1 bmc power 1' "$LAB_DIR/events" || lab_blame action "node1 was switched on again"
 	lab_expect voting node2

@@ -16,7 +16,10 @@ scenario()
 		lab_stamp node1 fault voter-dead
 		lab_fault_signal node1 KILL qarbd
 		lab_require 10 "qarbd on node1 ends" lab_not_running node1 qarbd-decider
-		[[ $LAB_AGAIN == yes ]] || break
+		if [[ $LAB_AGAIN == no ]]; then
+			lab_pacemaker_signal node1 STOP
+			break
+		fi
 		sleep 0.3
 		LAB_BRIDGE=no lab_device_start node1
 		sleep 2

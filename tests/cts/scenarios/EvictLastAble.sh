@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd hangs on the serving node while the other is in standby: it is evicted only when the standby ends"
+SCENARIO_TEXT="The serving node hangs while the other is in standby: it is evicted only when the standby ends"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 lab_await_fencing_result
@@ -12,7 +12,7 @@ scenario()
 	lab_in node2 crm_standby --node node2 --update on
 	lab_require 10 "the bridge on node2 reports the standby" lab_bridge_said node2 standby
 	lab_expect steady node2
-	lab_daemon_signal node1 STOP
+	lab_hang node1
 	scene_nobody_evicted 4
 	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
 	lab_answers node2 0 'node 1 \(node1\) is dead on the disks, but is not evicted: no other node could' \

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbd hangs on the primary while DRBD's constraint bans the other copy: it is evicted only when the constraint is gone"
+SCENARIO_TEXT="The primary hangs while DRBD's constraint bans the other copy: it is evicted only when the constraint is gone"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 lab_await_fencing_result
@@ -17,7 +17,7 @@ scenario()
 		<expression id=\"$ban-expr\" attribute=\"#uname\" operation=\"ne\" value=\"node1\"/></rule></rsc_location></constraints>"
 	lab_require 30 "node1 is promoted" is_promoted node1
 	lab_expect steady node2
-	lab_daemon_signal node1 STOP
+	lab_hang node1
 	scene_nobody_evicted 4
 	lab_answers node2 0 'node1 is not fenced while no other node may take over' "$LAB_QARBCTL" health
 	lab_answers node2 0 'does not survive: .*node1' "$LAB_QARBCTL" health

@@ -11,9 +11,10 @@ scenario()
 	scene_bridges
 	lab_fencer_gone node2
 	lab_expect steady node2
-	lab_daemon_signal node1 STOP
+	lab_hang node1
 	lab_require 30 "node2 orders the eviction" scene_logged node2 "eviction-ordered node=1"
 	if [[ $LAB_RETURNS == yes ]]; then
+		lab_pacemaker_signal node1 CONT
 		lab_daemon_signal node1 KILL
 		lab_require 10 "qarbd on node1 ends" lab_not_running node1 qarbd-decider
 		LAB_BRIDGE=no lab_device_start node1

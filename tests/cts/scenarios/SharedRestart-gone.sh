@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="One of two survivors restarts qarbd, and the new one cannot start: that node is not fenced"
-SCENARIO_KNOWN_FAULT="failed-restart fenced"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_BRIDGE=yes
@@ -13,5 +12,5 @@ scenario()
 	lab_require 20 "node2 has a grace" scene_has_grace node2
 	lab_in node2 touch /run/qarb/restarting
 	lab_fault_signal node2 TERM qarbd
-	lab_wait 80 lab_was_fenced node2 || :
+	scene_spared 100 node1 "Pacemaker has not lost the node"
 }
