@@ -101,7 +101,6 @@ def tags_of(story: Story) -> set[str]:
     """The words by which the tables of costs and of expected failures select stories."""
     tags = {e.kind for e in story.events} | {f"{e.kind}:{e.what}" for e in story.events if e.what}
     tags |= {story.profile, f"{story.count}-nodes", f"networks:{story.networks}", story.setting, *story.arbiters}
-    tags |= {f"{e.kind}:until-eviction" for e in story.events if lasts_until_eviction(story, e)}
     tags |= sequence_tags(story) | situation_tags(story) | witness_tags(story)
     for event in (e for e in story.events if e.kind.endswith("-all") and len(e.nodes) < story.count):
         last = int(event.what[-1]) if event.kind == "stop-all" else story.primary
