@@ -106,6 +106,7 @@ bool session_dispatch(struct voter *v)
 	if (vq_dispatch(&changes) != RC_OK)
 		return false;
 	if (changes.ring_changed && !ring_same(&changes.ring, &v->state.ring)) {
+		v->headstart_until_ms = clock_now_ms() + headstart_ms(v, &changes.members);
 		v->state.ring = changes.ring;
 		v->state.members = changes.members;
 		v->state.polled = false;

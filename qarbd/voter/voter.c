@@ -99,6 +99,8 @@ static struct voter_order voter_next_order(struct voter *v)
 	v->puts_off = instead != order.answer && voter_has_room(v);
 	if (v->puts_off)
 		return (struct voter_order){ instead, false, now + VOTER_POLL_RETRY_MS };
+	if (order.answer == ANSWER_YES && now < v->headstart_until_ms)
+		return (struct voter_order){ ANSWER_SILENT, false, v->headstart_until_ms };
 	if (order.answer == ANSWER_YES && !voter_has_room(v)) {
 		order.answer = ANSWER_NO;
 		order.forced_no = true;
@@ -180,6 +182,8 @@ static bool voter_poll_ahead(struct voter *v)
 		v->ahead_polls = 0;
 	}
 	if (!may || now >= v->ahead_until_ms || !voter_has_room(v))
+		return true;
+	if (headstart_ms(v, &v->pub.next) != 0)
 		return true;
 	v->m->open_poll = e;
 	rc = vq_poll(session_device(v), true, &e.ring);
@@ -320,6 +324,7 @@ static void voter_configure(struct voter *v, const struct policy *y)
 {
 	v->hold_ms = y->hold_ms;
 	v->poll_ms = y->poll_ms;
+	v->sync_timeout_ms = y->sync_timeout_ms;
 	v->has_grace = y->grace_ms != 0;
 	v->has_long_wait = !y->qnetd && y->wait_ms != 0;
 }

@@ -48,6 +48,8 @@ struct voter {
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;
+	uint32_t sync_timeout_ms;
+	uint64_t headstart_until_ms; /* no yes is polled before this */
 	struct putoff putoff;
 	bool puts_off;		 /* the present order stands in for a "no" */
 	bool ahead;		 /* polling for the ring that is expected next */
@@ -90,6 +92,9 @@ void refusal_end(struct voter *v);
 /* putoff.c: keeps a "no" out of a broken ring. Call this with each result of vote_next_poll().
  * returns: what to poll now. If that differs from `ordered`, call this again within 100 ms. */
 enum answer putoff_answer(struct voter *v, enum answer ordered, uint64_t now_ms);
+
+/* headstart.c. returns: how long the first yes must wait in a new ring with these members. */
+uint32_t headstart_ms(const struct voter *v, const struct members *next);
 
 /* endwatch.c: a thread that reports the end of corosync while a call of the voter still waits. */
 

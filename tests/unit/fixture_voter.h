@@ -300,6 +300,7 @@ static int start(void **state)
 	config.scheduler = SCHEDULER_OTHER;
 	config.own_node_id = 1;
 	config.policy.hold_ms = HOLD_MS;
+	config.policy.sync_timeout_ms = 2250;
 	config.policy.wait_ms = 30000;
 	LATEST_PUT(&shm->config, &config);
 	begin_voter();

@@ -125,11 +125,6 @@ lab_request_within()
 		lab_blame asked "$node: the fencer was asked $ms ms after the fault, not $least to $most"
 }
 
-# If the DC survives, it can ask for a second fencing before it hears of the first: the known fault evicted-twice. This
-# keeps that rare race out of a scenario with another subject. Call it where the scenario sets its variables.
-# shellcheck disable=SC2034
-lab_await_fencing_result() { LAB_TRANSITION_DELAY=1s; }
-
 # All bridges are connected to everything, and every node's fencing device has started.
 scene_bridges()
 {

@@ -3,7 +3,6 @@
 SCENARIO_TEXT="The disk path of one node fails while the ring is healthy: it is evicted once, at evict_after, and the other serves"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_DISK=faulty
 
 scenario()

@@ -3,7 +3,6 @@
 SCENARIO_TEXT="The fencing device refuses three times and then works: the node is fenced once"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_DISK=faulty
 LAB_EVICT_AFTER=10000
 

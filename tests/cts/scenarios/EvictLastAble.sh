@@ -3,7 +3,6 @@
 SCENARIO_TEXT="The serving node hangs while the other is in standby: it is evicted only when the standby ends"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_EVICT_AFTER=10000
 
 scenario()

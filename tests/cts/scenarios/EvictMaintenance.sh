@@ -3,7 +3,6 @@
 SCENARIO_TEXT="Nobody is evicted in maintenance mode; when it ends, the node that is dead on the disk is"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_DISK=faulty
 LAB_EVICT_AFTER=10000
 

@@ -3,7 +3,6 @@
 SCENARIO_TEXT="Maintenance mode begins while fencing fails: it is not tried again before the mode ends"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_DISK=faulty
 LAB_EVICT_AFTER=10000
 

@@ -3,7 +3,6 @@
 SCENARIO_TEXT="The primary hangs while DRBD's constraint bans the other copy: it is evicted only when the constraint is gone"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_EVICT_AFTER=10000
 
 scenario()

@@ -3,7 +3,6 @@
 SCENARIO_TEXT="The serving node loses its disk while evictions are on: health moves the service first, then the node is evicted, and the service does not notice"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
-lab_await_fencing_result
 LAB_DISK=faulty
 LAB_HEALTH=migrate-on-red
 
