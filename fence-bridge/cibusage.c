@@ -1,31 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cluster_state.h"
+#include "fence-bridge/cibusage.h"
 
 #include <stdio.h>
 
 #include "base/util.h"
 
-enum { CIBUSAGE_ID_SIZE = 256 };
-
-enum {
-	/* The lead of a promoted role. It is more than the number of resources in any cluster. */
-	CIBUSAGE_PROMOTED_WEIGHT = 100000,
-	/* A thousand priorities of INFINITY. With this limit, the weight of a role fits an int. */
-	CIBUSAGE_PRIORITY_SUM_MAX = 1000000000,
-	/* Added for a promoted role that another node could not take over. It is more than a
-	 * thousand promoted roles, or a hundred priorities of INFINITY. */
-	CIBUSAGE_IRREPLACEABLE_WEIGHT = 100000000,
-};
-
 /* Exit codes of OCF agents. */
 enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
 
-enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
-
 /* ---- the configuration ---- */
 
-static const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc,
-				 const char *name)
+const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
 {
 	return cibxml_meta(c->ids, c->configuration, rsc, name, NULL);
 }
@@ -41,7 +26,7 @@ static bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *
 	       cibusage_is_set(c, rsc, "maintenance");
 }
 
-static const xmlNode *cibusage_container(const xmlNode *bundle)
+const xmlNode *cibusage_container(const xmlNode *bundle)
 {
 	const xmlNode *container = cibxml_child(bundle, "podman");
 
@@ -66,7 +51,7 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 }
 
 /* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
-static enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
+enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *template = cibxml_template(c->ids, rsc), *top = rsc->parent;
 	const xmlNode *agent = template != NULL ? template : rsc;
@@ -92,65 +77,9 @@ static enum role cibusage_service_role(const struct cibusage_cluster *c, const x
 	return ROLE_UNKNOWN;
 }
 
-static const xmlNode *cibusage_clone_of(const xmlNode *rsc)
+const xmlNode *cibusage_clone_of(const xmlNode *rsc)
 {
 	return cibxml_is(rsc->parent, "group") ? rsc->parent->parent : rsc->parent;
-}
-
-/* A negative priority counts as none. */
-static int cibusage_priority(const struct cibusage_cluster *c, const xmlNode *rsc)
-{
-	int priority = cibvalue_score(cibusage_meta(c, rsc, "priority"));
-
-	return priority > 0 ? priority : 0;
-}
-
-/* How many instances of a service may run in the cluster? */
-static uint64_t cibusage_copies(const struct cibusage_cluster *c, const xmlNode *rsc)
-{
-	const xmlNode *top = cibxml_is(rsc, "bundle") ? rsc : cibusage_clone_of(rsc);
-	long long copies = 1;
-
-	if (cibxml_is(top, "bundle"))
-		copies = cibvalue_number(cibxml_attribute(cibusage_container(top), "replicas"), 1);
-	if (cibxml_is(top, "clone"))
-		copies = cibvalue_number(cibusage_meta(c, top, "clone-max"), c->node_count);
-	return copies > 0 ? min_u64((uint64_t)copies, INT_MAX) : 0;
-}
-
-/* in: rsc, a service in this role. */
-static void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum role role)
-{
-	int priority = cibusage_priority(c, rsc);
-
-	if (priority > 0)
-		c->priorities = true;
-	if (role == ROLE_STARTED) {
-		uint64_t sum = (uint64_t)priority * cibusage_copies(c, rsc);
-
-		sum += (uint64_t)c->started_priority_sum;
-		c->started_priority_sum = (int)min_u64(sum, CIBUSAGE_PRIORITY_SUM_MAX);
-	}
-}
-
-/*
- * A primary that loses a split loses commits, and other services only restart. So the promoted
- * roles with the highest priority outweigh all those services together.
- *
- * Everything else must weigh no more than in release 0.4.0, where a role had only its priority.
- * Otherwise an upgraded standby would beat a primary that is not upgraded yet.
- */
-int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc)
-{
-	enum role role = cibusage_service_role(c, rsc);
-	int priority;
-
-	if (role == ROLE_UNKNOWN)
-		return -1;
-	priority = cibusage_priority(c, rsc);
-	if (role == ROLE_PROMOTED && priority >= c->top_role_priority)
-		return CIBUSAGE_PROMOTED_WEIGHT + c->started_priority_sum + priority;
-	return c->priorities ? priority : 1;
 }
 
 /* Is rsc the connection to a remote node? That node has the resource's id as its name. */
@@ -165,8 +94,8 @@ static bool cibusage_is_connection(const struct cibusage_cluster *c, const xmlNo
 /* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
  * called "BUNDLE-podman-N". out: guest, the name of the resource's guest node, or empty.
  * returns: the primitive or the bundle; NULL if it is not configured. */
-static const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
-					char guest[CIBUSAGE_ID_SIZE])
+const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
+				 char guest[CIBUSAGE_ID_SIZE])
 {
 	const xmlNode *rsc;
 	char name[CIBUSAGE_ID_SIZE];
@@ -269,8 +198,8 @@ static enum role cibusage_role_after(const xmlNode *op)
 
 /* The role after the newest operation. out: failed, set if an operation with on-fail=standby
  * failed. */
-static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
-			       const xmlNode *history, bool *failed)
+enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
+			const xmlNode *history, bool *failed)
 {
 	long long newest_call = -1, newest_s = 0;
 	enum role role = ROLE_STOPPED;
@@ -298,7 +227,7 @@ static enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *
 	return role;
 }
 
-static const xmlNode *cibusage_histories(const xmlNode *state)
+const xmlNode *cibusage_histories(const xmlNode *state)
 {
 	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
 }
@@ -306,8 +235,8 @@ static const xmlNode *cibusage_histories(const xmlNode *state)
 /* ---- remote and guest nodes ---- */
 
 /* The first child of parent with this element name and this value of an attribute, or NULL. */
-static const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
-					  const char *attribute, const char *value)
+const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
+				   const char *attribute, const char *value)
 {
 	for (CIBXML_EACH(n, parent, element))
 		if (cibxml_has(n, attribute, value))
@@ -383,33 +312,13 @@ static int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state
 }
 
 /* May the primitive be promoted on this cluster node, or on one of its remote or guest nodes? */
-static bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state,
-				 const char *id)
+bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
 {
 	if (cibusage_score(c, state, id) >= 0)
 		return true;
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
 		if (cibusage_score(c, cibusage_attached(c, history), id) >= 0)
 			return true;
-	return false;
-}
-
-/* Could a split leave the promoted role without a successor? An offline node counts too, because
- * the other side of a split is offline in this CIB.
- * in: host, the node_state of the cluster node that has the role. */
-static bool cibusage_is_irreplaceable(const struct cibusage_cluster *c, const xmlNode *host,
-				      const char *id)
-{
-	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
-	if (!cibusage_may_promote(c, host, id))
-		return false;
-	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
-		const xmlNode *state = cibusage_child_with(c->status, "node_state", "id",
-							   cibxml_id(node));
-
-		if (!cibxml_has(node, "type", "remote") && !cibusage_may_promote(c, state, id))
-			return true;
-	}
 	return false;
 }
 
@@ -502,12 +411,6 @@ bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *s
 
 /* ---- the sum for a node ---- */
 
-static void cibusage_add_weight(struct cibusage *load, int weight)
-{
-	if (__builtin_add_overflow(load->weight, weight, &load->weight))
-		load->weight = UINT32_MAX;
-}
-
 /* Count one resource of a history. in: host, the node_state of the node that it counts for. */
 static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 			 const xmlNode *history, struct cibusage *load)
@@ -526,9 +429,7 @@ static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 	load->running++;
 	load->unmanaged += cibusage_unmanaged(c, rsc);
 	load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
-	cibusage_add_weight(load, cibusage_weight(c, rsc));
-	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
-		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
+	cibusage_weigh(c, host, rsc, needed, load);
 }
 
 /* Count the resources of a remote or guest node. A remote node can have guests of its own. */
@@ -560,24 +461,6 @@ struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *sta
 		cibusage_add_attached(c, state, cibusage_attached(c, history), &load);
 	}
 	return load;
-}
-
-/* A clone that is promoted nowhere must take the lead from no other. The history of a node that is
- * cut off counts, and Pacemaker erases that of a fenced one. */
-static void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state)
-{
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		char guest[CIBUSAGE_ID_SIZE];
-		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
-		bool failed = false;
-		int priority;
-
-		if (rsc == NULL || cibusage_role(c, rsc, history, &failed) != ROLE_PROMOTED)
-			continue;
-		priority = cibusage_priority(c, rsc);
-		if (priority > c->top_role_priority)
-			c->top_role_priority = priority;
-	}
 }
 
 void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
