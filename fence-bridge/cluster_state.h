@@ -4,7 +4,7 @@
 #define QARB_FENCE_BRIDGE_CLUSTER_STATE_H
 
 #include "model/node.h"
-#include "cib/cibxml.h"
+#include "cib/cibusage.h"
 
 /* How much the CIB knows about what runs on a node. */
 enum cibnode_phase {
@@ -14,7 +14,7 @@ enum cibnode_phase {
 	CIBNODE_PROBED,
 };
 
-/* The part about cibusage.c defines "service". */
+/* cibusage.h defines "service". */
 struct node_serving {
 	enum cibnode_phase phase;
 	enum unable unable;
@@ -49,8 +49,6 @@ struct cluster_state {
 	struct cibnode node[NODES_MAX];
 };
 
-struct cibusage_cluster;
-
 /* Can the node run resources, and what runs there? in: node, from the section "nodes", or NULL. */
 struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node);
 
@@ -61,43 +59,6 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f);
 void cluster_state_take_shutdowns(const xmlNode *diff, struct cluster_state *f);
 /* returns: the node of this name, or NULL. */
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
-
-/* cibusage.c: finds the services that run on a node, from the CIB's configuration and operation
- * history. A service is a resource that is interrupted if its node is lost. Fence devices, qarb's
- * agents and clones that run on all nodes are not services. No I/O. */
-
-/* Data that is the same for all nodes. Its pointers point into the CIB. */
-struct cibusage_cluster {
-	xmlHashTable *ids;
-	const xmlNode *configuration, *properties, *status;
-	int node_count;
-	int top_role_priority;	  /* the highest priority of a promoted role */
-	int started_priority_sum; /* of all instances of the other services */
-	bool priorities;	  /* a service has a positive priority */
-	bool unmanaged;		  /* some service would keep running if Pacemaker stopped */
-};
-
-struct cibusage {
-	bool probed;		      /* the node has a history */
-	bool failed;		      /* an operation with on-fail=standby has failed */
-	bool active;		      /* a resource runs there, even if it is no service */
-	uint32_t running;	      /* services, also on its remote and guest nodes */
-	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
-	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */
-};
-
-/* in: cib, the root element. out: c, to be released with cibusage_close(). */
-void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
-void cibusage_close(struct cibusage_cluster *c);
-
-/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
- * role weighs more while another node may not be promoted: only cibusage_of() knows that. */
-int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
-/* in: state, the node's <node_state>, or NULL. */
-struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
-/* Does the node have a promoted role that no other node may take over now? Remote and guest nodes
- * are not asked for theirs. in: state, the node's <node_state>. */
-bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state);
 
 /* serving.c: tracks whether this node can run resources, and the weight of those that it runs. The
  * CIB does not always show that: resources keep running during an election, a restart of a

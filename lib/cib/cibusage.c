@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cibusage.h"
+#include "cib/cibusage.h"
 
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The weight of the services that run on a node. */
-#include "fence-bridge/cibusage.h"
+#include "cib/cibusage.h"
 
 #include "base/util.h"
 

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the services that run on a node, from the CIB's configuration and operation
+ * history. A service is a resource that is interrupted if its node is lost. Fence devices, qarb's
+ * agents and clones that run on all nodes are not services. No I/O. */
+#ifndef QARB_CIB_CIBUSAGE_H
+#define QARB_CIB_CIBUSAGE_H
+
+#include "cib/cibxml.h"
+
+/* Data that is the same for all nodes. Its pointers point into the CIB. */
+struct cibusage_cluster {
+	xmlHashTable *ids;
+	const xmlNode *configuration, *properties, *status;
+	int node_count;
+	int top_role_priority;	  /* the highest priority of a promoted role */
+	int started_priority_sum; /* of all instances of the other services */
+	bool priorities;	  /* a service has a positive priority */
+	bool unmanaged;		  /* some service would keep running if Pacemaker stopped */
+};
+
+struct cibusage {
+	bool probed;		      /* the node has a history */
+	bool failed;		      /* an operation with on-fail=standby has failed */
+	bool active;		      /* a resource runs there, even if it is no service */
+	uint32_t running;	      /* services, also on its remote and guest nodes */
+	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
+	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */
+};
+
+/* in: cib, the root element. out: c, to be released with cibusage_close(). */
+void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
+void cibusage_close(struct cibusage_cluster *c);
+
+/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
+ * role weighs more while another node may not be promoted: only cibusage_of() knows that. */
+int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
+/* in: state, the node's <node_state>, or NULL. */
+struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
+/* Does the node have a promoted role that no other node may take over now? Remote and guest nodes
+ * are not asked for theirs. in: state, the node's <node_state>. */
+bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state);
+
+/* ---- only for the files of this directory ---- */
+
+enum { CIBUSAGE_ID_SIZE = 256 };
+
+enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
+
+/* cibusage.c */
+const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name);
+const xmlNode *cibusage_container(const xmlNode *bundle);
+enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc);
+const xmlNode *cibusage_clone_of(const xmlNode *rsc);
+const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
+				 char guest[CIBUSAGE_ID_SIZE]);
+enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
+			const xmlNode *history, bool *failed);
+const xmlNode *cibusage_histories(const xmlNode *state);
+const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
+				   const char *attribute, const char *value);
+bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
+
+/* cibweight.c */
+void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum role role);
+void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state);
+void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
+		    enum role needed, struct cibusage *load);
+
+#endif
