@@ -32,29 +32,18 @@ xmlNode *dom_find_with(xmlNode *root, const char *attribute, const char *value)
 	return x;
 }
 
-void dom_set(xmlNode *xml, const char *name, const char *value)
-{
-	xmlSetProp(xml, dom_text(name), dom_text(value));
-}
-
 xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[])
 {
 	xmlNode *x = xmlNewChild(parent, NULL, dom_text(name), NULL);
 
 	for (; *attributes != NULL; attributes += 2)
-		dom_set(x, attributes[0], attributes[1]);
+		cibxml_set(x, attributes[0], attributes[1]);
 	return x;
-}
-
-void dom_remove(xmlNode *xml)
-{
-	xmlUnlinkNode(xml);
-	xmlFreeNode(xml);
 }
 
 void dom_remove_all(xmlNode *const *list)
 {
 	/* Go backwards, because an element may contain later ones. */
 	for (size_t i = array_count(list); i-- > 0;)
-		dom_remove(list[i]);
+		cibxml_remove(list[i]);
 }

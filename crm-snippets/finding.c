@@ -118,7 +118,7 @@ static void print_xml(const struct findings *all)
 	xmlNode *root = xmlNewNode(NULL, dom_text("qarb-result"));
 
 	xmlDocSetRootElement(doc, root);
-	dom_set(root, "request", "qarb-crm check");
+	cibxml_set(root, "request", "qarb-crm check");
 	for (ARRAY_EACH(f, all->finding)) {
 		xmlNode *x = dom_add(root, "finding", "rule", f->rule, "severity",
 				     severity_words[f->severity], NULL);

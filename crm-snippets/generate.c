@@ -27,11 +27,11 @@ static const char *apply_patch(xmlNode *old, xmlNode *next)
 	int rc;
 
 	/* The CIB manager accepts a patch only if it increases the version. */
-	dom_set(next, "epoch", text_make("%lld", epoch + 1));
-	dom_set(next, "num_updates", "0");
+	cibxml_set(next, "epoch", text_make("%lld", epoch + 1));
+	cibxml_set(next, "num_updates", "0");
 	if (lent) {
-		dom_set(old, "crm_feature_set", "3.1.0");
-		dom_set(next, "crm_feature_set", "3.1.0");
+		cibxml_set(old, "crm_feature_set", "3.1.0");
+		cibxml_set(next, "crm_feature_set", "3.1.0");
 	}
 	command[2] = scratch_save(old);
 	command[4] = scratch_save(next);

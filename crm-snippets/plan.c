@@ -75,7 +75,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		.before = g_intern_string(before),
 		.score = wanted,
 	};
-	dom_set(pair, "value", cluster_score_text(wanted));
+	cibxml_set(pair, "value", cluster_score_text(wanted));
 }
 
 /* A member's own stickiness overrides that of its group or clone. So set the stickiness on rsc if
@@ -295,7 +295,7 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		*ARRAY_APPEND(p->change) = (struct plan_change){
 			.kind = PLAN_REMOVE_LOCATION, .id = g_intern_string(cibxml_id(old))
 		};
-		dom_remove(old);
+		cibxml_remove(old);
 	}
 	cluster_load(&p->next);
 	for (size_t i = 0; i < w->count && section != NULL; i++) {
@@ -311,11 +311,11 @@ static void plan_locations(struct plan *p, const struct preference *w)
 		*ARRAY_APPEND(p->change) = c;
 		x = dom_add(section, "rsc_location", "id", c.id, "rsc", p->rsc, NULL);
 		if (p->promoted)
-			dom_set(x, "role", p->role);
-		dom_set(x, "node", c.node);
-		dom_set(x, "score", cluster_score_text(c.score));
+			cibxml_set(x, "role", p->role);
+		cibxml_set(x, "node", c.node);
+		cibxml_set(x, "score", cluster_score_text(c.score));
 		if (c.discovery != NULL)
-			dom_set(x, "resource-discovery", c.discovery);
+			cibxml_set(x, "resource-discovery", c.discovery);
 		cluster_load(&p->next);
 	}
 }

@@ -10,17 +10,10 @@ static const char simulate_promotion_score[] = "10";
 
 xmlNode *simulate(const char *from, const char *to)
 {
-	const char *const command[] = { "crm_simulate",
-					"--output-as=xml",
-					"--xml-file",
-					from,
-					to != NULL ? "--simulate" : "--show-scores",
-					to != NULL ? "--save-output" : NULL,
-					to,
-					NULL };
+	const struct cibsim_command command = cibsim_command(from, to, true);
 	int rc;
 	/* RUNNER_SLOW accepts an incomplete transition, such as that of a partly managed group. */
-	xmlNode *shown = runner_read(NULL, command, RUNNER_SLOW, &rc);
+	xmlNode *shown = runner_read(NULL, command.argv, RUNNER_SLOW, &rc);
 
 	if (rc == CRM_EX_CONFIG)
 		crm_end(COMMAND_FAILED, "the CIB does not conform to its schema, see crm_verify");
@@ -46,7 +39,7 @@ static void add_state(const struct cluster_config *cfg, const struct cluster_nod
 	const char *id = cibxml_id(n->xml);
 	xmlNode *all = dom_add(status, "node_state", "id", id, "uname", n->name, NULL);
 
-	simulate_set_state(all, true);
+	cibsim_set_state(all, true);
 	all = dom_add(all, "transient_attributes", "id", id, NULL);
 	all = dom_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
@@ -62,25 +55,15 @@ static void add_state(const struct cluster_config *cfg, const struct cluster_nod
 	}
 }
 
-void simulate_set_state(xmlNode *state, bool up)
-{
-	while (state->children != NULL)
-		dom_remove(state->children);
-	dom_set(state, "in_ccm", up ? "true" : "false");
-	dom_set(state, "crmd", up ? "online" : "offline");
-	dom_set(state, "join", up ? "member" : "down");
-	dom_set(state, "expected", up ? "member" : "down");
-}
-
 /* Replace the status: all nodes are up, and nothing has run. */
 static void reset_status(const struct cluster_config *cfg, xmlNode *cib)
 {
 	xmlNode *status = cibxml_child(cib, "status");
 
 	if (status != NULL)
-		dom_remove(status);
+		cibxml_remove(status);
 	status = dom_add(cib, "status", NULL);
-	dom_set(cib, "have-quorum", "1");
+	cibxml_set(cib, "have-quorum", "1");
 	for (ARRAY_EACH(n, cfg->node))
 		if (n->xml != NULL)
 			add_state(cfg, n, status);
@@ -98,12 +81,12 @@ xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n)
 
 xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 {
-	xmlNode *cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), *x;
+	xmlNode *cib = cibxml_copy(cfg->cib), *x;
 
 	/* Pacemaker rejects a CIB with a newer feature set than its own. Without a feature set it
 	 * ignores fail counts and is much slower. So set an old one. */
 	schema_upgrade(&cib);
-	dom_set(cib, "crm_feature_set", "3.1.0");
+	cibxml_set(cib, "crm_feature_set", "3.1.0");
 	/* Skip the probes: the status already shows what runs, and each probe rewrites the CIB. */
 	x = dom_find(cib, "crm_config");
 	if (x != NULL) {
@@ -118,8 +101,8 @@ xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh)
 		x = simulate_state(cib, &cfg->node[i]);
 		if (x == NULL)
 			continue;
-		dom_set(x, "id", cibxml_id(cfg->node[i].xml));
-		dom_set(x, "uname", cfg->node[i].name);
+		cibxml_set(x, "id", cibxml_id(cfg->node[i].xml));
+		cibxml_set(x, "uname", cfg->node[i].name);
 	}
 	return cib;
 }

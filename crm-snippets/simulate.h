@@ -3,6 +3,7 @@
 #ifndef QARB_CRM_SIMULATE_H
 #define QARB_CRM_SIMULATE_H
 
+#include "cib/cibsim.h"
 #include "crm-snippets/crm.h"
 
 /* Simulate one transition. Exits on failure. in: from, the CIB's file; to, the file for the
@@ -16,8 +17,6 @@ xmlNode *simulate(const char *from, const char *to);
 xmlNode *simulate_copy(const struct cluster_config *cfg, bool fresh);
 /* The <node_state> of a node, or NULL. */
 xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
-/* Mark a node as just returned or as cleanly stopped. In both cases nothing runs on it. */
-void simulate_set_state(xmlNode *state, bool up);
 /* Has anything run yet, according to the CIB? */
 bool simulate_has_state(const struct cluster_config *cfg);
 /* Add an overriding meta attribute to a resource or rsc_defaults. Use this only on a copied CIB. */

@@ -37,15 +37,6 @@ static xmlNode *state_of(const struct cluster_config *cfg, xmlNode *cib, const s
 		       n->name, NULL);
 }
 
-/* If the lost node was the DC, choose another one. in: lost, its node_state. */
-static void change_dc(xmlNode *root, const xmlNode *lost)
-{
-	for (CIBXML_EACH(x, lost->parent, "node_state"))
-		if (cibxml_has(root, "dc-uuid", cibxml_id(lost)) && x != lost &&
-		    cibxml_has(x, "crmd", "online"))
-			dom_set(root, "dc-uuid", cibxml_id(x));
-}
-
 /* Act as if the agent had reported that the instance on this node cannot be promoted. */
 static void forbid_promotion(xmlNode *state, const char *primitive)
 {
@@ -53,7 +44,7 @@ static void forbid_promotion(xmlNode *state, const char *primitive)
 
 	for (DOM_EACH(x, state, "nvpair"))
 		if (cibxml_has(x, "name", name))
-			dom_set(x, "value", "-INFINITY");
+			cibxml_set(x, "value", "-INFINITY");
 }
 
 int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s)
@@ -63,13 +54,13 @@ int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struc
 	bool busy = true;
 
 	if (state != NULL && s->event == TRIAL_LOST)
-		change_dc(cib, state);
+		cibsim_replace_dc(cib, state);
 	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(state, s->promoted);
 	else if (state != NULL)
-		simulate_set_state(state, s->event == TRIAL_RETURNS);
+		cibsim_set_state(state, s->event == TRIAL_RETURNS);
 	/* Otherwise crm_simulate would validate the CIB after each action. */
-	dom_set(cib, "validate-with", "none");
+	cibxml_set(cib, "validate-with", "none");
 	s->cib = scratch_save(cib);
 	cibxml_free(cib);
 	for (int round = 0; round < rounds && busy; round++) {

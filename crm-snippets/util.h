@@ -74,11 +74,9 @@ xmlNode *dom_next(const xmlNode *root, const xmlNode *after, const char *name);
 	(x) != NULL;                                                                               \
 	(x) = dom_next(root, x, name)
 
-void dom_set(xmlNode *xml, const char *name, const char *value);
 /* Add an element to parent. The attributes follow as pairs of name and value, ended by NULL. */
 #define dom_add(parent, name, ...) dom_add_with(parent, name, (const char *const[]){ __VA_ARGS__ })
 xmlNode *dom_add_with(xmlNode *parent, const char *name, const char *const attributes[]);
-void dom_remove(xmlNode *xml);
 /* in: list, in document order. */
 void dom_remove_all(xmlNode *const *list);
 

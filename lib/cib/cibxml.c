@@ -165,8 +165,33 @@ xmlNode *cibxml_read(const char *path)
 	return xmlDocGetRootElement(xmlReadFile(path, NULL, CIBXML_PARSE));
 }
 
+xmlNode *cibxml_parse(const char *text)
+{
+	return xmlDocGetRootElement(xmlReadDoc((const xmlChar *)text, NULL, NULL, CIBXML_PARSE));
+}
+
+xmlNode *cibxml_copy(const xmlNode *root)
+{
+	xmlNode *copy = xmlDocGetRootElement(xmlCopyDoc(root->doc, 1));
+
+	if (copy == NULL)
+		abort();
+	return copy;
+}
+
 void cibxml_free(xmlNode *root)
 {
 	if (root != NULL)
 		xmlFreeDoc(root->doc);
+}
+
+void cibxml_set(xmlNode *n, const char *name, const char *value)
+{
+	(void)xmlSetProp(n, (const xmlChar *)name, (const xmlChar *)value);
+}
+
+void cibxml_remove(xmlNode *n)
+{
+	xmlUnlinkNode(n);
+	xmlFreeNode(n);
 }

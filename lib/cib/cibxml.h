@@ -65,7 +65,13 @@ enum {
 
 /* Read a file. returns: its root element, to be freed with cibxml_free(); NULL if it is not XML. */
 xmlNode *cibxml_read(const char *path);
+/* The same for a text, and for a copy of a document. */
+xmlNode *cibxml_parse(const char *text);
+xmlNode *cibxml_copy(const xmlNode *root);
 void cibxml_free(xmlNode *root);
+
+void cibxml_set(xmlNode *n, const char *name, const char *value);
+void cibxml_remove(xmlNode *n);
 
 /* The following functions parse values of the CIB as Pacemaker does. Pacemaker has functions for
  * this, but they differ between its versions. */
@@ -76,6 +82,14 @@ enum { CIBVALUE_INFINITY = 1000000 }; /* Pacemaker's score INFINITY */
 static inline bool cibvalue_is(const char *text, const char *word)
 {
 	return text != NULL && strcasecmp(text, word) == 0;
+}
+
+/* returns: what follows a prefix, or NULL if text is NULL or begins otherwise. */
+static inline const char *cibvalue_after(const char *text, const char *prefix)
+{
+	if (text == NULL || strncmp(text, prefix, strlen(prefix)) != 0)
+		return NULL;
+	return text + strlen(prefix);
 }
 
 /* returns: 1 for true, 0 for false, -1 for NULL or any other text, where the default applies. */

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Prepares a copy of a CIB for crm_simulate, and runs that program. */
+#ifndef QARB_CIB_CIBSIM_H
+#define QARB_CIB_CIBSIM_H
+
+#include "cib/cibxml.h"
+
+struct cibsim_command {
+	const char *argv[8];
+};
+
+/* in: from, the CIB's file; to, the file for the CIB after one transition, or NULL to only plan the
+ * transition and show the scores; report, print XML, which needs Pacemaker 2.1. */
+struct cibsim_command cibsim_command(const char *from, const char *to, bool report);
+/* For child_options.prepare: let the child find Pacemaker's tools, and no shadow CIB. */
+void cibsim_prepare_child(void);
+/* Simulate one transition. in: deadline_ms, by clock_now_ms().
+ * returns: the resulting CIB, which the caller frees; or NULL, with a sentence in *failure. */
+xmlNode *cibsim_next(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
+
+/* Mark a node as just returned or as safely down. In both cases nothing runs on it. */
+void cibsim_set_state(xmlNode *state, bool up);
+/* Choose another DC if this node is the DC. crm_simulate holds no election. */
+void cibsim_replace_dc(xmlNode *cib, const xmlNode *state);
+/* returns: a number that changes when the scheduler's answer for this CIB may change; never 0. */
+uint64_t cibsim_digest(const char *text);
+
+#endif
