@@ -3,29 +3,12 @@
 #ifndef QARB_TESTS_FIXTURE_CIB_H
 #define QARB_TESTS_FIXTURE_CIB_H
 
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <string.h>
-
-#include <cmocka.h>
-#include <libxml/parser.h>
-#include <libxml/xpath.h>
-
 #include "fence-bridge/cluster_state.h"
-#include "cib/cibxml.h"
+#include "fixture_cibedit.h"
 
-#define PAIR(name, value) "<nvpair name='" name "' value='" value "'/>"
-#define META(pairs) "<meta_attributes>" pairs "</meta_attributes>"
-#define ID(id) "//configuration//*[@id='" id "']"
-/* An edit is an XPath and what is added there: XML, or NAME=VALUE. "" deletes the element. */
-#define PROPERTY(name, value) ID("cib-bootstrap-options"), PAIR(name, value)
 #define PERMANENT(name, value)                                                                     \
 	"//node[@id='2']", "<instance_attributes>" PAIR(name, value) "</instance_attributes>"
 #define TRANSIENT(name, value) "//*[@id='status-2']", PAIR(name, value)
-#define SET(id, name, value) ID(id), META(PAIR(name, value))
 #define HISTORY(id) "//node_state[@id='2']//lrm_resource[@id='" id "']"
 #define OP(words) "<lrm_rsc_op " words "/>"
 #define DONE(operation, rc)                                                                        \
@@ -60,38 +43,6 @@ struct row {
 };
 
 static struct cluster_state facts;
-
-static inline void edit_element(xmlNode *n, const char *text)
-{
-	xmlNode *added = NULL;
-	char name[64];
-
-	if (text[0] == 0) {
-		xmlUnlinkNode(n);
-		xmlFreeNode(n);
-	} else if (text[0] == '<') {
-		assert_int_equal(xmlParseInNodeContext(n, text, (int)strlen(text), 0, &added), 0);
-		assert_non_null(xmlAddChildList(n, added));
-	} else {
-		(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(text, "="), text);
-		assert_non_null(xmlSetProp(n, (const xmlChar *)name,
-					   (const xmlChar *)text + strlen(name) + 1));
-	}
-}
-
-static inline void edit(xmlDoc *doc, const char *path, const char *text)
-{
-	xmlXPathContext *context = xmlXPathNewContext(doc);
-	xmlXPathObject *found = xmlXPathEvalExpression((const xmlChar *)path, context);
-
-	assert_false(xmlXPathNodeSetIsEmpty(found->nodesetval));
-	for (int i = 0; i < found->nodesetval->nodeNr; i++) {
-		edit_element(found->nodesetval->nodeTab[i], text);
-		found->nodesetval->nodeTab[i] = NULL;
-	}
-	xmlXPathFreeObject(found);
-	xmlXPathFreeContext(context);
-}
 
 /* returns: what node2 serves. */
 static inline struct node_serving read_cib(const char *file, const char *const *edits)
