@@ -39,6 +39,7 @@ enum unable {
 	UNABLE_STOPPED, /* Pacemaker does not run there */
 	UNABLE_UNHEALTHY,
 	UNABLE_HALTED, /* Pacemaker has stopped, and the machine is shutting down */
+	UNABLE_BANNED, /* the scheduler would start no service there */
 	UNABLE_COUNT
 };
 

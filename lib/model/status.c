@@ -7,7 +7,7 @@ const char *const answer_words[] = { "silent", "no", "yes" };
 const char *const slot_state_words[] = { "never", "starting", "running", "left" };
 const char *const cast_kind_words[] = { "none", "grant", "unknown" };
 const char *const unable_words[] = { "no",	"standby",   "maintenance", "shutdown",
-				     "stopped", "unhealthy", "halted" };
+				     "stopped", "unhealthy", "halted",	    "banned" };
 const char *const disk_phase_words[] = { "closed", "adopting", "beating", "out" };
 const char *const rank_step_words[] = { "none", "only",	    "able",   "fitness",
 					"size", "workload", "active", "tie_breaker" };

@@ -24,6 +24,9 @@ void older_adapt_hello(const struct pair *p, struct pair_hello *h)
 	/* Its clock began at 0, so at first even a stamp of 0 is recent. */
 	bool has_just_booted = its->stamp_ms <= its->times.young_ms;
 
+	/* It would drop a hello with this reason. */
+	if (h->unable == UNABLE_BANNED)
+		h->unable = UNABLE_STANDBY;
 	if (h->heard_incarnation == 0)
 		return;
 	/* It derives other times from the same file, so the hashes cannot be compared. */

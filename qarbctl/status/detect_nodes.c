@@ -80,6 +80,7 @@ static enum problem_id problem_of_unable(enum unable unable)
 	case UNABLE_HALTED:
 		/* The bridge reports this only where Pacemaker has been configured. */
 		return PROBLEM_PACEMAKER_STOPPED;
+	case UNABLE_BANNED: /* that may be intended; detect_failover() finds what it costs */
 	case UNABLE_NO:
 	case UNABLE_COUNT:
 		break;

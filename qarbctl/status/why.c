@@ -32,6 +32,7 @@ const char *why_unable(enum unable unable)
 		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
 		[UNABLE_UNHEALTHY] = "its node health score bans resources",
 		[UNABLE_HALTED] = "its machine was shut down",
+		[UNABLE_BANNED] = "Pacemaker would start no service there",
 	};
 
 	return COMMAND_WORD(words, unable);

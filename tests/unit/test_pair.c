@@ -305,6 +305,15 @@ static void hear_older_peer(bool votes, uint64_t stamp_ms)
 				  .votes = votes });
 }
 
+static void an_older_peer_gets_a_ban_as_standby(void **state)
+{
+	(void)state;
+	vote_together(0);
+	tell((struct event){ .type = EVENT_BRIDGE, .u.bridge.unable = UNABLE_BANNED });
+	hear_older_peer(true, 90000);
+	assert_int_equal(out.hello.unable, UNABLE_STANDBY);
+}
+
 /* With a recent stamp, that release would wait only for the short times. */
 static void an_older_peer_never_gets_a_stamp_with_short_times(void **state)
 {
@@ -466,6 +475,7 @@ int main(void)
 				       start),
 		cmocka_unit_test_setup(a_common_vote_ends_only_in_a_ring_that_works, start),
 		cmocka_unit_test_setup(hellos_are_rare_while_nothing_is_open, start),
+		cmocka_unit_test_setup(an_older_peer_gets_a_ban_as_standby, start),
 		cmocka_unit_test_setup(an_older_peer_never_gets_a_stamp_with_short_times, start),
 		cmocka_unit_test_setup(an_older_holder_is_waited_for_despite_fencing, start),
 		cmocka_unit_test_setup(the_memory_has_the_layout_of_0_4_0, start),

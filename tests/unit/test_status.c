@@ -47,7 +47,7 @@ static void a_node_that_cannot_run_resources_is_marked(void **state)
 	}
 	save_for_validation("xml");
 	assert_printed(" unable=\"no\"");
-	assert_printed(" unable=\"halted\"");
+	assert_printed(" unable=\"banned\"");
 	free(l);
 }
 
