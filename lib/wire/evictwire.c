@@ -101,6 +101,7 @@ static void walk_answer(struct codec *l, void *value)
 			continue;
 		codec_bool(l, &a->node[i].silent);
 		codec_bool(l, &a->node[i].candidate);
+		codec_bool(l, &a->node[i].unfit);
 	}
 	codec_byte(l, &a->orders.count, EVICT_ORDERS_MAX);
 	for (uint32_t i = 0; i < a->orders.count && !l->failed; i++)

@@ -56,6 +56,7 @@ struct evict_node {
 	bool gone;	      /* not in the ring, and silent for its takeover time on a majority */
 	bool silent;	      /* see struct suspects */
 	bool candidate;
+	bool unfit; /* a member that must not take over services */
 };
 
 /* From the daemon to the bridge. */

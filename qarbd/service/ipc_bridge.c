@@ -102,6 +102,19 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 	ipc_bridge_publish();
 }
 
+static bool ipc_bridge_is_unfit(const struct arb_status *report, uint32_t node_id)
+{
+	if (!members_contain(&report->view.members, node_id))
+		return false;
+	for (uint32_t k = 0; k < report->arbiter_count; k++) {
+		const struct peer_status *p = disk_status_peer(&report->disk[k], node_id);
+
+		if (p != NULL && p->live && !p->fit)
+			return true;
+	}
+	return false;
+}
+
 /* Mark the nodes that are down or suspect in the decider's last report, and request a new one. */
 static void ipc_bridge_mark_nodes(struct evict_answer *a)
 {
@@ -115,6 +128,7 @@ static void ipc_bridge_mark_nodes(struct evict_answer *a)
 		n->gone = fresh && arb_status_gone(&report, n->node_id);
 		n->silent = known && members_contain(&report.suspects.silent, n->node_id);
 		n->candidate = known && members_contain(&report.suspects.candidates, n->node_id);
+		n->unfit = known && ipc_bridge_is_unfit(&report, n->node_id);
 	}
 	atomic_fetch_add(&bridge->m->report_wanted, 1);
 	shm_wake(bridge->m, PROC_DECIDER);
