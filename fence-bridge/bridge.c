@@ -478,7 +478,6 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 			  (n->silent && n->node_id == b->cib.inquorate_dc_id);
 		o->maintenance = f->maintenance;
 		o->shutting_down = f->shutting_down || f->controller_left;
-		o->no_successor = f->no_successor;
 	}
 }
 

@@ -162,7 +162,6 @@ static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, 
 		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				       !cibxml_has(state, "expected", "member");
 		out->fenced_if_missing = cibnode_fenced_if_missing(c, state);
-		out->no_successor = cibusage_lacks_successor(c, state);
 	}
 	out->maintenance = cibnode_in_maintenance(&a);
 	out->serving = cibnode_serving(c, node);

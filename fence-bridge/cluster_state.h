@@ -32,7 +32,6 @@ struct cibnode {
 	bool controller_left; /* its controller is offline, and is not expected to be online */
 	/* If it is no member, Pacemaker fences it before it recovers anything. */
 	bool fenced_if_missing;
-	bool no_successor; /* it has a promoted role that no other node may take over now */
 	struct node_serving serving;
 };
 

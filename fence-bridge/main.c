@@ -23,6 +23,7 @@
 #include "fence-bridge/controller.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
+#include "fence-bridge/forecast.h"
 #include "model/status.h"
 #include "sys/clock.h"
 #include "sys/notify.h"
@@ -43,6 +44,7 @@ static struct {
 	bool stopped;
 	struct bridge bridge;
 	struct serving serving;
+	struct forecast forecast;
 	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
 	uint32_t version;	    /* the newest message version that qarbd has not refused */
 	bool reported;
@@ -117,6 +119,7 @@ static void main_cib_lost(gpointer user)
 	(void)user;
 	main_set_connected(&m.to_cib, false);
 	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
+	forecast_set_cib(&m.forecast, NULL);
 }
 
 static gboolean main_cib_query(gpointer user);
@@ -131,6 +134,7 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 	(void)call_id;
 	(void)user;
 	cluster_state_read(rc == pcmk_ok ? output : NULL, f);
+	forecast_set_cib(&m.forecast, f->known ? output : NULL);
 	if (f->disabled != NULL && !was_disabled)
 		bridge_log(LOG_ERR, "%s: no node can be evicted", f->disabled);
 	else if (f->known && f->disabled == NULL && was_disabled)
@@ -268,6 +272,7 @@ static bool main_sync(void)
 	main_update_serving();
 	bridge_make_sync(&m.bridge, &s);
 	s.facts.unable = m.serving.now.unable;
+	forecast_update(&m.forecast, clock_now_ms(), &m.bridge.answer, &m.serving.now, &s.facts);
 	s.facts.weight = m.serving.now.weight;
 	if (m.reported && s.fencing_count == 0 && s.report_count == last.report_count &&
 	    memcmp(&s.facts, &last.facts, sizeof(s.facts)) == 0 &&
@@ -451,6 +456,7 @@ int main(int argc, char **argv)
 	(void)unsetenv("CIB_shadow");
 	(void)g_unix_signal_add(SIGTERM, main_on_signal, NULL);
 	(void)g_unix_signal_add(SIGINT, main_on_signal, NULL);
+	m.forecast.log = bridge_log;
 	main_loop();
 	qarbd_link_disconnect();
 	fencer_disconnect();

@@ -4,6 +4,8 @@
 #include <regex.h>
 #include <stdio.h>
 
+#include "cib/cibactive.h"
+
 enum { CIBDEVICE_ID_SIZE = 256 };
 
 /* The node that is to be fenced. */
@@ -12,6 +14,8 @@ struct target {
 	const xmlNode *configuration;
 	const xmlNode *node;
 	const char *name;
+	const struct cibusage_cluster *live; /* NULL if only the configuration counts */
+	const char **failed; /* with `live`: gets the id of a device that has failed */
 };
 
 /* Any other agent is assumed to reset the node or to switch it off. */
@@ -39,18 +43,10 @@ static const struct {
 	{ "suicide", CIBDEVICE_CONFIRMS },
 };
 
-/* returns: the element that has the class and the type of a resource. */
-static const xmlNode *cibdevice_agent(xmlHashTable *ids, const xmlNode *rsc)
-{
-	const xmlNode *template = cibxml_template(ids, rsc);
-
-	return template != NULL ? template : rsc;
-}
-
 bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc)
 {
 	return cibxml_is(rsc, "primitive") &&
-	       cibxml_has(cibdevice_agent(ids, rsc), "class", "stonith");
+	       cibxml_has(cibxml_agent(ids, rsc), "class", "stonith");
 }
 
 static const char *cibdevice_parameter(const struct target *t, const xmlNode *owner,
@@ -104,6 +100,21 @@ static bool cibdevice_is_banned(const struct target *t, const xmlNode *device, c
 	return false;
 }
 
+static bool cibdevice_works_on(const struct target *t, const xmlNode *device, const xmlNode *node)
+{
+	const xmlNode *state;
+
+	if (cibdevice_is_banned(t, device, node))
+		return false;
+	if (t->live == NULL)
+		return true;
+	state = cibusage_child_with(t->live->status, "node_state", "id", cibxml_id(node));
+	if (!cibactive_start_failed(t->live, state, device))
+		return cibactive_is_member(state);
+	*t->failed = cibxml_id(device);
+	return false;
+}
+
 /* May a node other than the target use the device? It need not be started for that. */
 static bool cibdevice_is_usable(const struct target *t, const xmlNode *device)
 {
@@ -111,7 +122,7 @@ static bool cibdevice_is_usable(const struct target *t, const xmlNode *device)
 		return false;
 	for (CIBXML_EACH(node, t->node->parent, "node"))
 		if (node != t->node && !cibxml_has(node, "type", "remote") &&
-		    !cibdevice_is_banned(t, device, node))
+		    cibdevice_works_on(t, device, node))
 			return true;
 	return false;
 }
@@ -131,7 +142,7 @@ static enum cibdevice_effect cibdevice_effect_of(const struct target *t, const x
 	if (unsafe != NULL && cibvalue_truth(unsafe) != 0)
 		return CIBDEVICE_LEAVES_RUNNING;
 	for (size_t i = 0; i < ARRAY_SIZE(cibdevice_agents); i++)
-		if (cibxml_has(cibdevice_agent(t->ids, device), "type", cibdevice_agents[i].type))
+		if (cibxml_has(cibxml_agent(t->ids, device), "type", cibdevice_agents[i].type))
 			return cibdevice_agents[i].effect;
 	return CIBDEVICE_STOPS;
 }
@@ -186,23 +197,47 @@ static enum cibdevice_effect cibdevice_either(enum cibdevice_effect a, enum cibd
 	return a > b ? a : b;
 }
 
-enum cibdevice_effect cibdevice_effect_on(xmlHashTable *ids, const xmlNode *configuration,
-					  const xmlNode *node)
+static enum cibdevice_effect cibdevice_effect_of_all(const struct target *t)
 {
-	const struct target t = { ids, configuration, node, cibxml_attribute(node, "uname") };
-	const xmlNode *resources = cibxml_child(configuration, "resources");
+	const xmlNode *resources = cibxml_child(t->configuration, "resources");
 	enum cibdevice_effect effect = CIBDEVICE_FAILS;
 	bool has_levels = false;
 
-	for (CIBXML_EACH(level, cibxml_child(configuration, "fencing-topology"), "fencing-level")) {
-		if (!cibdevice_level_applies(&t, level))
+	for (CIBXML_EACH(level, cibxml_child(t->configuration, "fencing-topology"),
+			 "fencing-level")) {
+		if (!cibdevice_level_applies(t, level))
 			continue;
 		has_levels = true;
-		effect = cibdevice_either(effect, cibdevice_effect_of_level(&t, level));
+		effect = cibdevice_either(effect, cibdevice_effect_of_level(t, level));
 	}
 	if (has_levels)
 		return effect;
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
-		effect = cibdevice_either(effect, cibdevice_effect_of(&t, n));
+		effect = cibdevice_either(effect, cibdevice_effect_of(t, n));
 	return effect;
+}
+
+enum cibdevice_effect cibdevice_effect_on(xmlHashTable *ids, const xmlNode *configuration,
+					  const xmlNode *node)
+{
+	const struct target t = { .ids = ids,
+				  .configuration = configuration,
+				  .node = node,
+				  .name = cibxml_attribute(node, "uname") };
+
+	return cibdevice_effect_of_all(&t);
+}
+
+const char *cibdevice_find_failed(const struct cibusage_cluster *c, uint32_t node_id)
+{
+	const char *failed = NULL;
+
+	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
+		const char *name = cibxml_attribute(node, "uname");
+		const struct target t = { c->ids, c->configuration, node, name, c, &failed };
+
+		if (name != NULL && cibvalue_number(cibxml_id(node), 0) == node_id)
+			return cibdevice_effect_of_all(&t) == CIBDEVICE_FAILS ? failed : NULL;
+	}
+	return NULL;
 }

@@ -20,4 +20,10 @@ bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc);
 enum cibdevice_effect cibdevice_effect_on(xmlHashTable *ids, const xmlNode *configuration,
 					  const xmlNode *node);
 
+struct cibusage_cluster;
+
+/* returns: the id of a device that has failed to start, if no other member has a working device or
+ * level for this node; otherwise NULL. */
+const char *cibdevice_find_failed(const struct cibusage_cluster *c, uint32_t node_id);
+
 #endif

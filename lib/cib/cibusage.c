@@ -15,12 +15,12 @@ const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, 
 	return cibxml_meta(c->ids, c->configuration, rsc, name, NULL);
 }
 
-static bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
+bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
 {
 	return cibvalue_truth(cibusage_meta(c, rsc, name)) == 1;
 }
 
-static bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc)
+bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	return cibvalue_truth(cibusage_meta(c, rsc, "is-managed")) == 0 ||
 	       cibusage_is_set(c, rsc, "maintenance");
@@ -53,8 +53,7 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 /* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
 enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *template = cibxml_template(c->ids, rsc), *top = rsc->parent;
-	const xmlNode *agent = template != NULL ? template : rsc;
+	const xmlNode *agent = cibxml_agent(c->ids, rsc), *top = rsc->parent;
 
 	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
 		return cibusage_bundle_role(c, rsc);
@@ -85,8 +84,7 @@ const xmlNode *cibusage_clone_of(const xmlNode *rsc)
 /* Is rsc the connection to a remote node? That node has the resource's id as its name. */
 static bool cibusage_is_connection(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *template = cibxml_template(c->ids, rsc);
-	const xmlNode *agent = template != NULL ? template : rsc;
+	const xmlNode *agent = cibxml_agent(c->ids, rsc);
 
 	return cibxml_has(agent, "provider", "pacemaker") && cibxml_has(agent, "type", "remote");
 }
@@ -235,8 +233,8 @@ const xmlNode *cibusage_histories(const xmlNode *state)
 /* ---- remote and guest nodes ---- */
 
 /* The first child of parent with this element name and this value of an attribute, or NULL. */
-const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
-				   const char *attribute, const char *value)
+xmlNode *cibusage_child_with(const xmlNode *parent, const char *element, const char *attribute,
+			     const char *value)
 {
 	for (CIBXML_EACH(n, parent, element))
 		if (cibxml_has(n, attribute, value))
@@ -261,7 +259,7 @@ static bool cibusage_guest_is_connected(const struct cibusage_cluster *c, const 
 
 /* in: history, of one resource on one node.
  * returns: the node_state of the remote or guest node that this resource keeps online, or NULL. */
-static const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history)
+const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history)
 {
 	char guest[CIBUSAGE_ID_SIZE];
 	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
@@ -279,35 +277,31 @@ static const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const 
 
 /* ---- promotion scores ---- */
 
-/* The value of the node attribute "master-ID", or "master-ID:N" for a numbered instance.
+/* The nvpair of the node attribute "master-ID", or "master-ID:N" for a numbered instance.
  * in: owner, the parent of the sets of attributes. */
-static const char *cibusage_score_in(const xmlNode *owner, const char *id)
+xmlNode *cibusage_score_in(const xmlNode *owner, const char *id)
 {
-	static const char prefix[] = "master-";
-	size_t length = strlen(id);
+	for (xmlNode *n = cibxml_walk(owner, owner); n != NULL; n = cibxml_walk(owner, n)) {
+		const char *rsc = cibvalue_after(cibxml_attribute(n, "name"), "master-");
+		const char *rest = cibvalue_after(rsc, id);
 
-	for (const xmlNode *n = owner; n != NULL; n = cibxml_walk(owner, n)) {
-		const char *name = cibxml_attribute(n, "name");
-
-		if (name == NULL || strncmp(name, prefix, strlen(prefix)) != 0)
-			continue;
-		name += strlen(prefix);
-		if (strncmp(name, id, length) == 0 && (name[length] == 0 || name[length] == ':'))
-			return cibxml_attribute(n, "value");
+		if (rest != NULL && (rest[0] == 0 || rest[0] == ':'))
+			return n;
 	}
 	return NULL;
 }
 
 /* returns: the promotion score of a node, or -1 if it has none. A transient attribute overrides a
  * permanent one. */
-static int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
+int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
 {
 	const xmlNode *node = cibusage_child_with(cibxml_child(c->configuration, "nodes"), "node",
 						  "id", cibxml_id(state));
-	const char *score = cibusage_score_in(cibxml_child(state, "transient_attributes"), id);
+	const xmlNode *transient = cibxml_child(state, "transient_attributes");
+	const char *score = cibxml_attribute(cibusage_score_in(transient, id), "value");
 
 	if (score == NULL)
-		score = cibusage_score_in(node, id);
+		score = cibxml_attribute(cibusage_score_in(node, id), "value");
 	return score != NULL ? cibvalue_score(score) : -1;
 }
 
@@ -319,93 +313,6 @@ bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
 		if (cibusage_score(c, cibusage_attached(c, history), id) >= 0)
 			return true;
-	return false;
-}
-
-/* ---- successors ---- */
-
-static bool cibusage_names_node(const xmlNode *constraint, const xmlNode *state)
-{
-	for (const xmlNode *n = constraint; n != NULL; n = cibxml_walk(constraint, n))
-		if (cibxml_has(n, "value", cibxml_attribute(state, "uname")))
-			return true;
-	return false;
-}
-
-static bool cibusage_agent_is(const struct cibusage_cluster *c, const xmlNode *rsc,
-			      const char *type)
-{
-	const xmlNode *template = cibxml_template(c->ids, rsc);
-
-	return cibxml_has(template != NULL ? template : rsc, "type", type);
-}
-
-/* DRBD's handler adds a constraint that names the nodes with current data. */
-static bool cibusage_drbd_bans(const struct cibusage_cluster *c, const xmlNode *rsc,
-			       const xmlNode *state)
-{
-	static const char prefix[] = "drbd-fence-by-handler";
-
-	for (CIBXML_EACH(n, cibxml_child(c->configuration, "constraints"), "rsc_location"))
-		if (cibxml_id(n) != NULL && strncmp(cibxml_id(n), prefix, strlen(prefix)) == 0 &&
-		    cibxml_has(n, "rsc", cibxml_id(cibusage_clone_of(rsc))) &&
-		    !cibusage_names_node(n, state))
-			return true;
-	return false;
-}
-
-/* Does a copy get its score only when the promoted one is gone? */
-static bool cibusage_scores_late(const struct cibusage_cluster *c, const xmlNode *rsc)
-{
-	const char *drbd_drops_score = cibxml_setting(c->ids, rsc, "instance_attributes",
-						      "remove_master_score_if_peer_primary", NULL);
-
-	return cibvalue_truth(drbd_drops_score) == 1 || cibusage_agent_is(c, rsc, "mariadb") ||
-	       cibvalue_number(cibusage_meta(c, cibusage_clone_of(rsc), "clone-max"), 0) == 1;
-}
-
-/* in: rsc, a primitive that is promoted on another node, with this score. */
-static bool cibusage_may_succeed(const struct cibusage_cluster *c, const xmlNode *state,
-				 const xmlNode *rsc, int promoted_score)
-{
-	if (!cibvalue_online(cibxml_attribute(state, "crmd")) || cibusage_drbd_bans(c, rsc, state))
-		return false;
-	if (cibusage_scores_late(c, rsc))
-		return true;
-	/* DRBD's agent scores the primary with 10000, a current copy with at least 1000, and any
-	 * other with at most 10. Users may scale these numbers. */
-	if (cibusage_agent_is(c, rsc, "drbd"))
-		return 10 * cibusage_score(c, state, cibxml_id(rsc)) >= promoted_score;
-	return cibusage_may_promote(c, state, cibxml_id(rsc));
-}
-
-/* in: rsc, a primitive that is promoted on the node of `host`. */
-static bool cibusage_has_successor(const struct cibusage_cluster *c, const xmlNode *host,
-				   const xmlNode *rsc)
-{
-	int score = cibusage_score(c, host, cibxml_id(rsc));
-
-	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
-	if (score < 0)
-		return true;
-	for (CIBXML_EACH(state, c->status, "node_state"))
-		if (state != host && cibusage_may_succeed(c, state, rsc, score))
-			return true;
-	return false;
-}
-
-bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state)
-{
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		char guest[CIBUSAGE_ID_SIZE];
-		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
-		bool failed = false;
-
-		if (cibxml_is(rsc, "primitive") &&
-		    cibusage_role(c, rsc, history, &failed) == ROLE_PROMOTED &&
-		    !cibusage_has_successor(c, state, rsc))
-			return true;
-	}
 	return false;
 }
 

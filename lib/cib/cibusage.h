@@ -36,9 +36,6 @@ void cibusage_close(struct cibusage_cluster *c);
 int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
 /* in: state, the node's <node_state>, or NULL. */
 struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
-/* Does the node have a promoted role that no other node may take over now? Remote and guest nodes
- * are not asked for theirs. in: state, the node's <node_state>. */
-bool cibusage_lacks_successor(const struct cibusage_cluster *c, const xmlNode *state);
 
 /* ---- only for the files of this directory ---- */
 
@@ -56,8 +53,13 @@ const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *i
 enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
 			const xmlNode *history, bool *failed);
 const xmlNode *cibusage_histories(const xmlNode *state);
-const xmlNode *cibusage_child_with(const xmlNode *parent, const char *element,
-				   const char *attribute, const char *value);
+xmlNode *cibusage_child_with(const xmlNode *parent, const char *element, const char *attribute,
+			     const char *value);
+bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name);
+bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc);
+const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history);
+xmlNode *cibusage_score_in(const xmlNode *owner, const char *id);
+int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
 bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
 
 /* cibweight.c */

@@ -90,6 +90,13 @@ const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc)
 	return cibxml_find(ids, cibxml_attribute(rsc, "template"));
 }
 
+const xmlNode *cibxml_agent(xmlHashTable *ids, const xmlNode *rsc)
+{
+	const xmlNode *template = cibxml_template(ids, rsc);
+
+	return template != NULL ? template : rsc;
+}
+
 const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name)
 {
 	for (CIBXML_EACH(n, set, "nvpair")) {

@@ -43,6 +43,8 @@ xmlNode *cibxml_find(xmlHashTable *ids, const char *id);
 const xmlNode *cibxml_resolve(xmlHashTable *ids, const xmlNode *n);
 /* The template that a resource is based on. */
 const xmlNode *cibxml_template(xmlHashTable *ids, const xmlNode *rsc);
+/* The element that has the class and the type of a resource: its template, or itself. */
+const xmlNode *cibxml_agent(xmlHashTable *ids, const xmlNode *rsc);
 
 /* The nvpair that gives a name its value in one set. */
 const xmlNode *cibxml_pair_in_set(xmlHashTable *ids, const xmlNode *set, const char *name);

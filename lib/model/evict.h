@@ -145,7 +145,7 @@ struct node_facts {
 	bool known;	    /* Pacemaker has a node with the name from corosync's nodelist */
 	bool maintenance;   /* node attribute */
 	bool shutting_down; /* transient attribute "shutdown", or its controller has left */
-	bool no_successor;  /* it has a promoted role that no other node may take over now */
+	bool no_successor;  /* a service would stay down without it */
 	/* `no_successor` is not known yet, or was not asked for: the node is no candidate. */
 	bool successor_unknown;
 	/* Pacemaker has lost the node: its controller does not answer while this node's does, or it
@@ -167,7 +167,7 @@ struct bridge_facts {
 	/* Pacemaker would fence an absent node before it starts or promotes anything. This is valid
 	 * even while no bridge is connected. */
 	bool fences_first;
-	bool known;	/* the cluster's state was read: the fields below are valid */
+	bool known;	      /* the cluster's state was read: the fields below are valid */
 	bool fencing_enabled; /* stonith-enabled, or fencing-enabled since Pacemaker 3.0.2 */
 	bool maintenance;     /* maintenance-mode of the cluster */
 	enum unable unable;   /* of this node; valid even if `known` is false */

@@ -215,64 +215,6 @@ static void a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one(void 
 	}
 }
 
-#define BY_DRBD(id, rsc, node)                                                                     \
-	"//constraints", "<rsc_location id='" id "-r0' rsc='" rsc "'>"                             \
-			 "<rule role='Master' score='-INFINITY'>"                                  \
-			 "<expression attribute='#uname' operation='ne' value='" node "'/>"        \
-			 "</rule></rsc_location>"
-#define DROPS_SCORE(value)                                                                         \
-	ID("db"), "<instance_attributes>" PAIR("remove_master_score_if_peer_primary",              \
-					       value) "</instance_attributes>"
-#define FENCED_BY "drbd-fence-by-handler"
-#define IS_DRBD                                                                                    \
-	ID("db"), "type=drbd", "//*[@id='status-1']/*[@name='master-db']", "value=10000", NO_SCORE
-
-static void a_promoted_role_may_have_no_successor(void **state)
-{
-	/* Node1 has the promoted role. */
-	static const struct row rows[] = {
-		{ "a current copy", false, { NULL } },
-		{ "a score of 0", false, { NO_SCORE, SCORE("0") } },
-		{ "a negative score", true, { NO_SCORE, SCORE("-1000") } },
-		{ "no score", true, { NO_SCORE } },
-		{ "an agent without scores", false, { "//*[@name='master-db']", "" } },
-		{ "a permanent score", false, { NO_SCORE, PERMANENT("master-db", "1000") } },
-		{ "the same, offline",
-		  true,
-		  { NO_SCORE, PERMANENT("master-db", "1000"), "//node_state[@id='2']",
-		    "crmd=offline" } },
-		{ "DRBD's constraint", true, { BY_DRBD(FENCED_BY, "db-clone", "node1") } },
-		{ "it names the other node", false, { BY_DRBD(FENCED_BY, "db-clone", "node2") } },
-		{ "it is for another clone", false, { BY_DRBD(FENCED_BY, "ping-clone", "node1") } },
-		{ "an administrator's rule", false, { BY_DRBD("own", "db-clone", "node1") } },
-		{ "DRBD is current", false, { IS_DRBD, SCORE("10000") } },
-		{ "DRBD has lost its peer", false, { IS_DRBD, SCORE("1000") } },
-		{ "DRBD resynchronises", true, { IS_DRBD, SCORE("10") } },
-		{ "DRBD drops the score of a secondary", false, { IS_DRBD, DROPS_SCORE("true") } },
-		{ "the same, with its constraint",
-		  true,
-		  { IS_DRBD, DROPS_SCORE("true"), BY_DRBD(FENCED_BY, "db-clone", "node1") } },
-		{ "it does so only by surprise", true, { IS_DRBD, DROPS_SCORE("unexpected") } },
-		{ "MariaDB elects when it must", false, { NO_SCORE, ID("db"), "type=mariadb" } },
-		{ "a single instance moves",
-		  false,
-		  { NO_SCORE, SET("db-clone", "clone-max", "1") } },
-		{ "on a remote node",
-		  false,
-		  { NO_SCORE, REMOTE(STARTED, ""), "//node_state[@id='far']",
-		    "<transient_attributes><instance_attributes>" PAIR(
-			    "master-db", "5") "</instance_attributes></transient_attributes>" } },
-	};
-
-	(void)state;
-	for (const struct row *r = rows; r < rows + ARRAY_SIZE(rows); r++) {
-		(void)read_cib("running", r->edit);
-		if (facts.node[0].no_successor != r->expected || facts.node[1].no_successor)
-			fail_msg("%s: node1 has %d, and node2 has %d", r->what,
-				 facts.node[0].no_successor, facts.node[1].no_successor);
-	}
-}
-
 static void a_weight_does_not_overflow(void **state)
 {
 	static char clones[8192], histories[8192], scores[8192];
@@ -353,7 +295,6 @@ int main(void)
 		cmocka_unit_test(without_priorities_the_services_are_counted),
 		cmocka_unit_test(guests_and_bundles_count_for_their_host),
 		cmocka_unit_test(a_node_that_may_not_be_promoted_does_not_beat_the_promoted_one),
-		cmocka_unit_test(a_promoted_role_may_have_no_successor),
 		cmocka_unit_test(a_weight_does_not_overflow),
 		cmocka_unit_test(a_remote_node_counts_for_the_node_with_its_connection),
 		cmocka_unit_test(the_resources_of_a_failed_guest_do_not_count),

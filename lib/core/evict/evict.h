@@ -14,7 +14,7 @@ void poison_expire(struct arb *a);
 void poison_status(const struct arb *a, struct evict_status *s);
 
 /* --- able.c: a node that can run resources must remain */
-/* Has the node a promoted role that no other node may take over, by the fence bridge's report? */
+/* Would a service stay down without the node, by the fence bridge's report? */
 bool able_lacks_successor(const struct arb *a, uint32_t node_id);
 /* Is the fence bridge still finding that out? */
 bool able_awaits_scheduler(const struct arb *a, uint32_t node_id);

@@ -1,0 +1,251 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "fence-bridge/forecast.h"
+
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <syslog.h>
+#include <unistd.h>
+
+#include "cib/cibsim.h"
+#include "sys/child.h"
+
+/* How often the digest of an unchanged CIB is renewed, for rules with a date. */
+enum { FORECAST_DIGEST_MS = 10000 };
+
+_Static_assert(sizeof(struct cibloss) <= PIPE_BUF, "the child writes its answer at once");
+
+void forecast_set_cib(struct forecast *f, xmlNode *cib)
+{
+	xmlBuffer *buffer = xmlBufferCreate();
+
+	free(f->cib);
+	f->cib = NULL;
+	if (cib != NULL && xmlNodeDump(buffer, cib->doc, cib, 0, 0) > 0)
+		f->cib = strdup((const char *)xmlBufferContent(buffer));
+	xmlBufferFree(buffer);
+	f->digest = 0;
+	f->quorate = cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 1;
+}
+
+/* ---- the child ---- */
+
+static _Noreturn void forecast_child(const struct forecast *f, const struct forecast_item *item,
+				     int fd)
+{
+	struct cibloss answer = { .known = true };
+	struct cibloss_cluster cluster;
+
+	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+	(void)signal(SIGTERM, SIG_DFL);
+	(void)signal(SIGINT, SIG_DFL);
+	(void)dup2(fd, STDOUT_FILENO);
+	child_close_from(STDERR_FILENO + 1);
+	cibloss_open(&cluster, f->cib, FORECAST_TIMEOUT_MS);
+	if (item == &f->own)
+		answer.total = cibloss_is_banned(&cluster, item->node_id);
+	else
+		answer = cibloss_of(&cluster, &item->question);
+	_exit(write(STDOUT_FILENO, &answer, sizeof(answer)) < 0);
+}
+
+static void forecast_start(struct forecast *f, struct forecast_item *item, uint64_t now_ms)
+{
+	int ends[2];
+	pid_t pid;
+
+	item->next_ms = now_ms + FORECAST_PAUSE_MS;
+	if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0)
+		return;
+	pid = fork();
+	if (pid == 0)
+		forecast_child(f, item, ends[1]);
+	(void)close(ends[1]);
+	if (pid < 0) {
+		(void)close(ends[0]);
+		return;
+	}
+	f->child.pid = pid;
+	f->child.fd = ends[0];
+	f->child.item = item;
+	f->child.digest = f->digest;
+}
+
+static void forecast_cancel(struct forecast *f, const struct forecast_item *item)
+{
+	if (f->child.pid == 0 || f->child.item != item)
+		return;
+	(void)kill(f->child.pid, SIGKILL);
+	f->child.item = NULL;
+}
+
+static void forecast_log(const struct forecast *f, const struct forecast_item *item,
+			 const struct cibloss *now)
+{
+	const struct cibloss *was = &item->answer;
+
+	if (strcmp(now->failure, was->failure) != 0 && !now->known)
+		f->log(LOG_WARNING, "no answer from the scheduler about node %u: %s", item->node_id,
+		       now->failure);
+	else if (strcmp(now->names, was->names) != 0 && now->down != 0)
+		f->log(LOG_NOTICE, "without node %u, %s would stay down", item->node_id,
+		       now->names);
+	else if (item == &f->own && now->total != was->total)
+		f->log(LOG_NOTICE, "Pacemaker would start %s on this node",
+		       now->total ? "no service" : "services again");
+}
+
+static uint64_t forecast_pause_ms(const struct forecast *f, const struct forecast_item *item,
+				  const struct rusage *used)
+{
+	uint64_t cpu_ms = (uint64_t)(used->ru_utime.tv_sec + used->ru_stime.tv_sec) * 1000 +
+			  (uint64_t)(used->ru_utime.tv_usec + used->ru_stime.tv_usec) / 1000;
+
+	if (!item->answer.known)
+		return FORECAST_RETRY_MS;
+	return FORECAST_PAUSE_MS + (item == &f->own ? FORECAST_REST_FACTOR * cpu_ms : 0);
+}
+
+static void forecast_collect(struct forecast *f, uint64_t now_ms)
+{
+	struct forecast_item *item = f->child.item;
+	struct rusage used = { 0 };
+	struct cibloss answer;
+
+	if (f->child.pid == 0 || wait4(f->child.pid, NULL, WNOHANG, &used) == 0)
+		return;
+	if (read(f->child.fd, &answer, sizeof(answer)) != (ssize_t)sizeof(answer))
+		answer = (struct cibloss){ .failure = "the simulation was killed",
+					   .primary = true };
+	(void)close(f->child.fd);
+	f->child.pid = 0;
+	if (item == NULL)
+		return;
+	forecast_log(f, item, &answer);
+	item->answer = answer;
+	item->digest = f->child.digest;
+	item->current_ms = now_ms;
+	item->next_ms = now_ms + forecast_pause_ms(f, item, &used);
+}
+
+/* ---- the questions ---- */
+
+/* A service does not count as recovered on an unfit node, unless all nodes are unfit. But any node
+ * is better than one that Pacemaker has lost. */
+static struct cibloss_question forecast_question(const struct evict_answer *a,
+						 const struct node_facts *target)
+{
+	struct cibloss_question q = { .copies = target->lost ? COPIES_DISCONNECTED
+							     : COPIES_CURRENT };
+	bool some_fit = false;
+
+	(void)members_add(&q.nodes, target->node_id);
+	for (uint32_t i = 0; i < a->node_count; i++)
+		some_fit = some_fit || (!a->node[i].unfit && !a->node[i].gone);
+	for (uint32_t i = 0; i < a->node_count; i++)
+		if (a->node[i].unfit && some_fit && !target->lost)
+			(void)members_add(&q.nodes, a->node[i].node_id);
+	return q;
+}
+
+static void forecast_pose(struct forecast *f, struct forecast_item *item, uint32_t node_id,
+			  const struct cibloss_question *q)
+{
+	if (item->node_id == node_id && item->question.copies == q->copies &&
+	    members_same(&item->question.nodes, &q->nodes))
+		return;
+	forecast_cancel(f, item);
+	*item = (struct forecast_item){ .node_id = node_id, .question = *q };
+}
+
+/* Pacemaker no longer manages the services of a node that it has lost. Such a node is spared only
+ * for a promoted role. */
+static void forecast_report(const struct forecast_item *item, uint64_t now_ms, struct node_facts *n)
+{
+	bool fresh = item->digest != 0 && now_ms - item->current_ms <= FORECAST_STALE_MS;
+
+	n->successor_unknown = !item->wanted || !fresh || (!item->answer.known && !n->lost);
+	n->no_successor = false;
+	if (!n->successor_unknown)
+		n->no_successor = n->lost ? item->answer.primary : item->answer.down != 0;
+}
+
+static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const struct evict_answer *a,
+				  struct bridge_facts *facts)
+{
+	/* The qarbd of release 0.4.0 names no candidates, and knows only no_successor. */
+	bool older = a->has_follow && !a->has_suspects;
+
+	for (uint32_t i = 0; i < facts->count; i++) {
+		struct node_facts *n = &facts->node[i];
+		struct forecast_item *item = &f->node[i];
+		struct cibloss_question q = forecast_question(a, n);
+
+		/* Other rules deal with a node that Pacemaker does not know. */
+		item->wanted = false;
+		if (!n->known)
+			continue;
+		forecast_pose(f, item, n->node_id, &q);
+		item->wanted = a->node[i].candidate || older;
+		if (item->digest == f->digest)
+			item->current_ms = now_ms;
+		forecast_report(item, now_ms, n);
+		n->no_successor = n->no_successor || (older && n->successor_unknown);
+	}
+}
+
+/* Without quorum the last answer stays. The services stop then, and node attributes vanish. */
+static void forecast_update_own(struct forecast *f, const struct evict_answer *a,
+				const struct node_serving *own, struct bridge_facts *facts)
+{
+	bool idle = own->phase == CIBNODE_PROBED && own->unable == UNABLE_NO && !own->running;
+
+	if (!idle || !a->has_suspects) {
+		forecast_cancel(f, &f->own);
+		memset(&f->own, 0, sizeof(f->own));
+		return;
+	}
+	f->own.node_id = a->own_node_id;
+	f->own.wanted = f->quorate;
+	if (f->own.answer.total)
+		facts->unable = UNABLE_BANNED;
+}
+
+static bool forecast_is_due(const struct forecast *f, const struct forecast_item *item,
+			    uint64_t now_ms)
+{
+	bool answered = item->digest == f->digest && item->answer.known;
+
+	return item->wanted && !answered && now_ms >= item->next_ms;
+}
+
+/* returns: the question that has waited longest, or NULL. */
+static struct forecast_item *forecast_next(struct forecast *f, uint32_t count, uint64_t now_ms)
+{
+	struct forecast_item *next = forecast_is_due(f, &f->own, now_ms) ? &f->own : NULL;
+
+	for (struct forecast_item *item = f->node; item < f->node + count; item++)
+		if (forecast_is_due(f, item, now_ms) &&
+		    (next == NULL || item->next_ms <= next->next_ms))
+			next = item;
+	return next;
+}
+
+void forecast_update(struct forecast *f, uint64_t now_ms, const struct evict_answer *a,
+		     const struct node_serving *own, struct bridge_facts *facts)
+{
+	struct forecast_item *next;
+
+	if (f->cib != NULL && (f->digest == 0 || now_ms - f->digest_ms >= FORECAST_DIGEST_MS)) {
+		f->digest = cibsim_digest(f->cib);
+		f->digest_ms = now_ms;
+	}
+	forecast_collect(f, now_ms);
+	forecast_update_nodes(f, now_ms, a, facts);
+	forecast_update_own(f, a, own, facts);
+	next = forecast_next(f, facts->count, now_ms);
+	if (next != NULL && f->cib != NULL && f->child.pid == 0)
+		forecast_start(f, next, now_ms);
+}

@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cib/cibloss.h"
+
+#include <stdio.h>
+
+#include "cib/cibsim.h"
+#include "sys/clock.h"
+
+enum {
+	/* A service in a guest node needs several transitions, and some clusters never settle. */
+	CIBLOSS_TRANSITIONS_MAX = 5,
+	CIBLOSS_NAMED_MAX = 3,
+};
+
+/* In ascending order of importance. */
+enum loss_kind { LOSS_NONE = 0, LOSS_INTENDED, LOSS_STARTED, LOSS_PROMOTED };
+
+/* ---- the CIBs ---- */
+
+void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_ms)
+{
+	const xmlNode *all;
+
+	*l = (struct cibloss_cluster){ .deadline_ms = clock_now_ms() + timeout_ms };
+	cibactive_open(&l->live, cibxml_parse(text));
+	cibxml_set(l->live.cib, "have-quorum", "1");
+	all = l->live.c.properties;
+	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n))
+		if (cibxml_has(n, "name", "maintenance-mode"))
+			cibxml_set(n, "value", "false");
+	if (l->live.c.status == NULL)
+		l->failure = "the CIB cannot be read";
+}
+
+void cibloss_close(struct cibloss_cluster *l)
+{
+	cibactive_close(&l->live);
+	cibactive_close(&l->settled);
+}
+
+/* Guest nodes die with their host. A remote node only loses its connection. */
+static void cibloss_fence(const struct cibusage_cluster *c, xmlNode *cib, xmlNode *state)
+{
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
+		char name[CIBUSAGE_ID_SIZE];
+		bool failed = false;
+		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), name);
+		xmlNode *guest = cibusage_child_with(c->status, "node_state", "uname", name);
+
+		if (guest != NULL && guest != state &&
+		    cibusage_role(c, rsc, history, &failed) != ROLE_STOPPED)
+			cibsim_set_state(guest, false);
+	}
+	cibsim_set_state(state, false);
+	cibsim_replace_dc(cib, state);
+}
+
+/* returns: the CIB right after the loss, which the caller frees. */
+static xmlNode *cibloss_after(const struct cibloss_cluster *l, const struct cibloss_question *q)
+{
+	xmlNode *cib = cibxml_copy(l->live.cib);
+	struct cibusage_cluster c;
+
+	cibusage_open(&c, cib);
+	for (CIBXML_EACH(state, c.status, "node_state"))
+		if (members_contain(&q->nodes, cibactive_node_id(state)))
+			cibloss_fence(&c, cib, state);
+	cibscore_correct(&l->live, &c, q->copies);
+	cibusage_close(&c);
+	return cib;
+}
+
+/* out: last. returns: as cibobstacle_remove(). */
+static uint32_t cibloss_find_obstacles(const struct cibloss_cluster *l,
+				       const struct cibloss_question *q, uint32_t limit,
+				       struct cibobstacle *last)
+{
+	xmlNode *cib = cibloss_after(l, q);
+	uint32_t count = cibobstacle_remove(cib, limit, last);
+
+	cibxml_free(cib);
+	return count;
+}
+
+/* ---- the comparison ---- */
+
+/* One instance of an anonymous clone stands for all. in: i, of l->settled. */
+static bool cibloss_is_down(const struct cibloss_cluster *l, const struct cibactive *after,
+			    const struct cibinstance *i)
+{
+	uint32_t count = cibactive_count(after, i->rsc, i->role);
+	bool may_be_unique = cibxml_has(cibxml_agent(l->settled.c.ids, i->rsc), "class", "ocf");
+
+	if (may_be_unique && cibusage_is_set(&l->settled.c, i->rsc, "globally-unique"))
+		return count < cibactive_count(&l->settled, i->rsc, i->role);
+	return count == 0;
+}
+
+/* Each resource is judged once, by the first of its instances with the highest role. */
+static enum loss_kind cibloss_kind(const struct cibloss_cluster *l, const struct cibactive *after,
+				   const struct cibinstance *i)
+{
+	const struct cibusage_cluster *c = &l->settled.c;
+
+	if (!cibloss_is_down(l, after, i))
+		return LOSS_NONE;
+	for (CIBACTIVE_EACH(other, &l->settled)) {
+		bool precedes = other->role > i->role || (other->role == i->role && other < i);
+
+		if (other->rsc == i->rsc && precedes && cibloss_is_down(l, after, other))
+			return LOSS_NONE;
+	}
+	if (cibusage_unmanaged(c, i->rsc) || cibobstacle_is_pinned(c, i->rsc))
+		return LOSS_INTENDED;
+	return i->role == ROLE_PROMOTED ? LOSS_PROMOTED : LOSS_STARTED;
+}
+
+/* returns: the most important instance that is down, or NULL.  out: worst, its kind. */
+static const struct cibinstance *cibloss_worst(const struct cibloss_cluster *l,
+					       const struct cibactive *after, enum loss_kind *worst)
+{
+	const struct cibinstance *found = NULL;
+
+	*worst = LOSS_NONE;
+	for (CIBACTIVE_EACH(i, &l->settled)) {
+		enum loss_kind kind = cibloss_kind(l, after, i);
+
+		if (kind > *worst) {
+			*worst = kind;
+			found = i;
+		}
+	}
+	return found;
+}
+
+static bool cibloss_is_service(const struct cibactive *a, const struct cibinstance *i)
+{
+	return cibusage_service_role(&a->c, i->rsc) == i->role;
+}
+
+static bool cibloss_has_services(const struct cibactive *a)
+{
+	for (CIBACTIVE_EACH(i, a))
+		if (cibloss_is_service(a, i))
+			return true;
+	return false;
+}
+
+static bool cibloss_runs_on(const struct cibactive *a, const struct members *nodes, enum role role)
+{
+	for (CIBACTIVE_EACH(i, a))
+		if (i->role >= role && members_contain(nodes, i->host_id))
+			return true;
+	return false;
+}
+
+static void cibloss_count(const struct cibloss_cluster *l, const struct cibloss_question *q,
+			  const struct cibactive *after, struct cibloss *r)
+{
+	for (CIBACTIVE_EACH(i, &l->settled)) {
+		enum loss_kind kind = cibloss_kind(l, after, i);
+
+		r->down += kind != LOSS_NONE;
+		r->intended += kind == LOSS_INTENDED;
+		if (cibloss_is_down(l, after, i))
+			r->primary = r->primary || i->role == ROLE_PROMOTED;
+		else if (cibloss_is_service(&l->settled, i) &&
+			 members_contain(&q->nodes, i->host_id))
+			r->some_move = true;
+	}
+	r->primary = r->primary && cibloss_runs_on(&l->live, &q->nodes, ROLE_PROMOTED);
+	r->total = cibloss_has_services(&l->settled) && !cibloss_has_services(after);
+}
+
+/* Write a list such as "a, b and c", or "a, b, c and 2 more". */
+static void cibloss_name(const struct cibloss_cluster *l, const struct cibactive *after,
+			 struct cibloss *r)
+{
+	uint32_t count = r->down == r->intended ? r->down : r->down - r->intended, named = 0;
+	char *end = r->names, *limit = r->names + sizeof(r->names);
+
+	for (enum loss_kind kind = LOSS_PROMOTED; kind != LOSS_NONE; kind--) {
+		for (CIBACTIVE_EACH(i, &l->settled)) {
+			const char *separator = named + 1 == count ? " and " : ", ";
+
+			if (named == min_u32(count, CIBLOSS_NAMED_MAX) ||
+			    cibloss_kind(l, after, i) != kind)
+				continue;
+			(void)snprintf(end, (size_t)(limit - end), "%s%s",
+				       named++ == 0 ? "" : separator, cibxml_id(i->rsc));
+			end += strlen(end);
+		}
+	}
+	if (named < count)
+		(void)snprintf(end, (size_t)(limit - end), " and %u more", count - named);
+}
+
+/* ---- the simulations ---- */
+
+/* Advance by one transition. If that fails, a->cib becomes NULL.
+ * returns: whether the transition had any action. */
+static bool cibloss_step(struct cibloss_cluster *l, struct cibactive *a)
+{
+	xmlNode *next = cibsim_next(a->cib, l->deadline_ms, &l->failure);
+	bool same = cibxml_has(next, "num_updates", cibxml_attribute(a->cib, "num_updates"));
+
+	cibactive_close(a);
+	cibactive_open(a, next);
+	return next != NULL && !same;
+}
+
+static void cibloss_settle(struct cibloss_cluster *l)
+{
+	if (l->settled.cib != NULL || l->failure != NULL)
+		return;
+	cibactive_open(&l->settled, cibxml_copy(l->live.cib));
+	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
+		if (!cibloss_step(l, &l->settled))
+			break;
+}
+
+/* Simulate the loss without the first `removed` obstacles.
+ * out: after, which the caller closes. returns: false if a simulation has failed. */
+static bool cibloss_recover(struct cibloss_cluster *l, const struct cibloss_question *q,
+			    uint32_t removed, struct cibactive *after)
+{
+	xmlNode *cib = cibloss_after(l, q);
+	struct cibobstacle last;
+	enum loss_kind worst;
+
+	(void)cibobstacle_remove(cib, removed, &last);
+	cibactive_open(after, cib);
+	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
+		if (!cibloss_step(l, after) || cibloss_worst(l, after, &worst) == NULL)
+			break;
+	return after->cib != NULL;
+}
+
+/* Bisect the list of obstacles for one whose removal lets an instance recover.
+ * out: found, unchanged if there is none. */
+static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_question *q,
+			    const struct cibinstance *i, struct cibobstacle *found)
+{
+	struct cibobstacle last;
+	uint32_t count = cibloss_find_obstacles(l, q, UINT32_MAX, &last);
+	uint32_t too_few = 0, enough = count + 1;
+	bool answered = true;
+
+	while (enough - too_few > 1 && answered) {
+		uint32_t middle = (too_few + enough) / 2;
+		struct cibactive after;
+
+		answered = cibloss_recover(l, q, middle, &after);
+		if (cibloss_is_down(l, &after, i))
+			too_few = middle;
+		else
+			enough = middle;
+		cibactive_close(&after);
+	}
+	if (answered && enough <= count)
+		(void)cibloss_find_obstacles(l, q, enough, found);
+}
+
+static struct cibloss cibloss_unknown(const struct cibloss_cluster *l,
+				      const struct cibloss_question *q)
+{
+	struct cibloss r = { 0 };
+	struct cibobstacle first;
+
+	(void)snprintf(r.failure, sizeof(r.failure), "%s", l->failure);
+	if (cibloss_runs_on(&l->live, &q->nodes, ROLE_PROMOTED)) {
+		(void)cibloss_find_obstacles(l, q, 1, &first);
+		r.primary = first.kind == OBSTACLE_DRBD || first.kind == OBSTACLE_SCORE;
+	}
+	return r;
+}
+
+struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q)
+{
+	struct cibloss r = { .known = true };
+	struct cibactive after = { 0 };
+
+	if (l->live.c.status == NULL)
+		return cibloss_unknown(l, q);
+	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) != NULL)
+		cibloss_settle(l);
+	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
+	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
+		return r;
+	if (l->settled.cib != NULL && cibloss_recover(l, q, 0, &after)) {
+		enum loss_kind kind;
+		const struct cibinstance *worst = cibloss_worst(l, &after, &kind);
+
+		cibloss_count(l, q, &after, &r);
+		cibloss_name(l, &after, &r);
+		if (q->explain && kind > LOSS_INTENDED)
+			cibloss_explain(l, q, worst, &r.obstacle);
+	} else {
+		r = cibloss_unknown(l, q);
+	}
+	cibactive_close(&after);
+	return r;
+}
+
+bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)
+{
+	struct cibloss_question q = { .copies = COPIES_ALL };
+	struct cibobstacle first;
+	struct cibactive freed;
+	bool banned;
+
+	for (CIBXML_EACH(state, l->live.c.status, "node_state"))
+		if (cibactive_is_member(state) && cibactive_node_id(state) != node_id)
+			(void)members_add(&q.nodes, cibactive_node_id(state));
+	if (q.nodes.count == 0 || cibloss_find_obstacles(l, &q, 1, &first) == 0)
+		return false;
+	if (!cibloss_of(l, &q).total)
+		return false;
+	/* If the obstacles are not the cause, the services may only need a second node. */
+	banned = cibloss_recover(l, &q, UINT32_MAX, &freed) && cibloss_has_services(&freed);
+	cibactive_close(&freed);
+	return banned;
+}

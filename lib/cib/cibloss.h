@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Asks Pacemaker's scheduler what is lost with a node. It compares what runs once the cluster has
+ * settled with what runs after the node was fenced. Both simulations have quorum, and are not in
+ * maintenance mode. These functions wait for crm_simulate.
+ */
+#ifndef QARB_CIB_CIBLOSS_H
+#define QARB_CIB_CIBLOSS_H
+
+#include "cib/cibobstacle.h"
+#include "cib/cibscore.h"
+#include "model/node.h"
+
+enum { CIBLOSS_FAILURE_SIZE = 48, CIBLOSS_NAMES_SIZE = 256 };
+
+/* One CIB, for several questions. */
+struct cibloss_cluster {
+	struct cibactive live;
+	struct cibactive settled; /* empty before the first question */
+	uint64_t deadline_ms;
+	const char *failure; /* why a simulation has failed, or NULL */
+};
+
+struct cibloss_question {
+	struct members nodes; /* they are lost together */
+	enum cibscore_copies copies;
+	bool explain; /* find the obstacle, which takes more simulations */
+};
+
+/* It has no pointers, so it can be sent through a pipe. */
+struct cibloss {
+	bool known;
+	char failure[CIBLOSS_FAILURE_SIZE]; /* why not */
+	/* The nodes have a promoted role now, and such a role would stay down. If that is not
+	 * known: they have one, and some copy is not ready. */
+	bool primary;
+	uint32_t down;			/* resources that would stay down */
+	uint32_t intended;		/* how many of them are pinned or unmanaged */
+	bool some_move;			/* a service of these nodes would be recovered */
+	bool total;			/* there are services, and none would run anywhere */
+	char names[CIBLOSS_NAMES_SIZE]; /* for people; the intended ones only if there are no others
+					 */
+	struct cibobstacle obstacle;	/* of the first name, unless that is intended */
+};
+
+/* in: text, a CIB with its status; timeout_ms, for all questions together. */
+void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_ms);
+void cibloss_close(struct cibloss_cluster *l);
+struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
+/* Would obstacles keep all services from this node if it were alone, even with current data?
+ * returns: false if that is not known. */
+bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id);
+
+#endif

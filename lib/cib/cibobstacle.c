@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cib/cibobstacle.h"
+
+#include <stdio.h>
+
+#include "cib/cibdevice.h"
+#include "cib/cibscore.h"
+
+/* If n is an obstacle of one kind, remove its effect, describe it in o and return true. */
+typedef bool remover(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o);
+
+static void cibobstacle_describe(struct cibobstacle *o, enum cibobstacle_kind kind,
+				 const char *name, const char *owner)
+{
+	o->kind = kind;
+	(void)snprintf(o->name, sizeof(o->name), "%s", name != NULL ? name : "");
+	(void)snprintf(o->owner, sizeof(o->owner), "%s", owner != NULL ? owner : "");
+}
+
+/* Set the negative scores of a constraint, and of its rules and sets, to 0.
+ * in: n, any element; prefix, of its id. returns: whether there were any. */
+static bool cibobstacle_clear(const struct cibusage_cluster *c, xmlNode *n, const char *prefix)
+{
+	bool found = false;
+
+	if (!cibxml_is(n->parent, "constraints") || cibvalue_after(cibxml_id(n), prefix) == NULL)
+		return false;
+	if (cibdevice_is(c->ids, cibxml_find(c->ids, cibxml_attribute(n, "rsc"))))
+		return false;
+	for (xmlNode *part = n; part != NULL; part = cibxml_walk(n, part)) {
+		if (cibvalue_score(cibxml_attribute(part, "score")) < 0) {
+			cibxml_set(part, "score", "0");
+			found = true;
+		}
+		if (cibxml_has(part, "resource-discovery", "exclusive")) {
+			cibxml_set(part, "resource-discovery", "always");
+			found = true;
+		}
+	}
+	return found;
+}
+
+static bool remove_drbd_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	if (!cibobstacle_clear(c, n, "drbd-fence-by-handler"))
+		return false;
+	cibobstacle_describe(o, OBSTACLE_DRBD, cibxml_attribute(n, "rsc"), NULL);
+	return true;
+}
+
+static bool remove_score(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	if (cibusage_service_role(c, n) != ROLE_PROMOTED || !cibscore_allow(c, n))
+		return false;
+	cibobstacle_describe(o, cibscore_is_drbd(c, n) ? OBSTACLE_DRBD : OBSTACLE_SCORE,
+			     cibxml_id(cibusage_clone_of(n)), NULL);
+	return true;
+}
+
+static bool remove_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	if (!cibobstacle_clear(c, n, "cli-ban-"))
+		return false;
+	cibobstacle_describe(o, OBSTACLE_BAN, cibxml_attribute(n, "rsc"), NULL);
+	return true;
+}
+
+/* returns: the node, node_state or resource that an nvpair belongs to. */
+static const xmlNode *cibobstacle_owner(const xmlNode *pair)
+{
+	const xmlNode *owner = pair->parent->parent;
+
+	return cibxml_is(owner, "transient_attributes") ? owner->parent : owner;
+}
+
+/* The attribute is "fail-count-ID#OPERATION", and a clone's ID may end in ":N". */
+static bool remove_failure(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	const char *id = cibvalue_after(cibxml_attribute(n, "name"), "fail-count-");
+	const xmlNode *state;
+
+	(void)c;
+	if (id == NULL || cibvalue_score(cibxml_attribute(n, "value")) <= 0)
+		return false;
+	state = cibobstacle_owner(n);
+	cibobstacle_describe(o, OBSTACLE_FAILURE, id, cibxml_attribute(state, "uname"));
+	o->name[strcspn(o->name, "#:")] = 0;
+	cibxml_set(n, "value", "0");
+	/* An error such as "not installed" bans the node for as long as it is in the history. */
+	cibxml_remove(
+		cibusage_child_with(cibusage_histories(state), "lrm_resource", "id", o->name));
+	return true;
+}
+
+static bool cibobstacle_same_value(const char *a, const char *b)
+{
+	return cibvalue_truth(b) < 0 ? cibvalue_is(a, b) : cibvalue_truth(a) == cibvalue_truth(b);
+}
+
+static bool remove_setting(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	static const struct {
+		const char *name, *harmless;
+	} settings[] = {
+		{ "standby", "false" },
+		{ "maintenance", "false" },
+		{ "is-managed", "true" },
+		{ "symmetric-cluster", "true" },
+		{ "placement-strategy", "default" },
+		{ "node-health-strategy", "none" },
+	};
+
+	(void)c;
+	for (size_t i = 0; i < ARRAY_SIZE(settings) && cibxml_is(n, "nvpair"); i++) {
+		const xmlNode *owner = cibobstacle_owner(n);
+		const char *node = cibxml_attribute(owner, "uname");
+
+		if (!cibxml_has(n, "name", settings[i].name) ||
+		    cibobstacle_same_value(cibxml_attribute(n, "value"), settings[i].harmless))
+			continue;
+		cibxml_set(n, "value", settings[i].harmless);
+		cibobstacle_describe(o, OBSTACLE_SETTING, settings[i].name,
+				     node != NULL ? node : cibxml_id(owner));
+		return true;
+	}
+	return false;
+}
+
+static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	if (!cibobstacle_clear(c, n, ""))
+		return false;
+	cibobstacle_describe(o, OBSTACLE_CONSTRAINT, cibxml_id(n), NULL);
+	return true;
+}
+
+uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)
+{
+	static remover *const removers[] = { remove_drbd_ban, remove_score,   remove_ban,
+					     remove_failure,  remove_setting, remove_constraint };
+	struct cibusage_cluster c;
+	uint32_t count = 0;
+
+	memset(last, 0, sizeof(*last));
+	cibusage_open(&c, cib);
+	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
+		for (xmlNode *n = cib; n != NULL && count < limit; n = cibxml_walk(cib, n))
+			count += removers[i](&c, n, last);
+	cibusage_close(&c);
+	return count;
+}
+
+/* Does a location constraint apply to this node? Of rules, only a single comparison of the node's
+ * name is understood. returns: `otherwise` for any other rule. */
+static bool cibobstacle_applies(const xmlNode *location, const char *node, bool otherwise)
+{
+	xmlNode *rule = cibxml_child(location, "rule");
+	const xmlNode *test = cibxml_child(rule, "expression");
+	bool equal = cibvalue_is(cibxml_attribute(test, "value"), node);
+
+	if (rule == NULL)
+		return cibvalue_is(cibxml_attribute(location, "node"), node);
+	if (xmlChildElementCount(rule) != 1 || !cibxml_has(test, "attribute", "#uname"))
+		return otherwise;
+	if (cibxml_has(test, "operation", "eq"))
+		return equal;
+	return cibxml_has(test, "operation", "ne") ? !equal : otherwise;
+}
+
+static bool cibobstacle_concerns(const xmlNode *location, const xmlNode *rsc)
+{
+	for (; !cibxml_is(rsc, "resources"); rsc = rsc->parent)
+		if (cibxml_has(location, "rsc", cibxml_id(rsc)))
+			return true;
+	return false;
+}
+
+static bool cibobstacle_is_meant_for(const struct cibusage_cluster *c, const xmlNode *rsc,
+				     const char *node)
+{
+	bool exclusive = false, included = false;
+
+	for (CIBXML_EACH(n, cibxml_child(c->configuration, "constraints"), "rsc_location")) {
+		if (!cibobstacle_concerns(n, rsc))
+			continue;
+		if (cibxml_has(n, "resource-discovery", "never") &&
+		    cibobstacle_applies(n, node, false))
+			return false;
+		if (cibxml_has(n, "resource-discovery", "exclusive")) {
+			exclusive = true;
+			included = included || cibobstacle_applies(n, node, true);
+		}
+	}
+	return included || !exclusive;
+}
+
+bool cibobstacle_is_pinned(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	int count = 0;
+
+	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
+		const char *name = cibxml_attribute(node, "uname");
+
+		if (name != NULL && !cibxml_has(node, "type", "remote"))
+			count += cibobstacle_is_meant_for(c, rsc, name);
+	}
+	return count == 1;
+}

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "cib/cibscore.h"
+
+#include <stdio.h>
+
+static xmlNode *cibscore_add(xmlNode *parent, const char *element, const char *id)
+{
+	xmlNode *n = xmlNewChild(parent, NULL, (const xmlChar *)element, NULL);
+
+	cibxml_set(n, "id", id);
+	return n;
+}
+
+static void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
+{
+	xmlNode *transient = cibxml_child(state, "transient_attributes");
+	xmlNode *pair = cibusage_score_in(transient, cibxml_id(rsc));
+
+	if (transient == NULL)
+		transient = cibscore_add(state, "transient_attributes", cibxml_id(state));
+	if (pair == NULL) {
+		char name[sizeof("master-") + CIBUSAGE_ID_SIZE];
+
+		(void)snprintf(name, sizeof(name), "master-%s", cibxml_id(rsc));
+		pair = cibscore_add(cibscore_add(transient, "instance_attributes", name), "nvpair",
+				    name);
+		cibxml_set(pair, "name", name);
+	}
+	cibxml_set(pair, "value", score);
+}
+
+bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	bool lacked = false;
+
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		if (cibusage_score(c, state, cibxml_id(rsc)) >= 0)
+			continue;
+		cibscore_set(state, rsc, "1");
+		lacked = lacked || cibactive_is_member(state);
+	}
+	return lacked;
+}
+
+bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	return cibxml_has(cibxml_agent(c->ids, rsc), "type", "drbd");
+}
+
+static long long cibscore_copy_count(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	const xmlNode *top = cibusage_clone_of(rsc), *container = cibusage_container(top);
+	long long promoted = cibvalue_number(cibxml_attribute(container, "promoted-max"), 1);
+
+	if (container != NULL)
+		return cibvalue_number(cibxml_attribute(container, "replicas"), promoted);
+	return cibvalue_number(cibusage_meta(c, top, "clone-max"), c->node_count);
+}
+
+/* Does a copy get its score only when the promoted one is gone? */
+static bool cibscore_comes_late(const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	const char *drbd_drops_score = cibxml_setting(c->ids, rsc, "instance_attributes",
+						      "remove_master_score_if_peer_primary", NULL);
+
+	return cibvalue_truth(drbd_drops_score) == 1 || cibscore_copy_count(c, rsc) == 1 ||
+	       cibxml_has(cibxml_agent(c->ids, rsc), "type", "mariadb");
+}
+
+/* DRBD's agent scores the primary and a connected, current copy with 10000. A copy that misses a
+ * peer gets 1000, and one with bad data at most 10. Users may scale these numbers. With only two
+ * copies, the missing peer is the primary. */
+static void cibscore_correct_drbd(const struct cibactive *live, const struct cibusage_cluster *c,
+				  const struct cibinstance *primary, enum cibscore_copies copies)
+{
+	const char *id = cibxml_id(primary->rsc);
+	int best = cibusage_score(&live->c, primary->state, id);
+	bool needs_link = copies == COPIES_CURRENT &&
+			  cibscore_copy_count(&live->c, primary->rsc) == 2;
+
+	/* If even the primary has no score, then constraints decide. */
+	if (best <= 0)
+		return;
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		int tenfold = 10 * cibusage_score(c, state, id);
+
+		if (tenfold < best || (tenfold == best && needs_link))
+			cibscore_set(state, primary->rsc, "-INFINITY");
+	}
+}
+
+void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
+		      enum cibscore_copies copies)
+{
+	for (CIBACTIVE_EACH(i, live)) {
+		if (cibusage_service_role(&live->c, i->rsc) != ROLE_PROMOTED)
+			continue;
+		if (copies == COPIES_ALL || cibscore_comes_late(&live->c, i->rsc))
+			(void)cibscore_allow(c, i->rsc);
+		else if (i->role == ROLE_PROMOTED && cibscore_is_drbd(&live->c, i->rsc))
+			cibscore_correct_drbd(live, c, i, copies);
+	}
+}

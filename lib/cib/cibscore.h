@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Corrects promotion scores for a simulation, in which no agent runs. */
+#ifndef QARB_CIB_CIBSCORE_H
+#define QARB_CIB_CIBSCORE_H
+
+#include "cib/cibactive.h"
+
+/* Which copies of a promotable resource are good enough to take over. */
+enum cibscore_copies {
+	COPIES_CURRENT = 0,
+	COPIES_DISCONNECTED, /* also one that has lost its link, as is normal if the primary hangs
+			      */
+	COPIES_ALL,
+};
+
+/* Set the scores that the agents would set, or that they mean.
+ * in: live, the cluster before a loss; c, a copy of its CIB after the loss, which is changed. */
+void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
+		      enum cibscore_copies copies);
+/* Let all nodes promote a primitive. returns: whether a member had no such score. */
+bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
+bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);
+
+#endif

@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When the fence bridge of node2 runs the real crm_simulate, and what it reports about node1. */
+#include <sys/wait.h>
+
+#include "fence-bridge/forecast.h"
+#include "fixture_scheduler.h"
+
+#define USE(nodes, ...) use(scheduler_cib(nodes, (const char *const[]){ __VA_ARGS__, NULL }))
+
+static struct forecast forecast;
+static struct evict_answer answer;
+static struct node_serving own;
+static struct bridge_facts facts;
+static struct node_facts *const node1 = &facts.node[0];
+static uint64_t now_ms;
+static char logged[512];
+
+__attribute__((format(printf, 2, 3))) static void record(int level, const char *format, ...)
+{
+	va_list list;
+
+	(void)level;
+	va_start(list, format);
+	(void)vsnprintf(logged, sizeof(logged), format, list);
+	va_end(list);
+}
+
+static int reset(void **state)
+{
+	(void)state;
+	forecast_set_cib(&forecast, NULL);
+	forecast = (struct forecast){ .log = record };
+	answer = (struct evict_answer){
+		.has_follow = true, .has_suspects = true, .own_node_id = 2, .node_count = 3
+	};
+	own = (struct node_serving){ .phase = CIBNODE_PROBED, .running = true };
+	facts.count = answer.node_count;
+	for (uint32_t i = 0; i < facts.count; i++) {
+		answer.node[i].node_id = i + 1;
+		facts.node[i] = (struct node_facts){ .node_id = i + 1, .known = true };
+	}
+	answer.node[0].candidate = true;
+	return 0;
+}
+
+static void use(xmlNode *cib)
+{
+	forecast_set_cib(&forecast, cib);
+	cibxml_free(cib);
+}
+
+static void update(uint64_t later_ms)
+{
+	now_ms += later_ms;
+	facts.unable = own.unable;
+	forecast_update(&forecast, now_ms, &answer, &own, &facts);
+}
+
+/* Let a minute pass, and wait for all answers. returns: how many children have run. */
+static uint32_t settle(void)
+{
+	uint32_t count = 0;
+	siginfo_t info;
+
+	for (update(60000); forecast.child.pid != 0; update(0)) {
+		assert_int_equal(waitid(P_PID, (id_t)forecast.child.pid, &info, WEXITED | WNOWAIT),
+				 0);
+		count++;
+	}
+	return count;
+}
+
+static bool may_be_evicted(void)
+{
+	return !node1->successor_unknown && !node1->no_successor;
+}
+
+static void only_a_candidate_is_simulated_and_only_once_for_a_cib(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, BAN("no", "app", "2"));
+	answer.node[0].candidate = false;
+	assert_int_equal(settle(), 0);
+	assert_true(node1->successor_unknown);
+	answer.node[0].candidate = true;
+	assert_int_equal(settle(), 1);
+	assert_int_equal(settle(), 0);
+	assert_true(node1->no_successor);
+	assert_string_equal(logged, "without node 1, app would stay down");
+	USE(2, NULL);
+	assert_int_equal(settle(), 1);
+	assert_true(may_be_evicted());
+}
+
+static void an_old_answer_ends_while_the_scheduler_hangs(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, NULL);
+	(void)settle();
+	USE(2, BAN("no", "app", "2"));
+	scheduler_replace("exec /bin/sleep 600");
+	update(FORECAST_PAUSE_MS);
+	assert_true(may_be_evicted());
+	update(FORECAST_STALE_MS);
+	assert_true(node1->successor_unknown);
+	assert_true(forecast.child.pid > 0);
+	assert_int_equal(kill(forecast.child.pid, SIGKILL), 0);
+	scheduler_replace(NULL);
+	(void)settle();
+	assert_true(node1->successor_unknown);
+	assert_int_equal(settle(), 1);
+	assert_true(node1->no_successor);
+}
+
+static void a_lost_node_is_spared_only_for_a_promoted_role(void **state)
+{
+	static const struct {
+		bool evicted;
+		const char *edit[8];
+	} cases[] = {
+		{ true, { WEB, BAN("no", "web", "2") } },
+		{ true, { IS_DRBD, SCORED("2", "1000") } },
+		{ false, { IS_DRBD, SCORED("2", "10") } },
+		{ false, { BY_DRBD } },
+	};
+
+	skip_without_scheduler();
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		(void)reset(state);
+		use(scheduler_cib(2, cases[i].edit));
+		scheduler_replace("exit 78");
+		(void)settle();
+		assert_false(may_be_evicted());
+		node1->lost = true;
+		(void)settle();
+		scheduler_replace(NULL);
+		assert_int_equal(may_be_evicted(), cases[i].evicted);
+		assert_int_equal(settle(), 1);
+		assert_int_equal(may_be_evicted(), cases[i].evicted);
+	}
+}
+
+static void a_dc_that_has_stopped_everything_is_not_spared(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, BY_DRBD, "/cib", "have-quorum=0");
+	node1->lost = true;
+	(void)settle();
+	assert_true(may_be_evicted());
+}
+
+static void an_unfit_node_is_no_successor(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(3, BAN("no", "db-clone", "3"));
+	answer.node[1].unfit = true;
+	(void)settle();
+	assert_true(node1->no_successor);
+	answer.node[0].unfit = answer.node[2].unfit = true;
+	(void)settle();
+	assert_true(may_be_evicted());
+}
+
+static void an_idle_node_reports_that_it_is_banned(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	answer.node[0].candidate = own.running = false;
+	USE(2, BAN("no", "db-clone", "2"));
+	assert_int_equal(settle(), 1);
+	assert_int_equal(settle(), 0);
+	assert_int_equal(facts.unable, UNABLE_BANNED);
+	USE(2, THEN, "/cib", "have-quorum=0");
+	assert_int_equal(settle(), 0);
+	assert_int_equal(facts.unable, UNABLE_BANNED);
+	USE(2, NULL);
+	(void)settle();
+	assert_int_equal(facts.unable, UNABLE_NO);
+}
+
+static void an_older_qarbd_gets_only_what_it_can_read(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	answer.has_suspects = answer.node[0].candidate = own.running = false;
+	USE(2, BAN("no", "db-clone", "2"));
+	update(0);
+	assert_true(node1->no_successor);
+	(void)settle();
+	assert_true(node1->no_successor);
+	assert_false(facts.node[1].no_successor);
+	assert_int_equal(facts.unable, UNABLE_NO);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(only_a_candidate_is_simulated_and_only_once_for_a_cib,
+				       reset),
+		cmocka_unit_test_setup(an_old_answer_ends_while_the_scheduler_hangs, reset),
+		cmocka_unit_test_setup(a_lost_node_is_spared_only_for_a_promoted_role, reset),
+		cmocka_unit_test_setup(a_dc_that_has_stopped_everything_is_not_spared, reset),
+		cmocka_unit_test_setup(an_unfit_node_is_no_successor, reset),
+		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
+		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
