@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 #include "base/util.h"
+#include "cib/cibsim.h"
 #include "cli/command.h"
-#include "qarbctl/status/statustext.h"
 #include "sys/child.h"
 
 enum {
@@ -20,8 +20,8 @@ enum {
 
 static const char *const rules[] = {
 	"stonith-disabled", "no-quorum-ignore", "node-unfenced",       "sbd-timeout",
-	"end-consensus",    "node-names",	"infinity-preference", "workload-colocation",
-	"device-delay",	    "fencing-delay",	"fence-qarb-alone",
+	"end-consensus",    "node-names",	"workload-colocation", "device-delay",
+	"fencing-delay",    "fence-qarb-alone",
 };
 
 /* It is installed beside this program. The PATH of a monitoring system often lacks that place. */
@@ -35,14 +35,6 @@ static bool find_program(char path[PATH_MAX])
 		return false;
 	memcpy(slash + 1, name, sizeof(name));
 	return true;
-}
-
-/* Nor has it the directory of Pacemaker's tools. */
-static void extend_path(void)
-{
-	const char *path = getenv("PATH");
-
-	(void)setenv("PATH", status_text("%s:/usr/sbin", path != NULL ? path : "/usr/bin:/bin"), 1);
 }
 
 /* in: line, of `qarb-crm check --brief`. */
@@ -73,12 +65,12 @@ static enum crmcheck_result result_of(int code)
 
 void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 {
-	const struct child_options options = { .prepare = extend_path,
+	const struct child_options options = { .prepare = cibsim_prepare_child,
 					       .drop_stderr = true,
 					       .output_max = CRMCHECK_OUTPUT_SIZE,
 					       .timeout_ms = timeout_ms };
 	char path[PATH_MAX], *output = NULL;
-	const char *argv[ARRAY_SIZE(rules) + 6] = { path, "check", "--brief" };
+	const char *argv[ARRAY_SIZE(rules) + 7] = { path, "check", "--brief" };
 	size_t argc = 3;
 
 	c->count = 0;
@@ -88,6 +80,8 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 	if (config != NULL) {
 		argv[argc++] = "--config";
 		argv[argc++] = config;
+		/* `health` asks the scheduler itself which services cannot fail over. */
+		argv[argc++] = "infinity-preference";
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
 		argv[argc++] = rules[i];
@@ -100,7 +94,8 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms)
 {
 	const char *const argv[] = { "crmadmin", "--status", node, NULL };
-	const struct child_options options = { .prepare = extend_path, .timeout_ms = timeout_ms };
+	const struct child_options options = { .prepare = cibsim_prepare_child,
+					       .timeout_ms = timeout_ms };
 	char *output = NULL;
 	int code = child_run(argv, &options, &output);
 
@@ -108,15 +103,9 @@ bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms)
 	return code == CHILD_TIMED_OUT;
 }
 
-char *crmcheck_state(uint32_t timeout_ms)
+static char *output_of(const char *const argv[], uint32_t timeout_ms)
 {
-	static const char *const argv[] = { "crm_mon",
-					    "-1",
-					    "--output-as=xml",
-					    "--exclude=all",
-					    "--include=nodes,resources,bans,attributes",
-					    NULL };
-	const struct child_options options = { .prepare = extend_path,
+	const struct child_options options = { .prepare = cibsim_prepare_child,
 					       .drop_stderr = true,
 					       .timeout_ms = timeout_ms };
 	char *output = NULL;
@@ -125,4 +114,21 @@ char *crmcheck_state(uint32_t timeout_ms)
 		return output;
 	free(output);
 	return NULL;
+}
+
+char *crmcheck_state(uint32_t timeout_ms)
+{
+	static const char *const argv[] = {
+		"crm_mon", "-1", "--output-as=xml", "--exclude=all", "--include=nodes,resources",
+		NULL
+	};
+
+	return output_of(argv, timeout_ms);
+}
+
+char *crmcheck_cib(uint32_t timeout_ms)
+{
+	static const char *const argv[] = { "cibadmin", "--query", NULL };
+
+	return output_of(argv, timeout_ms);
 }

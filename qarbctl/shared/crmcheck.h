@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Runs `qarb-crm check` with the rules that can find an error, and those about fence delays and
- * fence_qarb. Also runs crm_mon. */
+ * fence_qarb. Also runs crm_mon and cibadmin. */
 #ifndef QARBCTL_SHARED_CRMCHECK_H
 #define QARBCTL_SHARED_CRMCHECK_H
 
@@ -29,11 +29,13 @@ struct crmcheck {
 	struct crmcheck_finding finding[CRMCHECK_FINDINGS_MAX]; /* the first ones */
 };
 
-/* in: config, the path of a corosync.conf, or NULL for the usual one; timeout_ms, because
+/* in: config, the path of a planned corosync.conf, or NULL for the usual one; timeout_ms, because
  * Pacemaker's tools may block.  out: c. */
 void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
 /* returns: the XML of crm_mon, for the caller to free; or NULL. */
 char *crmcheck_state(uint32_t timeout_ms);
+/* The same for the live CIB. */
+char *crmcheck_cib(uint32_t timeout_ms);
 
 /* Does a ping of Pacemaker's controller on that node get no answer in time? */
 bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms);

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Lets `qarb-crm check` look for errors and fence delays in Pacemaker's configuration. */
 #include <string.h>
+#include <sys/stat.h>
 
+#include "cib/cibsim.h"
 #include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
@@ -52,6 +55,48 @@ static void check_watchdogs(struct health *h)
 			PROBLEM_RAISE(h, UNFENCEABLE, .node = &h->node[i]);
 }
 
+const char *health_cib(void)
+{
+	static char *cib;
+	static uint64_t keep_until_ms;
+
+	if (clock_now_ms() >= keep_until_ms) {
+		free(cib);
+		cib = crmcheck_cib(HEALTH_CIB_WAIT_MS);
+		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+	}
+	return cib;
+}
+
+/* returns: a number that changes with the CIB and with the files that qarb-crm reads. */
+static uint64_t digest_inputs(const char *cib)
+{
+	static const char *const files[] = { CTL_CONFIG, "/etc/default/sbd", "/etc/sysconfig/sbd" };
+	uint64_t digest = cibsim_digest(cib);
+	struct stat st;
+
+	for (size_t i = 0; i < ARRAY_SIZE(files); i++)
+		if (stat(files[i], &st) == 0)
+			digest += (uint64_t)st.st_ctim.tv_sec + (uint64_t)st.st_ctim.tv_nsec;
+	return digest;
+}
+
+/* qarb-crm may run the scheduler, so its findings are kept while nothing changes. */
+static void renew_check(struct crmcheck *check)
+{
+	static uint64_t checked;
+	uint64_t late_ms = clock_now_ms() + HEALTH_CIB_WAIT_MS;
+	const char *cib = health_cib();
+	uint64_t digest = cib != NULL ? digest_inputs(cib) : 0;
+
+	/* If the CIB manager hangs, wait for it only once. */
+	if (cib == NULL && clock_now_ms() >= late_ms)
+		*check = (struct crmcheck){ .result = CRMCHECK_TIMED_OUT };
+	else if (cib == NULL || digest != checked || check->result != CRMCHECK_DONE)
+		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, check);
+	checked = digest;
+}
+
 void detect_cib(struct health *h)
 {
 	static const char *const failures[] = {
@@ -66,7 +111,7 @@ void detect_cib(struct health *h)
 	if (!may_ask(h))
 		return;
 	if (clock_now_ms() >= keep_until_ms) {
-		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, &check);
+		renew_check(&check);
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	if (check.result != CRMCHECK_DONE)

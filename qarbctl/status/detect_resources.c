@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds, in the output of crm_mon, the services that Pacemaker would not move. The fence bridge
+/* Finds, in the output of crm_mon, the services that Pacemaker does not manage. The fence bridge
  * does not report them, because a node that runs one must not lose a split. */
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
@@ -16,17 +16,7 @@
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
 	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
 #define PRIMARIES SERVICES "[@role='Promoted' or @role='Master']"
-#define DRBD_PRIMARIES SERVICES "[contains(@resource_agent, ':linbit:drbd')]"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
-
-/* The bans that are meant to end, by how their ids begin. */
-static const struct ban {
-	const char *id;
-	enum problem_id problem;
-} bans[] = {
-	{ "drbd-fence-by-handler", PROBLEM_REPLICA_OUTDATED },
-	{ "cli-ban-", PROBLEM_RESOURCE_BANNED },
-};
 
 /* returns: the value of an expression, as status_text(). */
 static const char *text_of(xmlXPathContext *x, xmlNode *from, const char *path)
@@ -63,7 +53,7 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 			continue;
 		found |= slot_bit(i);
 		/* Otherwise it runs no service, and detect_nodes() has named it. */
-		if (n->peer->unable != UNABLE_NO)
+		if ((h->able & slot_bit(i)) == 0)
 			continue;
 		n->note = "is in maintenance";
 		PROBLEM_RAISE(h, NODE_UNMANAGED, .node = n);
@@ -111,96 +101,6 @@ static xmlXPathObject *select_all(xmlXPathContext *x, const char *path, int *cou
 	return found;
 }
 
-/* Whether such a ban keeps the resource from this node. Ids are XML names, so they have no quotes.
- */
-static bool is_banned(xmlXPathContext *x, const struct ban *ban, const char *resource,
-		      const struct health_node *n)
-{
-	return holds(x, root_of(x),
-		     status_text("/*/bans/ban[starts-with(@id, '%s')][@resource='%s']"
-				 "[@weight <= -1000000][@node=/*/nodes/node[@id='%u']/@name]",
-				 ban->id, resource, n->node_id));
-}
-
-/* in: allowed, the members on which a resource may serve. */
-static void check_allowed(struct health *h, uint64_t allowed, enum problem_id problem,
-			  const char *name)
-{
-	if (allowed == h->members || __builtin_popcountll(allowed) != 1)
-		return;
-	health_depends_on(allowed);
-	h->exposed = true;
-	problem_raise(h, problem,
-		      &(struct problem_facts){ .node = &h->node[slot_first(allowed)],
-					       .what = name });
-}
-
-/* in: resource, a running service, or its group or clone. */
-static void check_ban(struct health *h, xmlXPathContext *x, const struct ban *ban,
-		      xmlNode *resource)
-{
-	const char *name = text_of(x, resource, "@id");
-	uint64_t allowed = h->members;
-
-	FOR_EACH_SLOT (i, h->members)
-		if (is_banned(x, ban, name, &h->node[i]))
-			allowed &= ~slot_bit(i);
-	check_allowed(h, allowed, ban->problem, name);
-}
-
-static void check_bans(struct health *h, xmlXPathContext *x)
-{
-	int count;
-	xmlXPathObject *found = select_all(
-		x, SERVICES "/ancestor-or-self::*[@id=/*/bans/ban/@resource]", &count);
-
-	for (int i = 0; i < count; i++)
-		for (const struct ban *ban = bans; ban < bans + ARRAY_SIZE(bans); ban++)
-			check_ban(h, x, ban, found->nodesetval->nodeTab[i]);
-	xmlXPathFreeObject(found);
-}
-
-/* returns: an expression for the promotion score of a resource on the node with this ID. */
-static const char *score_of(const char *resource, const char *node_id)
-{
-	return status_text("sum(/*/node_attributes/node[@name=/*/nodes/node[@id='%s']/@name]"
-			   "/attribute[@name='master-%s']/@value)",
-			   node_id, resource);
-}
-
-/* DRBD adds no ban for a copy that was stopped cleanly. But its agent scores the primary with
- * 10000, a current copy with at least 1000, and any other with at most 10. Users may scale these
- * numbers. */
-static void check_copies(struct health *h, xmlXPathContext *x, xmlNode *primary)
-{
-	const char *id = text_of(x, primary, "@id");
-	const char *best = score_of(id, text_of(x, primary, "node/@id"));
-	uint64_t current = 0;
-
-	/* If no other copy runs, the cause is not replication. */
-	if (!holds(x, primary, "count(../resource[node]) > 1"))
-		return;
-	FOR_EACH_SLOT (i, h->members)
-		if (holds(x, primary,
-			  status_text("10 * %s >= %s",
-				      score_of(id, status_text("%u", h->node[i].node_id)), best)))
-			current |= slot_bit(i);
-	/* A ban has shown the same. */
-	if (health_has(h, PROBLEM_REPLICA_OUTDATED) && (h->fatal_nodes & current) != 0)
-		return;
-	check_allowed(h, current, PROBLEM_REPLICA_OUTDATED, text_of(x, primary, "../@id"));
-}
-
-static void check_replication(struct health *h, xmlXPathContext *x)
-{
-	int count;
-	xmlXPathObject *found = select_all(x, DRBD_PRIMARIES, &count);
-
-	for (int i = 0; i < count; i++)
-		check_copies(h, x, found->nodesetval->nodeTab[i]);
-	xmlXPathFreeObject(found);
-}
-
 static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char *services)
 {
 	return holds(x, root_of(x), status_text("%s[node/@id='%u']", services, n->node_id));
@@ -235,8 +135,6 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
 		h->exposed = true;
 	xmlXPathFreeObject(found);
-	check_bans(h, x);
-	check_replication(h, x);
 	if (h->s->arb.peer_client == CLIENT_STOCK && h->s->arb.policy.workload_auto)
 		check_mixed_pair(h, x);
 }
@@ -275,19 +173,4 @@ void detect_resources(struct health *h)
 	else
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "crm_mon has failed");
 	xmlXPathFreeContext(x);
-}
-
-/* The fence bridge knows this even if crm_mon is slow, or was not asked. But it names no resource,
- * so a finding of detect_resources() comes first. */
-void detect_successors(struct health *h)
-{
-	FOR_EACH_SLOT (i, h->members) {
-		/* Without another able member, the cause is not replication. */
-		if (!h->node[i].peer->no_successor || (h->able & ~slot_bit(i)) == 0)
-			continue;
-		health_depends_on(slot_bit(i));
-		h->exposed = true;
-		if (!health_has(h, PROBLEM_REPLICA_OUTDATED))
-			PROBLEM_RAISE(h, NO_SUCCESSOR, .node = &h->node[i]);
-	}
 }

@@ -80,7 +80,7 @@ static const char *foresee_sparing(const struct health *h)
 			return status_text("%s is not fenced while no other node %s",
 					   status_node_called(h->s, t->node_id),
 					   lacks_successor(h, t->node_id)
-						   ? "may take over its promoted role"
+						   ? "may take over its services"
 						   : "can run resources");
 	return "";
 }

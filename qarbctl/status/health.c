@@ -16,7 +16,7 @@ static void (*const detectors[])(struct health *) = {
 static void (*const slow_detectors[])(struct health *) = { detect_local,     detect_taker,
 							   detect_paths,     detect_votequorum,
 							   detect_links,     detect_cib,
-							   detect_resources, detect_successors };
+							   detect_resources, detect_failover };
 
 static struct health health, *const h = &health;
 
@@ -97,7 +97,8 @@ static void survey_node(struct health_node *n, uint32_t i)
 	h->members |= slot_bit(i);
 	h->reached |= n->reached;
 	h->lost |= n->cut_off ? n->lost : 0;
-	h->able |= n->peer->unable == UNABLE_NO ? slot_bit(i) : 0;
+	if (n->peer->unable == UNABLE_NO || n->peer->unable == UNABLE_BANNED)
+		h->able |= slot_bit(i);
 	if (arbiters_are_majority(n->reached, a->arbiter_count) &&
 	    (n->vote != ANSWER_NO || (n->peer->available && !n->peer->fit)))
 		h->voters |= slot_bit(i);

@@ -71,6 +71,8 @@ void health_count_without(uint64_t nodes);
 void health_depends_on(uint64_t nodes);
 /* Whether Pacemaker runs on this node, and there is time to ask it. */
 bool health_may_ask_pacemaker(const struct health *h);
+/* returns: the live CIB, or NULL. It is valid until the next call. */
+const char *health_cib(void);
 /* Whether a member writes to no arbiter, and gives no reason for that. */
 bool health_writes_nowhere(const struct health *h, const struct health_node *n);
 /* returns: the systemd unit that starts the whole cluster stack of a node. */

@@ -139,7 +139,7 @@ void detect_links(struct health *h);
 void detect_controllers(struct health *h, const char *const names[NODES_MAX]);
 void detect_cib(struct health *h);
 void detect_resources(struct health *h);
-void detect_successors(struct health *h);
+void detect_failover(struct health *h);
 /* This one replaces all others if qarbd has given no status. */
 void detect_no_status(struct health *h, const struct ctl_reply *reply);
 

@@ -247,4 +247,15 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 	assert_int_equal(ipcwire_decode_response(message, size, &shown), RC_OK);
 }
 
+/* What cibadmin answers. */
+static const char *cluster_cib = "<cib><configuration/><status/></cib>";
+
+char *__wrap_crmcheck_cib(uint32_t timeout_ms);
+
+char *__wrap_crmcheck_cib(uint32_t timeout_ms)
+{
+	assert_in_range(timeout_ms, 1, 2000);
+	return strdup(cluster_cib);
+}
+
 #endif

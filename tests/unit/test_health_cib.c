@@ -55,6 +55,7 @@ static const struct health *examine(int code, const char *output)
 	crm.code = code;
 	crm.output = output;
 	crm.now_ms += 60000;
+	cluster_cib = status_text("<cib epoch='%u'><status/></cib>", (unsigned)crm.now_ms);
 	return health_examine(&shown);
 }
 
@@ -98,11 +99,27 @@ static void every_rule_that_can_find_an_error_is_run(void **state)
 			    2 ||
 		    strcmp(severity, "ERROR") != 0)
 			continue;
-		assert_non_null(strstr(crm.rules, status_text(" %s ", rule)));
+		/* The scheduler finds the services that cannot fail over. */
+		assert_int_equal(strstr(crm.rules, status_text(" %s ", rule)) == NULL,
+				 strcmp(rule, "infinity-preference") == 0);
 		count++;
 	}
 	assert_int_not_equal(count, 0);
 	assert_int_equal(fclose(table), 0);
+	free(l);
+}
+
+static void qarb_crm_is_not_run_again_for_the_same_cib(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	crm.runs = 0;
+	(void)examine(7, "error\tnode-names\ta\tb\n");
+	crm.now_ms += 60000;
+	assert_int_equal(health_examine(&shown)->verdict, HEALTH_AT_RISK);
+	assert_int_equal(crm.runs, 1);
 	free(l);
 }
 
@@ -165,6 +182,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
 		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
+		cmocka_unit_test(qarb_crm_is_not_run_again_for_the_same_cib),
 		cmocka_unit_test(health_does_not_wait_for_pacemaker),
 		cmocka_unit_test(a_node_that_fence_qarb_cannot_fence_is_not_survived),
 	};

@@ -15,23 +15,6 @@
 #define PROMOTED(node)                                                                             \
 	"<clone id='clone'>" RESOURCE("data", "ocf:a:b", "managed='true' role='Promoted'",         \
 				      node) "</clone>"
-#define BAN(id, resource, node, weight)                                                            \
-	"<ban id='" id "' resource='" resource "' node='node" node "' weight='" weight "'/>"
-#define BY_DRBD(node) BAN("drbd-fence-by-handler-r0-rule-clone", "clone", node, "-1000000")
-#define NAMED(id) "<node id='" id "' name='node" id "'/>"
-#define NAMED_STATE(resources, more)                                                               \
-	"<result><nodes>" NAMED("1") NAMED("2") NAMED("3") "</nodes><resources>" resources         \
-							   "</resources>" more "</result>"
-#define BANNED(resources, bans) NAMED_STATE(resources, "<bans>" bans "</bans>")
-#define COPY(agent, role, node) RESOURCE("data", agent, "managed='true' role='" role "'", node)
-#define COPIES(agent) COPY(agent, "Promoted", "2") COPY(agent, "Unpromoted", "1")
-#define DRBD "ocf:linbit:drbd"
-#define SCORE(node, value)                                                                         \
-	"<node name='node" node "'><attribute name='master-data' value='" value "'/></node>"
-#define SCORED_AND(copies, scores, bans)                                                           \
-	NAMED_STATE("<clone id='clone'>" copies "</clone>",                                        \
-		    "<node_attributes>" scores "</node_attributes><bans>" bans "</bans>")
-#define SCORED(copies, scores) SCORED_AND(copies, scores, "")
 #define NODE1_IN_MAINTENANCE "<node id='1' maintenance='true'/><node id='2' maintenance='false'/>"
 
 static const char *crm_mon;
@@ -113,40 +96,6 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
 		{ 3, HEALTH_UNPROTECTED, 1, "node-unmanaged",
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1")) },
-		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  BANNED(PROMOTED("2"), BY_DRBD("1")) },
-		{ 3, HEALTH_HEALTHY, 0, "", BANNED(PROMOTED("2"), BY_DRBD("1")) },
-		{ 3, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  BANNED(PROMOTED("2"), BY_DRBD("1") BY_DRBD("3")) },
-		/* After a clean stop of a copy, DRBD calls no handler. Only the scores show its
-		   resync. */
-		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10")) },
-		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  SCORED(COPIES("ocf::linbit:drbd"), SCORE("2", "10000")) },
-		{ 3, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10")) },
-		{ 3, HEALTH_HEALTHY, 0, "",
-		  SCORED(COPIES(DRBD) COPY(DRBD, "Unpromoted", "3"),
-			 SCORE("2", "10000") SCORE("1", "10") SCORE("3", "1000")) },
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  SCORED(COPIES(DRBD), SCORE("2", "10000") SCORE("1", "10000")) },
-		{ 2, HEALTH_HEALTHY, 0, "", SCORED(COPIES(DRBD), "") },
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  SCORED(COPY(DRBD, "Promoted", "2"), SCORE("2", "10000")) },
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  SCORED(COPIES("ocf:a:b"), SCORE("2", "10000") SCORE("1", "10")) },
-		{ 2, HEALTH_UNPROTECTED, 2, "replica-outdated",
-		  SCORED_AND(COPIES(DRBD), SCORE("2", "10000"), BY_DRBD("1")) },
-		{ 2, HEALTH_UNPROTECTED, 1, "resource-banned",
-		  BANNED(MANAGED("db", "1"), BAN("cli-ban-db-on-node2", "db", "2", "-1000000")) },
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  BANNED(MANAGED("db", "1"), BAN("cli-ban-web-on-node2", "web", "2", "-1000000")) },
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  BANNED(MANAGED("db", "1"), BAN("cli-ban-db-on-node2", "db", "2", "-100")) },
-		/* qarb-crm judges the constraints that are there on purpose. */
-		{ 2, HEALTH_HEALTHY, 0, "",
-		  BANNED(MANAGED("db", "1"), BAN("licence", "db", "2", "-1000000")) },
 		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", NULL },
 		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", "<result>" },
 	};
@@ -196,31 +145,6 @@ static struct lab *cluster_without_successor(void)
 	return l;
 }
 
-static void a_missing_successor_is_reported_once_and_without_crm_mon(void **state)
-{
-	static const struct {
-		const char *codes, *state;
-	} cases[] = {
-		{ "no-successor", STATE("", PROMOTED("2")) },
-		{ "no-successor cib-unchecked", NULL },
-		{ "replica-outdated", BANNED(PROMOTED("2"), BY_DRBD("1")) },
-	};
-	struct lab *l = cluster_without_successor();
-
-	(void)state;
-	cluster_ask(l, 0, 0);
-	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		const struct health *h;
-
-		crm_mon = cases[i].state;
-		h = health_examine(&shown);
-		assert_string_equal(codes_of(h), cases[i].codes);
-		assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
-		assert_int_equal(h->fatal_nodes, 2);
-	}
-	free(l);
-}
-
 static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
 {
 	struct lab *l = cluster_without_successor();
@@ -232,12 +156,10 @@ static void no_eviction_is_foretold_for_a_node_without_a_successor(void **state)
 	cluster_ask(l, 0, 0);
 	h = health_examine(&shown);
 	assert_string_equal(h->next, "");
-	assert_int_equal(h->fatal_nodes, 3);
 	lab_run(l, 30000);
 	cluster_ask(l, 0, 0);
-	assert_string_equal(
-		health_examine(&shown)->next,
-		"node2 is not fenced while no other node may take over its promoted role");
+	assert_string_equal(health_examine(&shown)->next,
+			    "node2 is not fenced while no other node may take over its services");
 	free(l);
 }
 
@@ -274,7 +196,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_verdict_depends_on_what_would_still_fail_over),
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
-		cmocka_unit_test(a_missing_successor_is_reported_once_and_without_crm_mon),
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
 	};

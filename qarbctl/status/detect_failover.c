@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the nodes whose loss Pacemaker would not make good: the scheduler would leave a service
+ * down, or the fence device has failed. */
+#include "cib/cibdevice.h"
+#include "cib/cibloss.h"
+#include "cib/cibsim.h"
+#include "qarbctl/status/health.h"
+#include "sys/clock.h"
+
+enum {
+	FAILOVER_WAIT_MS = 5000,   /* for all simulations together */
+	FAILOVER_RETRY_MS = 60000, /* after a simulation has failed */
+};
+
+/* The answers for one CIB. `monitor` asks each second. */
+static struct answers {
+	uint64_t digest;
+	uint64_t until_ms;
+	struct members asked;
+	char down[CIBUSAGE_ID_SIZE]; /* a service that runs nowhere, or empty */
+	struct node_answer {
+		struct cibloss loss;
+		char failed_device[CIBUSAGE_ID_SIZE];
+	} node[NODES_MAX]; /* in the order of `asked` */
+} answers;
+
+static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
+{
+	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
+}
+
+static void renew_answers(const char *cib, const struct members *nodes)
+{
+	uint64_t digest = cibsim_digest(cib);
+	struct cibloss_cluster cluster;
+
+	if (digest == answers.digest && members_same(nodes, &answers.asked) &&
+	    clock_now_ms() < answers.until_ms)
+		return;
+	cibloss_open(&cluster, cib, FAILOVER_WAIT_MS);
+	for (uint32_t k = 0; k < nodes->count; k++) {
+		struct cibloss_question q = { .explain = true };
+
+		(void)members_add(&q.nodes, nodes->node_id[k]);
+		answers.node[k].loss = cibloss_of(&cluster, &q);
+		copy_id(answers.node[k].failed_device,
+			cibdevice_find_failed(&cluster.live.c, nodes->node_id[k]));
+	}
+	copy_id(answers.down, cibactive_find_down(&cluster.live));
+	answers.digest = digest;
+	answers.asked = *nodes;
+	answers.until_ms = cluster.failure == NULL ? UINT64_MAX
+						   : clock_now_ms() + FAILOVER_RETRY_MS;
+	cibloss_close(&cluster);
+}
+
+static const char *setting_text(const struct cibobstacle *o)
+{
+	if (o->owner[0] == 0)
+		return status_text("the cause is the setting %s", o->name);
+	return status_text("the cause is the attribute %s of %s", o->name, o->owner);
+}
+
+static void raise_loss(struct health *h, const struct health_node *n, const struct cibloss *loss)
+{
+	const struct cibobstacle *o = &loss->obstacle;
+	struct problem_facts facts = { .node = n, .what = o->name, .value = loss->names };
+	enum problem_id id = PROBLEM_NO_FAILOVER;
+
+	switch (o->kind) {
+	case OBSTACLE_DRBD:
+		id = PROBLEM_REPLICA_OUTDATED;
+		break;
+	case OBSTACLE_SCORE:
+		id = PROBLEM_NO_SUCCESSOR;
+		break;
+	case OBSTACLE_BAN:
+		id = PROBLEM_RESOURCE_BANNED;
+		break;
+	case OBSTACLE_FAILURE:
+		id = PROBLEM_RESOURCE_FAILED;
+		facts.detail = status_text("%s has failed on %s", o->name, o->owner);
+		break;
+	case OBSTACLE_SETTING:
+		facts.detail = setting_text(o);
+		break;
+	case OBSTACLE_CONSTRAINT:
+		facts.detail = status_text("the cause is the constraint %s", o->name);
+		break;
+	case OBSTACLE_UNKNOWN:
+		break;
+	}
+	problem_raise(h, id, &facts);
+	/* A lasting limit on some services is no emergency while others fail over. */
+	if (id != PROBLEM_NO_FAILOVER || loss->primary || !loss->some_move)
+		h->exposed = true;
+}
+
+static void raise_unchecked(struct health *h, const char *why)
+{
+	if (!health_has(h, PROBLEM_CIB_UNCHECKED))
+		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
+}
+
+static void check_node(struct health *h, uint32_t i, const struct node_answer *a)
+{
+	if (a->failed_device[0] != 0) {
+		PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = &h->node[i],
+			      .what = a->failed_device);
+		health_depends_on(slot_bit(i));
+		h->exposed = true;
+	}
+	if (!a->loss.known) {
+		raise_unchecked(h, a->loss.failure);
+	} else if (a->loss.down > a->loss.intended) {
+		raise_loss(h, &h->node[i], &a->loss);
+		health_depends_on(slot_bit(i));
+	}
+}
+
+/* returns: the members for which an answer could make the verdict or the promises worse. */
+static struct members nodes_in_question(const struct health *h)
+{
+	struct members nodes = { 0 };
+
+	if (h->voids >= VOIDS_FAILOVER || health_has(h, PROBLEM_CIB_UNSAFE))
+		return nodes;
+	FOR_EACH_SLOT (i, h->members)
+		if (!h->exposed || (h->fatal_nodes & slot_bit(i)) == 0)
+			(void)members_add(&nodes, h->node[i].node_id);
+	return nodes;
+}
+
+static void check_cib(struct health *h, const char *cib, const struct members *nodes)
+{
+	renew_answers(cib, nodes);
+	if (answers.down[0] != 0)
+		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
+	for (uint32_t k = 0; k < nodes->count; k++)
+		FOR_EACH_SLOT (i, h->members)
+			if (h->node[i].node_id == nodes->node_id[k])
+				check_node(h, i, &answers.node[k]);
+}
+
+void detect_failover(struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+	struct members nodes = nodes_in_question(h);
+	const char *cib;
+
+	if (!a->evict.bridge || !a->evict.known || !a->quorate)
+		return;
+	cib = health_cib();
+	if (cib != NULL)
+		check_cib(h, cib, &nodes);
+	else if (nodes.count != 0)
+		raise_unchecked(h, "cibadmin has failed");
+}

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` with the real crm_simulate. */
+#include "fixture_cluster.h"
+#include "fixture_scheduler.h"
+#include "qarbctl/status/health.h"
+
+#define FAILED_START(node, rsc)                                                                    \
+	ON(node, "fail-count-" rsc "#start_0", "INFINITY"),                                        \
+		"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                       \
+		"<lrm_rsc_op id='" rsc                                                             \
+		"_last_failure_0' operation='start' call-id='90' op-status='0' interval='0' "      \
+		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+#define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
+
+static uint64_t skipped_ms;
+
+uint64_t __real_clock_now_ms(void);
+uint64_t __wrap_clock_now_ms(void);
+void __wrap_detect_links(struct health *h);
+void __wrap_detect_local(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_resources(struct health *h) __attribute__((alias("__wrap_detect_links")));
+
+/* The clock is slow, so that no simulation times out on a busy machine. */
+uint64_t __wrap_clock_now_ms(void)
+{
+	return __real_clock_now_ms() / 100 + skipped_ms;
+}
+
+void __wrap_detect_links(struct health *h)
+{
+	(void)h;
+}
+
+static const struct health *examine(void)
+{
+	skipped_ms += 3600000;
+	return health_examine(&shown);
+}
+
+static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(void **state)
+{
+	static const struct {
+		enum health_verdict verdict;
+		uint64_t fatal;
+		const char *problem, *advice, *edit[12];
+	} cases[] = {
+		{ HEALTH_HEALTHY, 0, "", "", { NULL } },
+		{ HEALTH_HEALTHY, 0, "", "", { WEB, PIN("web", "2") } },
+		{ HEALTH_AT_RISK,
+		  1,
+		  "without node1, web would stay down: the cause is the constraint no",
+		  "resource-discovery=never",
+		  { WEB, BAN("no", "web", "2") } },
+		{ HEALTH_UNPROTECTED,
+		  1,
+		  "without node1, db and app would stay down",
+		  "run db and app",
+		  { BAN("no", "db-clone", "2") } },
+		{ HEALTH_UNPROTECTED,
+		  1,
+		  "a move or ban keeps db-clone",
+		  "--clear --resource db-clone",
+		  { BAN("cli-ban-db", "db-clone", "2") } },
+		{ HEALTH_UNPROTECTED, 1, "DRBD lets only node1 promote db-clone", "", { BY_DRBD } },
+		{ HEALTH_UNPROTECTED,
+		  1,
+		  "no copy of db-clone is ready",
+		  "",
+		  { SCORED("2", "-1000") } },
+		{ HEALTH_UNPROTECTED,
+		  1,
+		  "stay down: app has failed on node2",
+		  "--cleanup --resource app",
+		  { THEN, FAILED_START("2", "app") } },
+		{ HEALTH_AT_RISK,
+		  0,
+		  "app is down",
+		  "--cleanup --resource app",
+		  { THEN, FAILED_START("1", "app"), FAILED_START("2", "app") } },
+		{ HEALTH_UNPROTECTED,
+		  1,
+		  "node1 has no working fence device",
+		  "--cleanup --resource power",
+		  { THEN, FAILED_START("2", "power") } },
+		{ HEALTH_UNPROTECTED,
+		  3,
+		  "power has failed to start",
+		  "",
+		  { THEN, FAILED_START("1", "power"), FAILED_START("2", "power") } },
+		{ HEALTH_HEALTHY, 0, "", "", { SECOND_DEVICE, THEN, FAILED_START("2", "power") } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const struct health *h;
+
+		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
+		h = examine();
+		assert_false(health_has(h, PROBLEM_CIB_UNCHECKED));
+		if (h->verdict != cases[i].verdict || strstr(h->problem, cases[i].problem) == NULL)
+			fail_msg("case %zu: %s, %s", i, health_titles[h->verdict], h->problem);
+		assert_int_equal(h->fatal_nodes, cases[i].fatal);
+		assert_non_null(strstr(h->advice, cases[i].advice));
+	}
+	free(l);
+}
+
+static void the_scheduler_runs_again_only_after_a_change_or_a_failure(void **state)
+{
+	struct lab *l;
+	xmlNode *changed;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	changed = scheduler_cib(2, (const char *const[]){ SCORED("2", "-1000"), NULL });
+	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ NULL }));
+	(void)examine();
+	scheduler_replace("exit 78");
+	assert_int_equal(examine()->problem_count, 0);
+	cluster_cib = scheduler_text(changed);
+	assert_true(health_has(examine(), PROBLEM_CIB_UNCHECKED));
+	scheduler_replace(NULL);
+	/* Beside corosync-qdevice, qarbd knows nothing about its peer. */
+	shown.status.arb.peer_client = CLIENT_STOCK;
+	assert_true(health_has(examine(), PROBLEM_NO_SUCCESSOR));
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover),
+		cmocka_unit_test(the_scheduler_runs_again_only_after_a_change_or_a_failure),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
