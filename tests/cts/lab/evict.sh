@@ -213,6 +213,24 @@ lab_device_runs_on()
 	lab_crm node1 | grep -A 1 "<resource id=\"fence-$1\".* role=\"Started\"" | grep -q "<node name=\"$2\""
 }
 
+# A service that may run anywhere. With it, a node still counts as able if `service` may not run there.
+scene_second_service()
+{
+	scene_bridges
+	lab_configure_live node2 '<resources><primitive id="other" class="ocf" provider="pacemaker" type="Dummy"/></resources>'
+}
+
+# scene_without_successor PATTERN: health warns with this text. Then node1 loses its disk, and goes on serving.
+scene_without_successor()
+{
+	scene_health "$1" node2
+	lab_expect steady node2
+	lab_disk_fail node1
+	lab_demand 30 reported "the bridge names the service" lab_bridge_said node2 'without node 1, service would stay down'
+	scene_nobody_evicted 2
+	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
+}
+
 # A disk path of node1 fails while the ring is intact.
 scene_disk_lost()
 {
