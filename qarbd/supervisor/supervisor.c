@@ -382,7 +382,7 @@ static bool supervisor_stop(struct supervisor *s)
 	s->restarting = unlink("/run/qarb/restarting") == 0;
 	/* While qarbd is stopped, the other nodes may change to any configuration. */
 	if (!s->restarting)
-		(void)unlink(KEPTCONF_PATH);
+		keptconf_forget(KEPTCONF_PATH);
 	atomic_store(&s->m->pacemaker_stopped, self_fence_find("pacemakerd") == 0);
 	atomic_store(&s->m->halting,
 		     unlink("/run/qarb/halting") == 0 && atomic_load(&s->m->pacemaker_stopped));
