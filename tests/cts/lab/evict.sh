@@ -245,9 +245,12 @@ lab_daemon_signal()
 {
 	local p
 	lab_stamp "$1" fault signal "$2" all-of-qarbd
-	for p in qarbd qarbd-decider qarbd-voter qarbd-disk0 qarbd-service; do
+	# The supervisor must not find a stopped process.
+	[[ $2 == CONT ]] || lab_signal "$1" "$2" qarbd
+	for p in qarbd-decider qarbd-voter qarbd-disk0 qarbd-service; do
 		lab_signal "$1" "$2" "$p"
 	done
+	[[ $2 != CONT ]] || lab_signal "$1" CONT qarbd
 }
 
 # So are Pacemaker's daemons and the fence bridge.

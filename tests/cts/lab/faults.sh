@@ -34,12 +34,15 @@ lab_signal()
 		done' sh "$2" ${pids//$'\n'/ }
 }
 
-# The same as a fault: at least one such process must exist.
+# The same as a fault: at least one such process must exist. The supervisor would replace a stopped process of qarbd,
+# so it is stopped and continued with that process.
 lab_fault_signal()
 {
 	lab_running "$1" "$3" || lab_fail "no process $3 on $1"
+	[[ $2 != STOP || $3 != qarbd-* ]] || lab_signal "$1" STOP qarbd
 	lab_stamp "$1" fault signal "$2" "$3"
 	lab_signal "$1" "$2" "$3"
+	[[ $2 != CONT || $3 != qarbd-* ]] || lab_signal "$1" CONT qarbd
 }
 
 # Stop every process of a node except its init, like a hypervisor, and continue them.

@@ -33,7 +33,7 @@ scenario()
 	done
 	lab_require 2 "only one qarbd runs on node1" only_one_runs "$pid"
 	# What an ended daemon leaves behind is waited for, in the foreground, too.
-	lab_signal node1 STOP qarbd-service
+	lab_fault_signal node1 STOP qarbd-service
 	lab_signal node1 KILL qarbd
 	lab_require 5 "the voter has ended with its supervisor" lab_not_running node1 qarbd-voter
 	started 124 "qarbd: waiting: a process of another qarbd still runs: qarbd-service (pid " \

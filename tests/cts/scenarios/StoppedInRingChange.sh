@@ -15,7 +15,8 @@ scenario()
 	lab_fault_signal node1 TERM qarbd
 	lab_require 5 "node1 has given up the vote" lab_votes_not node1
 	# A voter that runs would poll in the next ring, and so end its synchronisation before the stop goes on.
-	lab_fault_signal node1 STOP qarbd-voter
+	lab_stamp node1 fault signal STOP qarbd-voter
+	lab_signal node1 STOP qarbd-voter
 	lab_corosync_await node1 'Members left' 0
 	lab_disk_repair node1
 	sleep 0.3
