@@ -8,7 +8,7 @@ enum { CLOCK_ATTEMPTS = 10, CLOCK_PAUSE_US = 500 };
 
 static uint64_t clock_read_us(clockid_t clock)
 {
-	struct timespec t;
+	struct timespec t = { 0 };
 
 	(void)clock_gettime(clock, &t);
 	return (uint64_t)t.tv_sec * 1000000U + (uint64_t)t.tv_nsec / 1000U;
@@ -40,6 +40,13 @@ uint64_t clock_day_ms(void)
 	}
 	/* A machine without a hardware clock boots in 1970. */
 	return day_us > after_us ? (day_us - after_us) / 1000U : 0;
+}
+
+uint64_t clock_cpu_ms(int32_t pid)
+{
+	clockid_t clock;
+
+	return clock_getcpuclockid(pid, &clock) == 0 ? clock_read_us(clock) / 1000U : 0;
 }
 
 void clock_sleep_ms(uint64_t ms)

@@ -6,6 +6,7 @@
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/timerfd.h>
+#include <unistd.h>
 
 #include "base/check.h"
 #include "base/mutant.h"
@@ -487,6 +488,7 @@ static void decider_start(struct decider *d)
 void decider_run(struct shm *m)
 {
 	struct decider *d = decider_create(m);
+	int32_t pid = getpid();
 	struct config config;
 
 	while (LATEST_COUNT(&m->config) == 0)
@@ -507,7 +509,10 @@ void decider_run(struct shm *m)
 	shm_touch(m, d->diskio_count);
 	decider_start(d);
 	do {
+		atomic_store(&m->deciding_pid, pid);
 		decider_feed(d);
+		atomic_store(&m->deciding_pid, 0);
+		atomic_fetch_add(&m->rounds[PROC_DECIDER], 1);
 		if (arb_is_outdated(&d->arb)) {
 			log_warning("the witness has newer blocks of this node, as after the "
 				    "return to a snapshot: qarbd-decider starts again");

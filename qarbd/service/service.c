@@ -99,7 +99,7 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 	} else if (!s->m->debug && source == PROC_CHECKS) {
 		counter = "check-lines";
 	} else if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1) {
-		counter = strcat(name, "-restarts");
+		counter = strcat(name, strstr(r->text, " hangs ") != NULL ? "-hangs" : "-restarts");
 	} else if (r->failed_start) {
 		counter = "failed-starts";
 	}
@@ -171,6 +171,7 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 
 	(void)revents;
 	shm_drain(fd);
+	atomic_fetch_add(&s->m->rounds[PROC_SERVICE], 1);
 	service_write_log(s);
 	recorder_take();
 	service_set_timer(s);

@@ -151,6 +151,8 @@ struct shm {
 	int lock_fd;		       /* from lock_take() */
 
 	_Atomic uint32_t warned; /* the warnings that proc_realtime() has logged */
+	/* The decider and the service count their rounds, because they may be too busy to sleep. */
+	_Atomic uint32_t rounds[PROC_COUNT];
 
 	/* supervisor */
 	_Atomic uint32_t leaving;	/* SIGTERM was received: shut down cleanly */
@@ -192,6 +194,8 @@ struct shm {
 		ended_life;	  /* a corosync instance that has ended, whatever `voter` shows */
 	QUEUE_OF(1 << 16, polls); /* struct event_poll, to the decider */
 	_Atomic uint32_t registering; /* a registration is pending: do not kill the voter */
+	/* Quorum depends on this node's vote, and that would not outlast the daemon. */
+	_Atomic bool quorum_is_fragile;
 
 	/* checks */
 	LATEST_OF(struct fitness, fitness);
@@ -199,6 +203,7 @@ struct shm {
 	_Atomic uint32_t arbiter_reported[ARBITERS_MAX]; /* enum arbhook_state */
 
 	/* decider */
+	_Atomic int32_t deciding_pid; /* its pid during a round, and 0 while it waits */
 	LATEST_OF(struct publication, publication);
 	LATEST_OF(struct sight, sight); /* with end_consensus, to the service's cluster thread */
 	LATEST_OF(struct arb_status, report);

@@ -129,6 +129,43 @@ bool children_start_missing(struct children *c)
 	return waiting;
 }
 
+static void children_end_hang(struct children *c, uint32_t id, enum hang_kind kind)
+{
+	static const char *const words[] = {
+		[HANG_STOPPED] = "stopped",
+		[HANG_BLOCKED] = "blocked",
+		[HANG_LOOPING] = "looping",
+	};
+
+	/* corosync may crash if it answers the registration of a dead voter. */
+	if (id == PROC_VOTER && atomic_load(&c->m->registering) != 0) {
+		(void)kill(c->pid[id], SIGCONT);
+		return;
+	}
+	(void)kill(c->pid[id], SIGKILL);
+	c->killed[id] = true;
+	log_warning("process=%s pid=%d hangs (%s): killed", children_proc_name(id), (int)c->pid[id],
+		    words[kind]);
+}
+
+uint64_t children_repair(struct children *c, const struct policy *policy)
+{
+	uint32_t limit_ms = hang_limit_ms(c->m, policy);
+	uint64_t due_ms = UINT64_MAX;
+
+	for (uint32_t i = 0; i < PROC_COUNT; i++) {
+		enum hang_kind kind;
+
+		if (c->pid[i] == 0 || c->killed[i])
+			continue;
+		kind = hang_look(&c->hang[i], c->m, i, c->pid[i], limit_ms);
+		if (kind != HANG_NONE && RULE(a_hung_process_is_killed))
+			children_end_hang(c, i, kind);
+		due_ms = min_u64(due_ms, c->hang[i].due_ms);
+	}
+	return due_ms;
+}
+
 /* Fail the outstanding requests of a dead worker. A process can be reaped only after all its I/O
  * has ended, so none is in flight, but a write may or may not have reached the disk. */
 static void children_end_io(struct children *c, uint32_t arbiter_index)
@@ -158,6 +195,7 @@ void children_reap(struct children *c, bool stopping)
 			if (i >= PROC_DISK0)
 				children_end_io(c, i - PROC_DISK0);
 			c->pid[i] = 0;
+			c->killed[i] = false;
 			if (!stopping)
 				log_warning("process=%s pid=%d %s=%d: started again",
 					    children_proc_name(i), (int)pid,

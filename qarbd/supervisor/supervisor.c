@@ -24,6 +24,8 @@ enum {
 	SUPERVISOR_UNMARK_MS = 2000,
 	SUPERVISOR_FEED_MS = 250,   /* interval for feeding the watchdog */
 	SUPERVISOR_RETRY_MS = 5000, /* between attempts to arm the watchdog */
+	SUPERVISOR_PRIORITY = 1,
+	SUPERVISOR_PRIORITY_MAX = 99,
 };
 
 struct supervisor {
@@ -33,6 +35,7 @@ struct supervisor {
 	int ready_fd; /* the parent process waits on this pipe; -1: no parent waits */
 	sigset_t signals_before;
 	struct children children;
+	uint32_t priority; /* the last one that was asked for */
 	bool stopping;
 	bool restarting; /* the service manager will start qarbd again at once */
 	struct self_fence self;
@@ -110,6 +113,41 @@ static uint64_t supervisor_guard_node(struct supervisor *s)
 	return min_u64(feed_ms, self_fence_step(&s->self, &config, clock_now_ms()));
 }
 
+/* ---- hangs ---- */
+
+static void supervisor_set_priority(struct supervisor *s, uint32_t priority)
+{
+	struct sched_param p = { .sched_priority = (int)priority };
+
+	if (priority != s->priority)
+		(void)sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &p);
+	s->priority = priority;
+}
+
+/* With one processor, the supervisor must get its turn beside a child that loops. */
+static uint32_t supervisor_wanted_priority(const struct config *c)
+{
+	if (c->scheduler == SCHEDULER_FIFO)
+		return min_u32(c->priority + 1, SUPERVISOR_PRIORITY_MAX);
+	if (c->scheduler == SCHEDULER_RR)
+		return max_u32(c->priority, SUPERVISOR_PRIORITY);
+	return SUPERVISOR_PRIORITY;
+}
+
+/* A shutdown has limits of its own.  returns: when to call again; UINT64_MAX: nothing is due. */
+static uint64_t supervisor_guard_daemon(struct supervisor *s)
+{
+	static struct config config; /* zeros until there is one */
+
+	(void)LATEST_GET(&s->m->config, &config);
+	supervisor_set_priority(s, supervisor_wanted_priority(&config));
+	if (s->stopping)
+		return UINT64_MAX;
+	return children_repair(&s->children, &config.policy);
+}
+
+/* ---- the main loop and the shutdown ---- */
+
 /* returns: whether a signal requests a shutdown. */
 static bool supervisor_take_signals(struct supervisor *s)
 {
@@ -126,12 +164,13 @@ static bool supervisor_take_signals(struct supervisor *s)
 
 static void supervisor_wait(struct supervisor *s, int timeout_ms)
 {
-	uint64_t due_ms = supervisor_guard_node(s);
+	uint64_t due_ms = supervisor_guard_daemon(s);
 	struct pollfd p[2] = {
 		{ .fd = s->m->wake_fd[PROC_SUPERVISOR], .events = POLLIN },
 		{ .fd = s->signal_fd, .events = POLLIN },
 	};
 
+	due_ms = min_u64(due_ms, supervisor_guard_node(s));
 	if (timeout_ms >= 0)
 		due_ms = min_u64(due_ms, clock_now_ms() + (uint64_t)timeout_ms);
 	shm_wait(p, 2, due_ms);
@@ -408,12 +447,10 @@ static bool supervisor_stop(struct supervisor *s)
 
 /* The supervisor feeds the watchdog and reboots the node. It must not be delayed by CPU load, or by
  * a page that has to be read from dead storage. The children inherit neither setting. */
-static void supervisor_raise_priority(struct shm *m)
+static void supervisor_raise_priority(struct supervisor *s)
 {
-	struct sched_param p = { .sched_priority = 1 };
-
-	(void)sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &p);
-	proc_lock_memory(&m->warned);
+	supervisor_set_priority(s, SUPERVISOR_PRIORITY);
+	proc_lock_memory(&s->m->warned);
 }
 
 int supervisor_run(struct shm *m, int life_fd, int ready_fd)
@@ -442,7 +479,7 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 		log_notice("running in a container: self-fencing does not use sysrq, because "
 			   "that would reboot the host");
 	s->watchdog.fd = -1;
-	supervisor_raise_priority(m);
+	supervisor_raise_priority(s);
 	s->children = (struct children){ .m = m, .after_fork = supervisor_after_fork };
 	(void)children_start_missing(&s->children);
 	/* The parent that waited for the start may have exited. */

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The supervisor starts the other processes, restarts them when they die, and leads the clean
- * shutdown. It calls no corosync library, which keeps the risk of a crash low.
+ * The supervisor starts the other processes, restarts them when they die or hang, and leads the
+ * clean shutdown. It calls no corosync library, which keeps the risk of a crash low.
  */
 #ifndef QARBD_SUPERVISOR_SUPERVISOR_H
 #define QARBD_SUPERVISOR_SUPERVISOR_H
 
 #include "qarbd/shared/shm.h"
 #include "qarbd/shared/proc.h"
+#include "qarbd/supervisor/hang.h"
 
 /* Run until a signal stops the daemon.
  * in: life_fd, the write end of the pipe whose read end is m->life_fd; ready_fd, which gets one
@@ -24,11 +25,15 @@ struct children {
 	uint64_t next_start_ms[PROC_COUNT]; /* the earliest time for the next start; 0: never
 					       started */
 	uint64_t next_log_ms; /* when to log again that the service process cannot start */
+	struct hang hang[PROC_COUNT];
+	bool killed[PROC_COUNT]; /* because it hung, and not reaped yet */
 };
 
 /* Start the processes that are needed and not running. A process that keeps dying is started once
  * per second.  returns: whether a process is still missing. */
 bool children_start_missing(struct children *c);
+/* Kill the processes that hang.  returns: when to call this again. */
+uint64_t children_repair(struct children *c, const struct policy *policy);
 /* If `stopping` is set, the daemon is shutting down, and the exits are not logged. */
 void children_reap(struct children *c, bool stopping);
 bool children_all_ended(const struct children *c);

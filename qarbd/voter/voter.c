@@ -107,8 +107,10 @@ static struct voter_order voter_next_order(struct voter *v)
 	}
 	/* An old message or votequorum's timer may have turned the vote off, so ask votequorum. */
 	known = order.answer == ANSWER_YES && vq_getinfo(0, &info) == RC_OK;
-	if (known)
+	if (known) {
 		session_compare(v, &info);
+		v->vote_is_spare = info.vote_is_spare;
+	}
 	if (!known || info.cast_vote) {
 		s->asks_cover = false;
 	} else {
@@ -282,6 +284,12 @@ static bool voter_leaves_its_yes(const struct voter *v)
 	return v->has_grace;
 }
 
+static bool voter_quorum_is_fragile(const struct voter *v)
+{
+	return v->state.polled_answer == ANSWER_YES && !v->vote_is_spare &&
+	       !voter_leaves_its_yes(v);
+}
+
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
@@ -368,6 +376,7 @@ void voter_run(struct shm *m)
 			session_connect(v);
 			again_ms = v->connected ? 0 : v->retry_ms;
 		}
+		atomic_store(&m->quorum_is_fragile, voter_quorum_is_fragile(v));
 		voter_wait(v, again_ms);
 	}
 	voter_finish(v);

@@ -45,6 +45,7 @@ struct voter {
 	bool model_net; /* as at the start: a reload cannot change it */
 	bool has_grace; /* votequorum's timeout is longer than the configured one */
 	bool has_long_wait;
+	bool vote_is_spare; /* as votequorum showed it before the last yes */
 	uint32_t hold_ms;
 	uint32_t poll_ms;
 	struct publication pub;

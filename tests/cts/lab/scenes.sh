@@ -158,6 +158,18 @@ scene_kill()
 	lab_demand 10 respawn "$name on $node was started again" scene_renewed "$node" "$name" "$old"
 }
 
+# Stop only this process of qarbd. The supervisor replaces it: scene_hang NODE NAME
+scene_hang()
+{
+	local old
+	old=$(lab_pids_of "$1" "$2")
+	lab_stamp "$1" fault signal STOP "$2"
+	lab_signal "$1" STOP "$2"
+	lab_demand 10 respawn "$2 on $1 was replaced" scene_renewed "$1" "$2" "$old"
+	[[ $2 != qarbd-voter ]] || lab_stamp "$1" fault voter-alive
+	lab_demand 10 respawn "$1 has logged why" scene_logged "$1" "process=$2 pid=$old hangs"
+}
+
 # Stop a process of qarbd for some seconds, and continue it.
 scene_stop()
 {
@@ -220,6 +232,18 @@ scene_sole_fail()
 	lab_expect casting node1
 	scene_kill node1 "$1"
 	sleep 3
+	lab_expect voting node1
+}
+
+# node1 is alone. Each process that its vote needs hangs in turn.
+scene_sole_hangs()
+{
+	local name
+	lab_expect casting node1
+	for name in decider voter disk0; do
+		scene_hang node1 "qarbd-$name"
+		sleep 2
+	done
 	lab_expect voting node1
 }
 
