@@ -45,6 +45,19 @@ void notify_stopping(void)
 	(void)notify_send(getenv("NOTIFY_SOCKET"), "STOPPING=1\nEXTEND_TIMEOUT_USEC=300000000");
 }
 
+bool notify_watchdog(uint32_t timeout_ms)
+{
+	char text[64];
+
+	(void)snprintf(text, sizeof(text), "WATCHDOG=1\nWATCHDOG_USEC=%llu", timeout_ms * 1000ULL);
+	return notify_send(getenv("NOTIFY_SOCKET"), text);
+}
+
+void notify_alive(void)
+{
+	(void)notify_send(getenv("NOTIFY_SOCKET"), "WATCHDOG=1");
+}
+
 const char *notify_prefix(int priority)
 {
 	static const char *const words[] = { "crit: ", "crit: ", "crit: ", "error: ", "warning: " };

@@ -4,6 +4,7 @@
 #define QARB_SYS_NOTIFY_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 #include "base/rc.h"
 
@@ -11,6 +12,11 @@
 RC_MUST_CHECK bool notify_ready(void);
 /* Also ask for five minutes to stop. They end when this process exits. */
 void notify_stopping(void);
+/* Feed systemd's watchdog and set its timeout; 0 turns it off. The units set none, so systemd never
+ * kills a program of an earlier release, which does not feed it.  returns: as notify_ready(). */
+RC_MUST_CHECK bool notify_watchdog(uint32_t timeout_ms);
+/* Only feed it. */
+void notify_alive(void);
 /* in: priority, as for syslog(3).
  * returns: "crit: ", "error: " or "warning: ", as in Pacemaker's log, or "" for a lower one. */
 const char *notify_prefix(int priority);

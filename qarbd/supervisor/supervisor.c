@@ -35,6 +35,7 @@ struct supervisor {
 	int ready_fd; /* the parent process waits on this pipe; -1: no parent waits */
 	sigset_t signals_before;
 	struct children children;
+	struct pulse pulse;
 	uint32_t priority; /* the last one that was asked for */
 	bool stopping;
 	bool restarting; /* the service manager will start qarbd again at once */
@@ -134,16 +135,21 @@ static uint32_t supervisor_wanted_priority(const struct config *c)
 	return SUPERVISOR_PRIORITY;
 }
 
-/* A shutdown has limits of its own.  returns: when to call again; UINT64_MAX: nothing is due. */
+/* A shutdown has limits of its own, and a restart must not cancel self-fencing.
+ * returns: when to call again; UINT64_MAX: nothing is due. */
 static uint64_t supervisor_guard_daemon(struct supervisor *s)
 {
 	static struct config config; /* zeros until there is one */
+	uint32_t timeout_ms;
+	uint64_t due_ms;
 
 	(void)LATEST_GET(&s->m->config, &config);
 	supervisor_set_priority(s, supervisor_wanted_priority(&config));
-	if (s->stopping)
-		return UINT64_MAX;
-	return children_repair(&s->children, &config.policy);
+	if (s->stopping || atomic_load(&s->m->self_wanted) != SELF_NOTHING)
+		return pulse_send(&s->pulse, 0, clock_now_ms());
+	timeout_ms = pulse_timeout_ms(&config.policy, atomic_load(&s->m->watchdog_ms));
+	due_ms = pulse_send(&s->pulse, timeout_ms, clock_now_ms());
+	return min_u64(due_ms, children_repair(&s->children, &config.policy));
 }
 
 /* ---- the main loop and the shutdown ---- */

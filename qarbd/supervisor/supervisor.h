@@ -40,6 +40,18 @@ bool children_all_ended(const struct children *c);
 /* in: spared, the one process that is not killed, or PROC_COUNT. */
 void children_kill(const struct children *c, uint32_t spared);
 
+/* pulse.c: feeds systemd's watchdog, which restarts the daemon if the supervisor hangs. */
+
+struct pulse {
+	uint32_t timeout_ms; /* the last one that systemd has taken */
+	uint64_t due_ms;
+};
+
+/* in: hardware_ms, the timeout of the armed hardware watchdog, or 0. */
+uint32_t pulse_timeout_ms(const struct policy *policy, uint32_t hardware_ms);
+/* in: timeout_ms, 0 to turn systemd's watchdog off.  returns: when to call this again. */
+uint64_t pulse_send(struct pulse *p, uint32_t timeout_ms, uint64_t now_ms);
+
 /* lock.c: the lock that allows only one daemon per node. The daemon's processes hold it, so one
  * that is left over from an earlier daemon blocks the start: a voter could still poll. The worker
  * of a disk locks only that disk (late_write_lock()). */

@@ -6,6 +6,7 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
+#include "sys/notify.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
 
@@ -13,6 +14,7 @@ enum {
 	VOTER_POLL_RETRY_MS = 20, /* after a poll that corosync rejected */
 	VOTER_END_MS = 2000,  /* wait for a working ring at shutdown; the supervisor allows 3 s */
 	VOTER_AHEAD_US = 250, /* between two polls for the ring that is expected next */
+	VOTER_PULSE_MS = 1000,
 };
 
 /* Poll once and report the result to the decider.  returns: as vq_poll(). */
@@ -290,6 +292,19 @@ static bool voter_quorum_is_fragile(const struct voter *v)
 	       !voter_leaves_its_yes(v);
 }
 
+/* The vote does not need the supervisor. So if a restart would cost quorum, keep systemd from
+ * killing the daemon, unless the hardware watchdog would then reset the node. */
+static void voter_guard_quorum(struct voter *v)
+{
+	bool fragile = voter_quorum_is_fragile(v);
+
+	atomic_store(&v->m->quorum_is_fragile, fragile);
+	if (!fragile || atomic_load(&v->m->watchdog_ms) != 0 || clock_now_ms() < v->pulse_ms)
+		return;
+	v->pulse_ms = clock_now_ms() + VOTER_PULSE_MS;
+	notify_alive();
+}
+
 /* The daemon shuts down, or the supervisor has died: corosync must stop counting the vote. */
 static void voter_finish(struct voter *v)
 {
@@ -376,7 +391,7 @@ void voter_run(struct shm *m)
 			session_connect(v);
 			again_ms = v->connected ? 0 : v->retry_ms;
 		}
-		atomic_store(&m->quorum_is_fragile, voter_quorum_is_fragile(v));
+		voter_guard_quorum(v);
 		voter_wait(v, again_ms);
 	}
 	voter_finish(v);

@@ -40,6 +40,7 @@ struct voter {
 	uint64_t info_ms;  /* when session_refresh() is due */
 	uint64_t retry_ms; /* next attempt to connect or to register */
 	uint64_t start_ms;
+	uint64_t pulse_ms; /* when to feed systemd's watchdog again */
 	uint32_t node_id;
 	bool qnetd;
 	bool model_net; /* as at the start: a reload cannot change it */

@@ -380,7 +380,7 @@ static void publish(uint64_t generation, enum answer answer, uint64_t seq, uint6
 	publish_next(generation, answer, seq, for_ms, &none);
 }
 
-static void new_ring(uint64_t seq)
+static inline void new_ring(uint64_t seq)
 {
 	uint64_t one = 1;
 

@@ -81,5 +81,6 @@ step "qarbd arms and feeds its watchdog" outlives_watchdog
 # Otherwise the fencer could be the cause of the reboots.
 step "Pacemaker no longer fences" pcs property set stonith-enabled=false
 step "a node that is ordered to reboot does so" reboots node2 on node1 qarbctl poison node2
+step "systemd no longer restarts a qarbd that hangs" on node1 systemctl service-watchdogs no
 step "the watchdog reboots a node whose qarbd hangs" reboots node1 on node1 systemctl kill --kill-who=main -s STOP qarbd
 step "no fence agent has run" not eval 'new_events | grep fences'
