@@ -21,6 +21,7 @@
 #include "base/mutant.h"
 #include "cli/command.h"
 #include "fence-bridge/controller.h"
+#include "fence-bridge/alive.h"
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/forecast.h"
@@ -376,6 +377,7 @@ static void main_loop(void)
 	uint64_t tick_ms = 0;
 
 	while (!m.stopped) {
+		alive_note_round();
 		if (clock_now_ms() >= tick_ms) {
 			tick_ms = clock_now_ms() + MAIN_TICK_MS;
 			m.reported = false;
@@ -457,6 +459,7 @@ int main(int argc, char **argv)
 	(void)g_unix_signal_add(SIGTERM, main_on_signal, NULL);
 	(void)g_unix_signal_add(SIGINT, main_on_signal, NULL);
 	m.forecast.log = bridge_log;
+	alive_start();
 	main_loop();
 	qarbd_link_disconnect();
 	fencer_disconnect();
