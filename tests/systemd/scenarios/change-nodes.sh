@@ -19,7 +19,7 @@ step "the quorum is that of four votes" each node1 node2 node3 -- quorum_is 4
 step "the cluster is healthy" within 30 answers 0 HEALTHY node3 health --check
 
 step "a member is not removed" answers 4 'node3 is a member' node1 node remove --yes node3
-step "its corosync stops" on node3 systemctl disable --now corosync
+step "only its corosync stops" on node3 sh -c 'systemctl disable corosync && corosync-cfgtool -H --force'
 step "nor is a node whose qarbd runs" within 30 answers 4 'node3 is not off' node1 node remove --yes node3
 step "its qarbd stops" on node3 systemctl disable --now qarbd
 no_loss node1 node2
