@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The keys of the last accepted configuration, for a daemon that is restarted after a refused
- * reload. The first line of the file names the corosync process. Each further line has a key, a tab
+ * The keys of the last accepted configuration, for a daemon that is restarted with a refused
+ * file. The first line of the file names the corosync process. Each further line has a key, a tab
  * and the value, so that any release can check them by its own rules.
  */
 #include "qarbd/service/service.h"
@@ -14,6 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/util.h"
 #include "client/peer.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
@@ -68,13 +69,15 @@ void keptconf_save(const char *path, const struct config_items *items)
 			    path, strerror(errno));
 }
 
-static bool keptconf_read(FILE *f, struct config_items *items)
+/* out: same_corosync, whether the file was saved for the corosync process that runs now. */
+static bool keptconf_read(FILE *f, struct config_items *items, bool *same_corosync)
 {
 	char head[KEPTCONF_HEAD_SIZE];
 	char line[KEPTCONF_LINE_SIZE];
 
-	if (!keptconf_head(head) || fgets(line, sizeof(line), f) == NULL || strcmp(line, head) != 0)
+	if (!keptconf_head(head) || fgets(line, sizeof(line), f) == NULL)
 		return false;
+	*same_corosync = strcmp(line, head) == 0;
 	while (fgets(line, sizeof(line), f) != NULL) {
 		char *tab = strchr(line, '\t');
 		char *end = strchr(line, '\n');
@@ -97,17 +100,49 @@ static bool keptconf_has_arbiter(const struct config *kept, const struct arbiter
 	return false;
 }
 
-/* A change of the arbiters needs a restart, and the other nodes may have made it already. */
-static bool keptconf_is_outdated(const struct config *kept, const struct config_items *refused)
+static bool keptconf_defines_cluster(const char *key)
+{
+	static const char *const prefixes[] = { "nodelist.", "totem.cluster_name",
+						"quorum.device.model", "quorum.device.votes" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(prefixes); i++) {
+		if (strncmp(key, prefixes[i], strlen(prefixes[i])) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Does b have each key of a that defines the cluster, with the same value? */
+static bool keptconf_cluster_is_in(const struct config_items *a, const struct config_items *b)
+{
+	for (uint32_t i = 0; i < a->count; i++) {
+		const char *value;
+
+		if (!keptconf_defines_cluster(a->item[i].key))
+			continue;
+		value = config_find(b, a->item[i].key);
+		if (value == NULL || strcmp(value, a->item[i].value) != 0)
+			return false;
+	}
+	return true;
+}
+
+/* A change of the arbiters needs a restart, and the other nodes may have made it already. While
+ * corosync was down, they may have changed anything. */
+static bool keptconf_still_applies(const struct config *kept, const struct config_items *items,
+				   const struct config_items *refused, bool same_corosync)
 {
 	struct config named;
 
 	config_arbiters(refused, &named);
 	for (uint32_t i = 0; i < named.policy.arbiter_count; i++) {
 		if (!keptconf_has_arbiter(kept, &named.arbiter[i]))
-			return true;
+			return false;
 	}
-	return false;
+	if (same_corosync)
+		return true;
+	return named.policy.arbiter_count == kept->policy.arbiter_count &&
+	       keptconf_cluster_is_in(items, refused) && keptconf_cluster_is_in(refused, items);
 }
 
 bool keptconf_load(const char *path, const struct config_items *refused, struct config *c)
@@ -115,12 +150,14 @@ bool keptconf_load(const char *path, const struct config_items *refused, struct 
 	struct config_items *items = calloc(1, sizeof(*items));
 	struct config_problems problems;
 	FILE *f = fopen(path, "re");
-	bool good = items != NULL && f != NULL && keptconf_read(f, items);
+	bool same_corosync = false;
+	bool good = items != NULL && f != NULL && keptconf_read(f, items, &same_corosync);
 
 	if (good && config_parse(items, c, &problems) != RC_OK)
 		good = config_only_votes(&problems);
 	if (f != NULL)
 		(void)fclose(f);
+	good = good && keptconf_still_applies(c, items, refused, same_corosync);
 	free(items);
-	return good && !keptconf_is_outdated(c, refused);
+	return good;
 }

@@ -53,14 +53,15 @@ RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 uint32_t confmap_number(const struct config_items *items, const char *key, uint32_t fallback);
 RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
 
-/* keptconf.c: keeps the last accepted configuration over a restart of qarbd. */
+/* keptconf.c: keeps the last accepted configuration over a restart of qarbd or corosync. */
 
 #define KEPTCONF_PATH "/run/qarb/config"
 
 void keptconf_forget(const char *path);
 void keptconf_save(const char *path, const struct config_items *items);
 /* in: refused, what cmap has now.  out: c, valid only if the result is true.
- * returns: false if nothing valid was saved for this corosync, or if cmap names a new arbiter. */
+ * returns: false if nothing valid was saved, or if cmap names a new arbiter. Another corosync
+ * process must also have the same cluster name, nodes, votes and arbiters. */
 bool keptconf_load(const char *path, const struct config_items *refused, struct config *c);
 
 /* stretchmap.c: what qarbd adds to votequorum's times, through confmap.c. */

@@ -16,6 +16,11 @@
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 
+/* The systemd unit creates these files before a stop, to show its reason. */
+#define SUPERVISOR_RESTARTING "/run/qarb/restarting"
+#define SUPERVISOR_WITH_COROSYNC "/run/qarb/with-corosync"
+#define SUPERVISOR_HALTING "/run/qarb/halting"
+
 enum {
 	SUPERVISOR_SHUTDOWN_MS = 10000, /* minimum time allowed for a clean shutdown */
 	SUPERVISOR_END_MS = 3000,	/* time for the children to exit before they are killed */
@@ -419,18 +424,18 @@ static bool supervisor_stop(struct supervisor *s)
 {
 	uint64_t until = clock_now_ms() + supervisor_shutdown_ms(s);
 	bool recorded;
+	bool with_corosync;
 
 	s->stopping = true;
 	notify_stopping();
-	/* The systemd unit creates these files for a restart, and if the machine is shutting down.
-	 */
-	s->restarting = unlink("/run/qarb/restarting") == 0;
+	s->restarting = unlink(SUPERVISOR_RESTARTING) == 0;
+	with_corosync = unlink(SUPERVISOR_WITH_COROSYNC) == 0;
 	/* While qarbd is stopped, the other nodes may change to any configuration. */
-	if (!s->restarting)
+	if (!s->restarting && !with_corosync)
 		keptconf_forget(KEPTCONF_PATH);
 	atomic_store(&s->m->pacemaker_stopped, self_fence_find("pacemakerd") == 0);
 	atomic_store(&s->m->halting,
-		     unlink("/run/qarb/halting") == 0 && atomic_load(&s->m->pacemaker_stopped));
+		     unlink(SUPERVISOR_HALTING) == 0 && atomic_load(&s->m->pacemaker_stopped));
 	if (supervisor_keeps_vote(s)) {
 		supervisor_shorten_times(s, until);
 		supervisor_end_tenure(s);
@@ -469,7 +474,9 @@ int supervisor_run(struct shm *m, int life_fd, int ready_fd)
 	s->life_fd = life_fd;
 	s->ready_fd = ready_fd;
 	log_init(m, PROC_SUPERVISOR);
-	(void)unlink("/run/qarb/restarting"); /* a killed predecessor may have left it */
+	/* A killed predecessor may have left these. */
+	(void)unlink(SUPERVISOR_RESTARTING);
+	(void)unlink(SUPERVISOR_WITH_COROSYNC);
 	log_notice("started version=%s", QARB_VERSION);
 	(void)sigemptyset(&signals);
 	(void)sigaddset(&signals, SIGTERM);

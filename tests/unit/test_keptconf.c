@@ -6,10 +6,12 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
+#include "base/util.h"
 #include "qarbd/service/service.h"
 
 static struct config_items items;
@@ -70,11 +72,30 @@ static void a_new_arbiter_ends_it(void **state)
 	assert_false(keptconf_load(path, &items, &config));
 }
 
-static void it_is_for_one_corosync(void **state)
+static void another_corosync_must_have_the_same_cluster(void **state)
 {
+	static const char *const changes[][2] = {
+		{ "totem.cluster_name", "other" },  { "nodelist.node.1.nodeid", "3" },
+		{ "nodelist.node.2.nodeid", "3" },  { "nodelist.node.0.quorum_votes", "2" },
+		{ "quorum.device.votes", "2" },	    { "quorum.device.qarb.disk", "san2" },
+		{ "nodelist.node.1.nodeid", NULL }, { "quorum.device.qarb.disk", NULL },
+	};
+	static struct config_items changed;
+
 	(void)state;
 	corosync_pid = getppid();
-	assert_false(keptconf_load(path, &items, &config));
+	config_add(&items, "quorum.device.qarb.dead_msec", "1");
+	assert_true(keptconf_load(path, &items, &config));
+	for (size_t i = 0; i < ARRAY_SIZE(changes); i++) {
+		changed.count = 0;
+		for (uint32_t k = 0; k < items.count; k++) {
+			if (strcmp(items.item[k].key, changes[i][0]) != 0)
+				config_add(&changed, items.item[k].key, items.item[k].value);
+		}
+		if (changes[i][1] != NULL)
+			config_add(&changed, changes[i][0], changes[i][1]);
+		assert_false(keptconf_load(path, &changed, &config));
+	}
 }
 
 static void it_is_checked_again(void **state)
@@ -100,7 +121,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(a_typo_or_a_missing_arbiter_leaves_it_in_force,
 						save, clean),
 		cmocka_unit_test_setup_teardown(a_new_arbiter_ends_it, save, clean),
-		cmocka_unit_test_setup_teardown(it_is_for_one_corosync, save, clean),
+		cmocka_unit_test_setup_teardown(another_corosync_must_have_the_same_cluster, save,
+						clean),
 		cmocka_unit_test_setup_teardown(it_is_checked_again, save, clean),
 		cmocka_unit_test_setup_teardown(a_damaged_file_is_ignored, save, clean),
 	};
