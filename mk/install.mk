@@ -47,6 +47,7 @@ SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.js
 define files.node
 $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
+$(call $1,$(unitdir)/corosync.service.d,644,systemd/corosync.service.d/qarbd.conf,$(FILL))
 $(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
 $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md doc/*.svg),$(LINKS))
@@ -118,7 +119,7 @@ $(PARTS:%=install-%): install-%:
 
 uninstall: uninstall-node uninstall-pacemaker uninstall-cts
 	rmdir $(addprefix $(DESTDIR),$(docdir)/templates $(docdir)/monitoring $(docdir) $(schemadir) $(pkgdatadir) \
-		$(unitdir)/qarbd.service.d $(ocfdir)/resource.d/qarb) 2>/dev/null || :
+		$(unitdir)/qarbd.service.d $(unitdir)/corosync.service.d $(ocfdir)/resource.d/qarb) 2>/dev/null || :
 $(PARTS:%=uninstall-%): uninstall-%:
 	$(call files.$*,remove)
 	$(outdated.$*)
