@@ -191,9 +191,10 @@ void proc_lock_memory(_Atomic uint32_t *warned)
 
 void proc_realtime(const struct config *c, _Atomic uint32_t *warned)
 {
-	proc_lock_memory(warned);
+	/* The priority comes first, because locking takes CPU time, and a lease may be running. */
 	if (c->scheduler != SCHEDULER_OTHER)
 		proc_schedule(c, warned);
+	proc_lock_memory(warned);
 	if (syscall(SYS_ioprio_set, PROC_IOPRIO_WHO, 0, PROC_IOPRIO_RT) != 0 &&
 	    proc_first_warning(warned, 4))
 		log_warning("real-time I/O priority not permitted (%s): continuing without it",
