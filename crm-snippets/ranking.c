@@ -121,7 +121,9 @@ bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 			continue;
 		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))
 			return false;
-		r->votes[r->count] = n->votes;
+		/* With lms, a qnetd counts nodes. */
+		r->votes[r->count] = config_uses_qnetd(cfg->corosync) && !cfg->halves ? 1
+										      : n->votes;
 		r->node[r->count++] = n;
 	}
 	if (r->count != 0)

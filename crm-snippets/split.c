@@ -39,60 +39,101 @@ static bool can_win(const struct ranking *r, unsigned part)
 	       2 * part_sum(r, r->votes, part) >= part_sum(r, r->votes, all_nodes(r));
 }
 
-/* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
-static bool arbiter_prefers(const struct ranking *r, unsigned a, unsigned b)
-{
-	long long votes = part_sum(r, r->votes, a) - part_sum(r, r->votes, b);
-	long long weight = part_sum(r, r->weight, a) - part_sum(r, r->weight, b);
-	int active = __builtin_popcount(a) - __builtin_popcount(b);
-	bool able = (a & ~r->unable) != 0;
+struct side {
+	unsigned nodes;
+	int count;
+	bool contends, able;
+	long long votes, weight;
+};
 
-	if (can_win(r, a) != can_win(r, b))
-		return can_win(r, a);
-	if (able != ((b & ~r->unable) != 0))
-		return able;
-	if (votes != 0)
-		return votes > 0;
-	if (r->cfg->workload && weight != 0)
-		return weight > 0;
+static struct side side_of(const struct ranking *r, unsigned part)
+{
+	return (struct side){ .nodes = part,
+			      .count = __builtin_popcount(part),
+			      .contends = can_win(r, part),
+			      .able = (part & ~r->unable) != 0,
+			      .votes = part_sum(r, r->votes, part),
+			      .weight = r->cfg->workload ? part_sum(r, r->weight, part) : 0 };
+}
+
+/* A side ranks with the votes of a lighter one that has equally many nodes. */
+static void borrow_votes(struct side *a, const struct side *from)
+{
+	bool alike = a->count == from->count && a->able == from->able;
+
+	if (alike && a->votes != 0 && a->weight > from->weight)
+		a->votes = MAX(a->votes, from->votes);
+}
+
+/* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
+static bool arbiter_prefers(const struct ranking *r, const struct side *a, const struct side *b)
+{
+	if (a->contends != b->contends)
+		return a->contends;
+	if (a->able != b->able)
+		return a->able;
+	if (a->votes != b->votes)
+		return a->votes > b->votes;
+	if (a->weight != b->weight)
+		return a->weight > b->weight;
 	/* Before the split, all nodes were in the membership that had the vote. */
-	if (active != 0)
-		return active > 0;
-	return tie_prefers(r, a, b);
+	if (a->count != b->count)
+		return a->count > b->count;
+	return tie_prefers(r, a->nodes, b->nodes);
 }
 
 size_t split_winner(const struct ranking *r, const struct split *s)
 {
+	struct side side[RANKING_NODES_MAX] = { 0 };
 	size_t best = 0;
 
-	for (size_t k = 1; k < s->count; k++)
-		if (arbiter_prefers(r, s->part[k], s->part[best]))
+	for (size_t k = 0; k < s->count; k++)
+		side[k] = side_of(r, s->part[k]);
+	for (size_t k = 0; k < s->count; k++) {
+		for (size_t from = 0; from < s->count; from++)
+			borrow_votes(&side[k], &side[from]);
+		if (k != 0 && arbiter_prefers(r, &side[k], &side[best]))
 			best = k;
-	return can_win(r, s->part[best]) ? best : s->count;
+	}
+	return side[best].contends ? best : s->count;
 }
 
-/* A partition never ranks below a subset of itself. So a partition that can win any split also wins
- * against each single node. */
+/* Join partition `from` to an earlier one that loses, if the first partition then still wins. */
+static bool join_loser(const struct ranking *r, struct split *s, size_t from)
+{
+	for (size_t to = 1; to < from; to++) {
+		struct split joined = *s;
+
+		joined.part[to] |= joined.part[from];
+		joined.count--;
+		for (size_t k = from; k < joined.count; k++)
+			joined.part[k] = joined.part[k + 1];
+		if (split_winner(r, &joined) == 0) {
+			*s = joined;
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Single nodes are the weakest opponents. But a half can also win by its weight against a node with
+ * many votes, if that node is in the other half. */
 bool split_won_by(const struct ranking *r, unsigned part, struct split *s)
 {
 	if (part == 0 || part == all_nodes(r) || !can_win(r, part))
 		return false;
+	*s = (struct split){ .count = 2, .part = { part, all_nodes(r) & ~part } };
+	if (split_winner(r, s) == 0)
+		return true;
 	s->count = 1;
-	s->part[0] = part;
-	for (size_t i = 0; i < r->count; i++) {
-		unsigned node = 1U << i;
-		size_t k = 1;
-
-		if (part_has(part, i))
-			continue;
-		if (!arbiter_prefers(r, part, node))
-			return false;
-		while (k < s->count && !arbiter_prefers(r, part, s->part[k] | node))
+	for (size_t i = 0; i < r->count; i++)
+		if (!part_has(part, i))
+			s->part[s->count++] = 1U << i;
+	if (split_winner(r, s) != 0)
+		return false;
+	for (size_t k = 2; k < s->count;)
+		if (!join_loser(r, s, k))
 			k++;
-		if (k == s->count)
-			s->part[s->count++] = 0;
-		s->part[k] |= node;
-	}
 	return true;
 }
 

@@ -28,7 +28,18 @@ struct nodelist {
 	uint32_t count;
 	uint32_t node_id[NODES_MAX]; /* ascending */
 	uint32_t votes[NODES_MAX];
+	uint32_t device_votes; /* as configured; may be left at 0 if each node has one vote */
 };
+
+/* Do nodes with so many votes have quorum together with the configured votes of the device? */
+static inline bool nodelist_votes_suffice(const struct nodelist *nodes, uint64_t votes)
+{
+	uint64_t all = nodes->device_votes;
+
+	for (uint32_t i = 0; i < nodes->count; i++)
+		all += nodes->votes[i];
+	return 2 * (votes + nodes->device_votes) > all;
+}
 
 /* returns: the index of a node, or nodes->count if it is not listed. */
 static inline uint32_t nodelist_find(const struct nodelist *nodes, uint32_t node_id)

@@ -336,6 +336,8 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 	case EVENT_NODELIST:
 		walk_nodes(l, "nodes", &e->u.nodelist.count, e->u.nodelist.node_id,
 			   e->u.nodelist.votes, true);
+		if (line_codec_option(l, " device", e->u.nodelist.device_votes != 0))
+			line_codec_u32(l, "votes", &e->u.nodelist.device_votes);
 		return;
 	case EVENT_COROSYNC:
 		line_codec_hex(l, "life", &e->u.host_life);

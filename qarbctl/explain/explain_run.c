@@ -244,6 +244,17 @@ static void await_winner(const struct explain_split *s, uint64_t end_ms, struct 
 		run_ms();
 }
 
+/* A qnetd ranks as the core does, but it counts nodes, not votes. qarbd only keeps the vote from a
+ * node that would have no quorum with it. */
+static void level_votes(struct nodelist *list)
+{
+	for (uint32_t i = 0; i < list->count; i++)
+		if (!nodelist_votes_suffice(list, list->votes[i]))
+			return;
+	for (uint32_t i = 0; i < list->count; i++)
+		list->votes[i] = 1;
+}
+
 bool explain_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight)
 {
 	struct explain_split all = { .count = 1 };
@@ -253,9 +264,8 @@ bool explain_begin(const struct policy *p, const struct nodelist *list, const ui
 	/* Arbiters without faults all decide the same, so one is enough. */
 	policy.arbiter_count = 1;
 	nodes = *list;
-	/* A qnetd ranks as the core does, but it counts nodes, not votes. */
-	for (uint32_t i = 0; i < nodes.count && policy.qnetd; i++)
-		nodes.votes[i] = 1;
+	if (policy.qnetd)
+		level_votes(&nodes);
 	world_size = offsetof(struct world, node) + nodes.count * sizeof(struct node);
 	memset(w, 0, world_size);
 	w->now_ms = START_MS;
@@ -362,13 +372,9 @@ void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t
 
 bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r)
 {
-	struct nodelist list = { .count = h->s->node_count };
+	struct nodelist list = health_nodelist(h);
 	uint32_t weight[NODES_MAX] = { 0 };
 
-	for (uint32_t i = 0; i < list.count; i++) {
-		list.node_id[i] = h->s->node[i].node_id;
-		list.votes[i] = h->s->node[i].votes;
-	}
 	explain_adopt(h, &list, weight, s);
 	if (!explain_begin(&h->s->arb.policy, &list, weight))
 		return false;

@@ -17,16 +17,19 @@ static bool weighs_without_heuristics(const struct health *h)
 	return p->workload_auto && !p->qnetd;
 }
 
-/* Votes rank before weights, so a replica would take over, and lose what it has not received. */
+/* A weight cannot help a node that would have no quorum with the device. */
 static void check_votes_of_pair(struct health *h)
 {
 	const struct ipc_node *listed = h->s->node;
+	struct nodelist list = health_nodelist(h);
 	uint32_t more = listed[1].votes > listed[0].votes ? 1 : 0;
 	const struct health_node *winner = &h->node[more], *loser = &h->node[1 - more];
 
 	if (h->s->node_count != 2 || listed[0].votes == listed[1].votes)
 		return;
 	if ((h->voters & h->able & slot_bit(more)) == 0 || !winner->peer->fit || h->missing != 0)
+		return;
+	if (nodelist_votes_suffice(&list, listed[1 - more].votes))
 		return;
 	if (winner->peer->weight < loser->peer->weight)
 		PROBLEM_RAISE(h, IDLE_NODE_WINS, .node = winner, .what = loser->name);
@@ -38,8 +41,7 @@ void detect_settings(struct health *h)
 
 	if (h->s->arb.peer_client == CLIENT_STOCK && others != 0)
 		PROBLEM_RAISE(h, MIXED_PAIR, .node = &h->node[slot_first(others)]);
-	if (!h->s->arb.policy.qnetd)
-		check_votes_of_pair(h);
+	check_votes_of_pair(h);
 	if (h->s->arb.policy.end_consensus && h->s->node_count > 2)
 		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
 	if (weighs_without_heuristics(h))

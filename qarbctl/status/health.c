@@ -160,6 +160,17 @@ bool health_writes_nowhere(const struct health *of, const struct health_node *n)
 	return !n->cut_off && !p->live && p->state != SLOT_STARTING;
 }
 
+struct nodelist health_nodelist(const struct health *of)
+{
+	struct nodelist list = { .count = of->s->node_count, .device_votes = of->s->device_votes };
+
+	for (uint32_t i = 0; i < list.count; i++) {
+		list.node_id[i] = of->s->node[i].node_id;
+		list.votes[i] = of->s->node[i].votes;
+	}
+	return list;
+}
+
 const char *health_cluster_unit(const struct health *of)
 {
 	return of->s->arb.evict.bridge ? "pacemaker" : "corosync";

@@ -38,6 +38,16 @@ const char *why_unable(enum unable unable)
 	return COMMAND_WORD(words, unable);
 }
 
+static bool lost_to_borrowed_votes(const struct decision_status *n, const struct decision_view *w,
+				   const struct decision_view *v)
+{
+	if (n->count < 3 || w->weight == 0)
+		return false;
+	if (v->step == RANK_FITNESS)
+		return why_fit_votes(n, v) >= why_fit_votes(n, w);
+	return v->step == RANK_SIZE && v->votes >= w->votes;
+}
+
 /* returns: the values of partition v and of the winner w at the step at which v lost. */
 static const char *step_values(const struct decision_status *n, const struct decision_view *w,
 			       const struct decision_view *v)
@@ -45,6 +55,9 @@ static const char *step_values(const struct decision_status *n, const struct dec
 	if (v->step == RANK_ABLE)
 		return status_text("none of its %snodes can run resources",
 				   (v->set & ~n->fit) != 0 && (v->set & n->fit) != 0 ? "fit " : "");
+	if (lost_to_borrowed_votes(n, w, v))
+		return "the winner outweighs a partition of its own size, and ranks with that "
+		       "one's votes";
 	if (v->step == RANK_FITNESS)
 		return status_text("%" PRIu64 " votes of fit nodes against %" PRIu64,
 				   why_fit_votes(n, v), why_fit_votes(n, w));

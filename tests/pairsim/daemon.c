@@ -7,7 +7,7 @@
 
 enum { BOOTED_MS = 100000 };
 
-static const struct nodelist nodes = { 2, { 1, 2 }, { 1, 1 } };
+static const struct nodelist nodes = { 2, { 1, 2 }, { 1, 1 }, 1 };
 
 static uint64_t clock_ms(const struct world *w, uint32_t i)
 {

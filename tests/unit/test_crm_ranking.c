@@ -79,6 +79,7 @@ static size_t core_winner(struct arb *a, const struct cluster_config *f, const s
 			  const struct split *s)
 {
 	static struct choice c;
+	uint32_t votes = 0;
 	int best;
 
 	a->policy.workload = f->workload;
@@ -93,10 +94,13 @@ static size_t core_winner(struct arb *a, const struct cluster_config *f, const s
 		a->nodes.node_id[i] = r->node[i]->id;
 		a->nodes.votes[i] = (uint32_t)r->votes[i];
 		a->map.node_id[i] = r->node[i]->id;
+		votes += a->nodes.votes[i];
 	}
+	a->nodes.device_votes = f->halves ? 1 : votes - 1;
 	c.count = (uint32_t)s->count;
 	for (size_t k = 0; k < s->count; k++)
 		contend(&c.contender[k], r, s->part[k]);
+	choice_borrow(a, &c);
 	best = choice_best(a, &c);
 	return best < 0 ? s->count : (size_t)best;
 }

@@ -190,7 +190,7 @@ static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
 	free(l);
 }
 
-static void more_votes_on_the_node_that_does_not_serve_get_an_advice(void **state)
+static void more_votes_on_the_node_that_does_not_serve_win_only_with_ffsplit(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 
@@ -201,6 +201,11 @@ static void more_votes_on_the_node_that_does_not_serve_get_an_advice(void **stat
 	shown.status.node[0].votes = 1;
 	shown.status.node[1].votes = 2;
 	shown.status.device_votes = 2;
+	assert_int_equal(call(show_health, "health", NULL), 0);
+	assert_not_printed("more votes");
+	assert_printed("(node1 wins)");
+	shown.status.device_votes = 1;
+	shown.status.arb.policy.algorithm = ALGORITHM_FFSPLIT;
 	assert_int_equal(call(show_health, "health", NULL), 0);
 	assert_printed(
 		": HEALTHY\nadvice:  node2 has more votes, so it wins a split although node1 "
@@ -468,7 +473,7 @@ int main(void)
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
 		cmocka_unit_test(the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
-		cmocka_unit_test(more_votes_on_the_node_that_does_not_serve_get_an_advice),
+		cmocka_unit_test(more_votes_on_the_node_that_does_not_serve_win_only_with_ffsplit),
 		cmocka_unit_test(the_first_line_admits_what_was_not_checked),
 		cmocka_unit_test(the_manual_shows_a_real_output),
 		cmocka_unit_test(a_witness_is_made_anew),

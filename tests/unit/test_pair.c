@@ -116,7 +116,7 @@ static int start(void **state)
 	memset(sent, 0, sizeof(sent));
 	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_past){ 0 });
 	configure();
-	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 } } });
+	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 }, 1 } });
 	tell((struct event){ .type = EVENT_COROSYNC, .u.host_life = 7 });
 	tell((struct event){ .type = EVENT_DEVICE, .u.device.registered = true });
 	enter(4, (struct members){ 2, { 1, 2 } });

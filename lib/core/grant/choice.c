@@ -105,6 +105,47 @@ static bool can_serve(const struct arb *a, const struct contender *c, bool some_
 	return false;
 }
 
+static uint64_t ranked_votes(const struct contender *c)
+{
+	return c->votes + c->borrowed;
+}
+
+static uint64_t ranked_fit_votes(const struct contender *c)
+{
+	return c->fit_votes != 0 ? c->fit_votes + c->borrowed : 0;
+}
+
+/* Do only votes and weight set x and y apart? If no node is fit, fitness does not count. */
+static bool are_alike(const struct contender *x, const struct contender *y)
+{
+	bool all_fit = x->fit_votes == x->votes && y->fit_votes == y->votes;
+	bool none_fit = x->fit_votes == 0 && y->fit_votes == 0;
+
+	if (__builtin_popcountll(x->set) != __builtin_popcountll(y->set))
+		return false;
+	return x->serves == y->serves && (all_fit || none_fit);
+}
+
+static void borrow_votes(const struct arb *a, struct contender *c, const struct contender *from)
+{
+	if (!a->policy.workload || c->weight <= from->weight || !are_alike(c, from))
+		return;
+	if (ranked_votes(from) > ranked_votes(c) && nodelist_votes_suffice(&a->nodes, c->votes))
+		c->borrowed = ranked_votes(from) - c->votes;
+}
+
+void choice_borrow(const struct arb *a, struct choice *c)
+{
+	for (const struct contender *from = c->contender; from < c->contender + c->count; from++) {
+		if (!choice_contends(a, from))
+			continue;
+		for (struct contender *to = c->contender; to < c->contender + c->count; to++) {
+			if (to->consistent == from->consistent)
+				borrow_votes(a, to, from);
+		}
+	}
+}
+
 void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c)
 {
 	uint64_t live = peers_that(a, peer_live);
@@ -134,6 +175,7 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 	}
 	for (uint32_t k = 0; k < c->count; k++)
 		c->contender[k].serves = can_serve(a, &c->contender[k], some_fit);
+	choice_borrow(a, c);
 }
 
 bool choice_contends(const struct arb *a, const struct contender *c)
@@ -157,6 +199,9 @@ static bool tie_prefers(const struct arb *a, const struct contender *x, const st
 bool choice_ranks_above(const struct arb *a, const struct contender *x, const struct contender *y,
 			enum rank_step *step)
 {
+	uint64_t x_fit = ranked_fit_votes(x), y_fit = ranked_fit_votes(y);
+	uint64_t x_votes = ranked_votes(x), y_votes = ranked_votes(y);
+
 	/* If only one partition has fit nodes, report fitness as the deciding step. */
 	if (x->serves != y->serves && (x->fit_votes == 0) == (y->fit_votes == 0)) {
 		*step = RANK_ABLE;
@@ -164,14 +209,13 @@ bool choice_ranks_above(const struct arb *a, const struct contender *x, const st
 	}
 	/* Fit votes rank before total votes. If the same partition wins by both, report size as the
 	 * deciding step. */
-	if (x->fit_votes != y->fit_votes &&
-	    (x->votes == y->votes || (x->fit_votes > y->fit_votes) != (x->votes > y->votes))) {
+	if (x_fit != y_fit && (x_votes == y_votes || (x_fit > y_fit) != (x_votes > y_votes))) {
 		*step = RANK_FITNESS;
-		return x->fit_votes > y->fit_votes;
+		return x_fit > y_fit;
 	}
-	if (x->votes != y->votes) {
+	if (x_votes != y_votes) {
 		*step = RANK_SIZE;
-		return x->votes > y->votes;
+		return x_votes > y_votes;
 	}
 	if (a->policy.workload && x->weight != y->weight) {
 		*step = RANK_WORKLOAD;
@@ -188,13 +232,15 @@ bool choice_ranks_above(const struct arb *a, const struct contender *x, const st
 bool choice_outranks_unformed(const struct arb *a, const struct contender *late,
 			      const struct contender *w)
 {
-	struct contender formed = *late;
+	struct contender formed = *late, rival = *w;
 	enum rank_step step;
 
 	formed.superseded = false;
 	if ((late->set & node_slots(a, &w->view.members)) != 0 || !choice_contends(a, &formed))
 		return false;
-	if (!choice_ranks_above(a, &formed, w, &step))
+	borrow_votes(a, &formed, w);
+	borrow_votes(a, &rival, late);
+	if (!choice_ranks_above(a, &formed, &rival, &step))
 		return false;
 	return step != RANK_ACTIVE && step != RANK_TIE_BREAKER;
 }

@@ -11,6 +11,7 @@ struct contender {
 	uint64_t set; /* live, available nodes that report exactly this view */
 	uint64_t votes;
 	uint64_t fit_votes; /* the votes of the fit nodes in set */
+	uint64_t borrowed;  /* it ranks as if it had so many more votes: see choice_borrow() */
 	uint64_t weight;
 	uint32_t active;    /* how many nodes of set are in choice.before */
 	uint32_t low, high; /* lowest and highest node id in set */
@@ -44,6 +45,9 @@ void cold_round(struct step *st);
 /* --- choice.c: the contenders and their ranking */
 /* Fill c. `last` has the last grant. */
 void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c);
+/* Let each contender rank with the votes of a lighter one that has equally many nodes. So weight
+ * decides between those two, and the order of three or more contenders stays transitive. */
+void choice_borrow(const struct arb *a, struct choice *c);
 /* Would the nodes of late, all outside w, win against w if their ring were formed? A mere tie does
  * not count. */
 bool choice_outranks_unformed(const struct arb *a, const struct contender *late,

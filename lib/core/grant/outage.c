@@ -75,6 +75,19 @@ static bool some_node_is_able(const struct arb *a, uint64_t set)
 	return false;
 }
 
+/* Votes rank before weight, except between sides with equally many nodes. */
+static bool weight_may_decide(const struct arb *a, const struct contender *w, uint64_t absent)
+{
+	uint64_t other_votes = node_votes_total(a) - w->votes;
+
+	if (!a->policy.workload)
+		return false;
+	if (other_votes >= w->votes)
+		return true;
+	return __builtin_popcountll(absent) >= __builtin_popcountll(w->set) &&
+	       nodelist_votes_suffice(&a->nodes, other_votes);
+}
+
 uint64_t outage_awaited(const struct arb *a, const struct choice *c, const struct contender *w)
 {
 	const struct outage *o = &a->outage;
@@ -87,8 +100,7 @@ uint64_t outage_awaited(const struct arb *a, const struct choice *c, const struc
 		return 0;
 	if (!w->serves && some_node_is_able(a, absent) && RULE(able_nodes_are_awaited))
 		return absent;
-	/* Size ranks before weight. */
-	if (!a->policy.workload || 2 * w->votes > node_votes_total(a))
+	if (!weight_may_decide(a, w, absent))
 		return 0;
 	if (weight_of_absent(a, absent) <= w->weight && RULE(lighter_nodes_are_not_awaited))
 		return 0;

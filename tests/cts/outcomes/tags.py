@@ -48,7 +48,6 @@ def situation_tags(story: Story) -> set[str]:
         "primary-loses-cable-unchecked": not story.router and any(
             e.kind == "cable" and e.nodes == [story.primary] for e in story.events),
         "tie-is-against-primary": pair_splits and story.stock != 0 and story.primary != 1,
-        "votes-are-against-primary": pair_splits and story.heavy not in (0, story.primary),
     }
     return {tag for tag, present in found.items() if present}
 

@@ -52,6 +52,20 @@ static struct party party_of(const struct world *w, uint32_t part)
 	return p;
 }
 
+/* The most votes among p and the lighter parties of its size. */
+static uint64_t votes_for_ranking(const struct world *w, const struct party *p)
+{
+	uint64_t votes = p->votes;
+
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		struct party other = party_of(w, w->net.part[i]);
+
+		if (other.active == p->active && other.able == p->able && other.weight < p->weight)
+			votes = max_u64(votes, other.votes);
+	}
+	return votes;
+}
+
 static bool tie(const struct world *w, const struct party *a, const struct party *b,
 		enum cover *why)
 {
@@ -110,6 +124,7 @@ uint64_t winner_nodes(struct world *w)
 		seen |= p.set;
 		if (w->policy.algorithm == ALGORITHM_FFSPLIT && 2 * p.votes < all)
 			continue;
+		p.votes = votes_for_ranking(w, &p);
 		if (best.set == 0 || better(w, &p, &best, &why))
 			best = p;
 		last = why != COVER_COUNT ? why : last;

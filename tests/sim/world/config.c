@@ -153,13 +153,17 @@ void config_votes(struct world *w)
 struct nodelist config_nodelist(const struct world *w, const struct node *n)
 {
 	struct nodelist l = { 0 };
+	uint32_t votes = 0;
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if ((n->conf.listed & slot_bit(i)) == 0)
 			continue;
 		l.node_id[l.count] = w->node[i].id;
 		l.votes[l.count++] = w->node[i].votes;
+		votes += w->node[i].votes;
 	}
+	if (votes != l.count)
+		l.device_votes = w->policy.algorithm == ALGORITHM_LMS ? votes - 1 : 1;
 	return l;
 }
 
