@@ -133,6 +133,8 @@ void link_run(struct pair *p, struct pair_output *out);
 /* --- stance.c: which node should win */
 uint32_t stance_weight(const struct pair *p);
 bool stance_wins_ties(const struct pair *p);
+/* Would that node alone have quorum with the vote? */
+bool stance_votes_suffice(const struct pair *p, uint32_t node_id);
 bool stance_keeps_active(const struct pair *p);
 void stance_bridge(struct pair *p, const struct bridge_facts *facts);
 void stance_run(struct pair *p);

@@ -41,10 +41,20 @@ void stance_bridge(struct pair *p, const struct bridge_facts *facts)
 	}
 }
 
+bool stance_votes_suffice(const struct pair *p, uint32_t node_id)
+{
+	uint32_t i = nodelist_find(&p->nodes, node_id);
+
+	return i < p->nodes.count && nodelist_votes_suffice(&p->nodes, p->nodes.votes[i]);
+}
+
 static bool ranks_above_peer(const struct pair *p)
 {
 	const struct pair_hello *its = &p->peer.hello;
 
+	/* The server does not know the votes of the nodes. */
+	if (stance_votes_suffice(p, p->node_id) != stance_votes_suffice(p, peer_node_id(p)))
+		return stance_votes_suffice(p, p->node_id);
 	if (p->policy.workload_auto && (p->unable == UNABLE_NO) != (its->unable == UNABLE_NO))
 		return p->unable == UNABLE_NO;
 	return p->policy.workload && stance_weight(p) > its->weight;

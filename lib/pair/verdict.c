@@ -39,6 +39,12 @@ static bool winner_is_heavier(const struct pair *p)
 	       p->verdict.won == (stance_weight(p) > its->weight);
 }
 
+static bool only_winner_has_enough_votes(const struct pair *p)
+{
+	return stance_votes_suffice(p, p->node_id) == p->verdict.won &&
+	       stance_votes_suffice(p, peer_node_id(p)) != p->verdict.won;
+}
+
 /* The server gives no reasons. This is what follows from the stances that this node knows of. */
 static enum rank_step deciding_step(const struct pair *p)
 {
@@ -50,6 +56,8 @@ static enum rank_step deciding_step(const struct pair *p)
 		return RANK_FITNESS;
 	if (winner_had_the_vote(p))
 		return RANK_ACTIVE;
+	if (only_winner_has_enough_votes(p))
+		return RANK_SIZE;
 	if (only_winner_is_able(p))
 		return RANK_ABLE;
 	if (winner_is_heavier(p))

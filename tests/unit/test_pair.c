@@ -412,6 +412,19 @@ static void the_reason_of_a_decision_outlasts_the_return_of_the_peer(void **stat
 	assert_int_equal(decision->view[decision->winner].weight, 5);
 }
 
+static void a_node_that_could_not_have_quorum_is_not_preferred(void **state)
+{
+	(void)state;
+	vote_together(5);
+	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 2, 1 }, 2 } });
+	assert_false(pair.preferred);
+	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 2, 1 }, 1 } });
+	assert_true(pair.preferred);
+	tell((struct event){ .type = EVENT_WEIGHT, .u.weight = 9 });
+	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 2 }, 1 } });
+	assert_false(pair.preferred);
+}
+
 static void a_peer_that_contends_later_causes_a_new_decision(void **state)
 {
 	uint64_t first_ms;
@@ -487,6 +500,7 @@ int main(void)
 		cmocka_unit_test_setup(the_reason_of_a_decision_outlasts_the_return_of_the_peer,
 				       start),
 		cmocka_unit_test_setup(a_peer_that_contends_later_causes_a_new_decision, start),
+		cmocka_unit_test_setup(a_node_that_could_not_have_quorum_is_not_preferred, start),
 		cmocka_unit_test_setup(a_fencing_is_shown_until_the_peer_is_heard_again, start),
 		cmocka_unit_test_setup(alone_ends_the_silence_with_a_short_vote, start),
 	};
