@@ -275,6 +275,7 @@ static bool main_sync(void)
 	s.facts.unable = m.serving.now.unable;
 	forecast_update(&m.forecast, clock_now_ms(), &m.bridge.answer, &m.serving.now, &s.facts);
 	s.facts.weight = m.serving.now.weight;
+	s.facts.running = m.serving.now.running;
 	if (m.reported && s.fencing_count == 0 && s.report_count == last.report_count &&
 	    memcmp(&s.facts, &last.facts, sizeof(s.facts)) == 0 &&
 	    memcmp(s.report, last.report, sizeof(s.report)) == 0)

@@ -34,7 +34,8 @@ void idle_round(struct arb *a)
 		a->idle.server_id = a->peer[i].slot.node_id;
 }
 
-/* Some services have no weight. They come here if the serving node cannot keep them. */
+/* An older bridge does not report all services. They come here if the serving node cannot keep
+ * them. */
 static bool is_in_doubt(const struct arb *a)
 {
 	uint8_t i;
@@ -51,7 +52,7 @@ static bool may_be_serving(const struct arb *a)
 {
 	const struct idle *d = &a->idle;
 
-	if (a->evictor.facts.weight != 0 || standing_weight(a) != 0)
+	if (bridge_facts_serving(&a->evictor.facts) || standing_weight(a) != 0)
 		return RULE(a_service_ends_idleness);
 	if (d->doubt_ms != 0 && a->now_ms >= d->doubt_ms + IDLE_DOUBT_MS)
 		return RULE(doubt_ends_idleness);
@@ -86,7 +87,7 @@ uint32_t idle_reads(const struct arb *a)
 
 	if (a->policy.cold_start != COLD_START_LAST)
 		return 0;
-	if (a->evictor.facts.weight != 0 && a->standing.unable == UNABLE_NO)
+	if (bridge_facts_serving(&a->evictor.facts) && a->standing.unable == UNABLE_NO)
 		return READS_SERVING;
 	if (a->idle.server_id == 0 || !pacemaker_ends(a) || !block_is_final(a))
 		return 0;

@@ -170,11 +170,18 @@ struct bridge_facts {
 	bool known;	      /* the cluster's state was read: the fields below are valid */
 	bool fencing_enabled; /* stonith-enabled, or fencing-enabled since Pacemaker 3.0.2 */
 	bool maintenance;     /* maintenance-mode of the cluster */
+	bool running;	      /* a service runs on this node; older bridges do not report it */
 	enum unable unable;   /* of this node; valid even if `known` is false */
 	uint32_t weight;      /* of the resources that run on this node */
 	uint32_t count;
 	struct node_facts node[NODES_MAX];
 };
+
+/* Does a service run on this node? One without a priority may have no weight. */
+static inline bool bridge_facts_serving(const struct bridge_facts *f)
+{
+	return f->running || f->weight != 0;
+}
 
 /* The self-fencing action after a node has lost its vote (on_loss) or is poisoned (on_poison). */
 enum self_act { SELF_NOTHING = 0, SELF_STOP, SELF_REBOOT, SELF_ACT_COUNT };

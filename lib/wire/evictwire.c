@@ -66,6 +66,8 @@ static void walk_sync(struct codec *l, void *value)
 	codec_u32(l, &s->facts.weight);
 	if (l->version >= EVICTWIRE_FOLLOW)
 		pacemakerwire_walk(l, &s->pacemaker);
+	if (l->version == EVICTWIRE_VERSION)
+		codec_bool(l, &s->facts.running);
 }
 
 static void walk_order(struct codec *l, struct evict_order *o)

@@ -255,6 +255,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 		line_codec_u32(l, "weight", &f->weight);
 	}
 	f->fences_first = line_codec_option(l, " fences_first", f->fences_first);
+	f->running = line_codec_option(l, " running", f->running);
 }
 
 /* The text of the report affects no decision, so it is not recorded. */
