@@ -78,7 +78,7 @@ void notes_view_changed(struct arb *a)
 /* In maintenance mode, Pacemaker ends and leaves its services running. */
 static bool still_serves(const struct arb *a)
 {
-	return a->evictor.facts.weight != 0 && a->standing.unable == UNABLE_NO;
+	return bridge_facts_serving(&a->evictor.facts) && a->standing.unable == UNABLE_NO;
 }
 
 void notes_offer(struct arb *a)
