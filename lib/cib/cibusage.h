@@ -15,6 +15,7 @@ struct cibusage_cluster {
 	int top_role_priority;	  /* the highest priority of a promoted role */
 	int started_priority_sum; /* of all instances of the other services */
 	bool priorities;	  /* a service has a positive priority */
+	bool weighty_runs;	  /* a service with a priority runs, or a role is promoted */
 	bool unmanaged;		  /* some service would keep running if Pacemaker stopped */
 };
 

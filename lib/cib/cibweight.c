@@ -78,12 +78,15 @@ void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state)
 		char guest[CIBUSAGE_ID_SIZE];
 		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
 		bool failed = false;
+		enum role needed = rsc != NULL ? cibusage_service_role(c, rsc) : ROLE_UNKNOWN;
 		int priority;
 
-		if (rsc == NULL || cibusage_role(c, rsc, history, &failed) != ROLE_PROMOTED)
+		if (needed == ROLE_UNKNOWN || cibusage_role(c, rsc, history, &failed) != needed)
 			continue;
 		priority = cibusage_priority(c, rsc);
-		if (priority > c->top_role_priority)
+		if (priority > 0 || needed == ROLE_PROMOTED)
+			c->weighty_runs = true;
+		if (needed == ROLE_PROMOTED && priority > c->top_role_priority)
 			c->top_role_priority = priority;
 	}
 }
@@ -116,7 +119,10 @@ static void cibusage_add_weight(struct cibusage *load, int weight)
 void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
 		    enum role needed, struct cibusage *load)
 {
-	cibusage_add_weight(load, cibusage_weight(c, rsc));
+	int weight = cibusage_weight(c, rsc);
+
+	/* The priority of a service that is stopped must not make all nodes look idle. */
+	cibusage_add_weight(load, weight == 0 && !c->weighty_runs ? 1 : weight);
 	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
 		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
 }

@@ -160,12 +160,29 @@ static void priorities_decide_between_promoted_roles(void **state)
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
+#define STOPPED_TOP "//resources", "<primitive id='off'/>", TOP("off")
+#define NO_ROLE ID("db-clone"), ""
+
+static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(void **state)
+{
+	static const struct pair_row rows[] = {
+		{ "it is stopped", 1, 3, { NO_ROLE, STOPPED_TOP } },
+		{ "it runs", 1, 0, { NO_ROLE, SET("service", "priority", "1") } },
+		{ "a role is promoted", PROMOTED + 1000000, 0, { STOPPED_TOP } },
+	};
+
+	(void)state;
+	check_pairs("running", rows, ARRAY_SIZE(rows));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_standby_weighs_its_priorities_as_in_release_0_4_0),
 		cmocka_unit_test(no_priority_outweighs_the_primary),
 		cmocka_unit_test(a_primary_in_a_bundle_keeps_its_lead),
+		cmocka_unit_test(
+			a_priority_takes_the_weight_from_others_only_while_its_service_runs),
 		cmocka_unit_test(priorities_decide_between_promoted_roles),
 	};
 
