@@ -56,9 +56,10 @@ static void only_the_side_that_would_lose_leaves(void **state)
 		{ "a short fault", 3, 3, 20, .act = SELF_NOTHING },
 		{ "separate faults", 3, 4, 250, .act = SELF_NOTHING },
 		{ "equal votes", 2, 5, 60, .reported = true },
-		/* The stronger side is awaited for one token + consensus, and no longer. */
+		/* The stronger side is awaited for as long as the ring keeps forming. */
 		{ "awaited", 3, 5, 60, .others_poll = true, .act = SELF_REBOOT, .reported = true },
-		{ "granted", 3, 5, 180, .others_poll = true, .reported = true },
+		{ "slow rings", 3, 5, 180, .others_poll = true, .act = SELF_REBOOT,
+		  .reported = true },
 		{ "standby", 3, 5, 60, .others_in_standby = true, .reported = true },
 		{ "unfit", 3, 5, 60, .others_unfit = true, .reported = true },
 		{ "maintenance", 3, 5, 60, .maintenance = true, .reported = true },

@@ -115,6 +115,13 @@ uint64_t node_votes_total(const struct arb *a);
 uint64_t node_ring_votes(const struct arb *a);
 /* Is this node's ring quorate without the device? */
 bool node_ring_suffices(const struct arb *a);
+/* Does a service run on this node, whether or not weights count in the ranking? */
+bool node_serves(const struct arb *a);
+/* Until when the next ring of this slot counts as part of a loop; 0 unless its ring has formed
+ * twice in a row. */
+uint64_t node_loops_until_ms(const struct arb *a, uint8_t i);
+/* The longest time between two rings of a loop. */
+uint64_t node_loop_gap_ms(const struct arb *a);
 /* The slots of those members that have one. */
 uint64_t node_slots(const struct arb *a, const struct members *m);
 bool poison_has(const struct poison *list, uint32_t count, uint32_t node_id, uint64_t incarnation);

@@ -57,6 +57,27 @@ bool node_ring_suffices(const struct arb *a)
 	return node_ring_votes(a) >= quorum;
 }
 
+/* While the node has quorum, a kept weight stands for reports that are still missing. */
+bool node_serves(const struct arb *a)
+{
+	if (a->quorate && a->standing.kept != 0)
+		return true;
+	return a->weight != 0 || bridge_facts_serving(&a->evictor.facts);
+}
+
+/* A ring follows within token + consensus, or twice that if an attempt was aborted. */
+uint64_t node_loop_gap_ms(const struct arb *a)
+{
+	return 2 * timing_split_ms(&a->policy, a->nodes.count);
+}
+
+uint64_t node_loops_until_ms(const struct arb *a, uint8_t i)
+{
+	const struct ring_series *s = &a->peer[i].series;
+
+	return s->count > 1 ? s->last_ms + node_loop_gap_ms(a) : 0;
+}
+
 uint64_t node_slots(const struct arb *a, const struct members *m)
 {
 	uint64_t set = 0;

@@ -246,7 +246,7 @@ bool choice_outranks_unformed(const struct arb *a, const struct contender *late,
 }
 
 /* The late nodes count together, because some of them may report their new ring before the rest. */
-bool choice_late_side_wins(const struct arb *a, const struct choice *c, const struct contender *w)
+uint64_t choice_late_winners(const struct arb *a, const struct choice *c, const struct contender *w)
 {
 	uint64_t outside = ~node_slots(a, &w->view.members);
 	struct contender late = { .cold = true };
@@ -261,7 +261,7 @@ bool choice_late_side_wins(const struct arb *a, const struct choice *c, const st
 		late.cold = late.cold && part->cold;
 	}
 	late.serves = can_serve(a, &late, late.fit_votes != 0 || w->fit_votes != 0);
-	return choice_outranks_unformed(a, &late, w);
+	return choice_outranks_unformed(a, &late, w) ? late.set : 0;
 }
 
 static bool is_better(const struct arb *a, const struct contender *x, const struct contender *y)

@@ -169,19 +169,31 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
 	return true;
 }
 
+/* If w gets the vote in a partial cut, a larger side loses its services, and w does not leave. So
+ * wait until it is clear that the ring of w does not keep forming. */
+static uint64_t late_ring_due_ms(const struct arb *a, const struct contender *w, uint64_t late)
+{
+	uint64_t due_ms = a->leader.unsettled_ms + node_loop_gap_ms(a);
+
+	if (__builtin_popcountll(late) <= __builtin_popcountll(w->set))
+		return a->leader.unsettled_ms + timing_split_ms(&a->policy, a->nodes.count);
+	FOR_EACH_SLOT (i, w->set)
+		due_ms = max_u64(due_ms, node_loops_until_ms(a, i));
+	return due_ms;
+}
+
 /* Totem begins its wait for consensus again whenever a lost node is heard. So after a flapping link
  * or a partial cut, one side may have its ring long before the other. If the late side would win,
  * give totem time to form its ring. */
 static bool await_stronger(struct arb *a, const struct choice *c, const struct contender *w)
 {
-	const struct policy *p = &a->policy;
-	uint64_t end_ms = a->leader.unsettled_ms + timing_split_ms(p, a->nodes.count) +
-			  p->settle_ms;
+	uint64_t late = choice_late_winners(a, c, w);
 
-	if (revoked_for(a, w) || !choice_late_side_wins(a, c, w) ||
-	    !RULE(a_stronger_side_is_awaited) || !await_time(a, end_ms))
+	if (late == 0 || revoked_for(a, w) || !RULE(a_stronger_side_is_awaited))
 		return false;
-	/* This wait has a fixed end, so the leader is not stuck. */
+	if (!await_time(a, late_ring_due_ms(a, w, late) + a->policy.settle_ms))
+		return false;
+	/* Another leader would wait too, so this one is not stuck. */
 	a->leader.stuck_since_ms = 0;
 	return true;
 }

@@ -52,8 +52,9 @@ void choice_borrow(const struct arb *a, struct choice *c);
  * not count. */
 bool choice_outranks_unformed(const struct arb *a, const struct contender *late,
 			      const struct contender *w);
-/* Is that so for the nodes whose views are not consistent yet? */
-bool choice_late_side_wins(const struct arb *a, const struct choice *c, const struct contender *w);
+/* returns: the nodes whose views are not consistent yet, if that is so for them. Otherwise 0. */
+uint64_t choice_late_winners(const struct arb *a, const struct choice *c,
+			     const struct contender *w);
 /* returns: the index of the best contender, or -1 if none may have the vote. */
 int choice_best(const struct arb *a, const struct choice *c);
 /* May c have the vote at all? */

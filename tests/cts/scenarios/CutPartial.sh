@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="Two of 3 nodes lose each other and both hear the third: the node that keeps breaking the pair's ring leaves, and the pair serves"
-# On a busy machine it can meet the known fault partial-cut-lone-vote.
 SCENARIO_ALONE=yes
 LAB_DEVICE=qarb
 LAB_NODES=3

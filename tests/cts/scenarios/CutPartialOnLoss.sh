@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A partial cut of 3 nodes with on_loss: reboot: only the node that is left out reboots"
-# On a busy machine it can meet the known fault partial-cut-lone-vote.
 SCENARIO_ALONE=yes
 LAB_DEVICE=qarb
 LAB_QARB="on_loss: reboot"
