@@ -17,6 +17,7 @@ const char *const self_act_words[SELF_ACT_COUNT] = {
 	[SELF_NOTHING] = "nothing",
 	[SELF_STOP] = "stop",
 	[SELF_REBOOT] = "reboot",
+	[SELF_LEAVE] = "leave",
 };
 
 uint32_t fencings_find(const struct fencings *f, uint32_t node_id)

@@ -184,7 +184,13 @@ static inline bool bridge_facts_serving(const struct bridge_facts *f)
 }
 
 /* The self-fencing action after a node has lost its vote (on_loss) or is poisoned (on_poison). */
-enum self_act { SELF_NOTHING = 0, SELF_STOP, SELF_REBOOT, SELF_ACT_COUNT };
+enum self_act {
+	SELF_NOTHING = 0,
+	SELF_STOP,
+	SELF_REBOOT,
+	SELF_LEAVE, /* stop without waiting for Pacemaker, which runs nothing; no key has it */
+	SELF_ACT_COUNT
+};
 
 enum evict_ask { EVICT_ASK_EVICT = 0, EVICT_ASK_POISON, EVICT_ASK_COUNT };
 

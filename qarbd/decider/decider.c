@@ -106,7 +106,7 @@ static void apply_evict(struct decider *d, const struct action *a)
 /* A later request to stop must not replace a request to reboot. */
 static void apply_self(struct decider *d, enum self_act act)
 {
-	if ((uint32_t)act > atomic_load(&d->m->self_wanted))
+	if (atomic_load(&d->m->self_wanted) != SELF_REBOOT)
 		atomic_store(&d->m->self_wanted, (uint32_t)act);
 	shm_wake(d->m, PROC_SUPERVISOR);
 }

@@ -114,6 +114,16 @@ bool self_fence_contained(void)
 	return stat("/proc/self/ns/pid", &st) == 0 && st.st_ino != first;
 }
 
+/* Pacemaker cannot stop while totem keeps forming rings, so it ends only with corosync. Without
+ * this signal it would take that for a failure, and start again. */
+static void self_fence_dismiss_pacemaker(void)
+{
+	int pid = self_fence_find("pacemakerd");
+
+	if (pid > 0)
+		(void)kill(pid, SIGTERM);
+}
+
 void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 {
 	if (act == SELF_REBOOT && s->phase != SELF_FENCE_FENCE) {
@@ -122,6 +132,11 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 	} else if (act == SELF_STOP && s->phase == SELF_FENCE_NONE) {
 		s->phase = SELF_FENCE_PACEMAKER;
 		log_crit("stopping the cluster stack of this node: first Pacemaker, then corosync");
+	} else if (act == SELF_LEAVE && s->phase == SELF_FENCE_NONE) {
+		s->phase = SELF_FENCE_COROSYNC;
+		log_crit("stopping the cluster stack of this node: start it again when the cluster "
+			 "network is repaired");
+		self_fence_dismiss_pacemaker();
 	} else {
 		return;
 	}

@@ -7,7 +7,9 @@ struct loop {
 	uint32_t nodes, rings;
 	uint32_t gap_percent; /* of token + consensus */
 	bool others_in_standby, others_unfit, maintenance, no_fencing, no_bridge, cold;
-	bool others_poll; /* so they can give up their votes */
+	bool no_pacemaker, running;
+	uint32_t found_weight, agent_weight;
+	bool others_poll;  /* so they can give up their votes */
 	enum self_act act; /* of node 1, which forms a ring alone */
 	bool reported;
 };
@@ -21,6 +23,12 @@ static void prepare(struct lab *l, const struct loop *c)
 	own.maintenance = c->maintenance;
 	own.fencing_enabled = !c->no_fencing;
 	own.connected = !c->no_bridge;
+	own.known = !c->no_pacemaker;
+	own.fences_first = !c->no_fencing;
+	own.node[0].shutting_down = c->cold;
+	own.running = c->running;
+	own.weight = c->found_weight;
+	feed_weight(&l->node[0].feed, c->agent_weight);
 	others.unable = c->others_in_standby ? UNABLE_STANDBY : UNABLE_NO;
 	send_facts(l, 0, &own);
 	for (uint32_t i = 1; i < l->count; i++) {
@@ -51,7 +59,15 @@ static void only_the_side_that_would_lose_leaves(void **state)
 {
 	static const struct loop cases[] = {
 		{ "a loop", 3, 3, 60, .act = SELF_REBOOT, .reported = true },
-		{ "after a boot", 3, 3, 60, .cold = true, .reported = true },
+		{ "after a boot", 3, 3, 60, .cold = true, .act = SELF_LEAVE, .reported = true },
+		{ "only corosync has started", 3, 3, 60, .cold = true, .no_pacemaker = true,
+		  .act = SELF_LEAVE, .reported = true },
+		{ "the same without fencing", 3, 3, 60, .cold = true, .no_pacemaker = true,
+		  .no_fencing = true, .reported = true },
+		{ "a weight that is not ranked", 3, 5, 60, .found_weight = 1, .reported = true },
+		{ "an agent's weight", 3, 5, 60, .agent_weight = 1, .reported = true },
+		{ "a service without a priority", 3, 5, 60, .running = true, .reported = true },
+		{ "long gaps after a boot", 3, 3, 250, .cold = true, .act = SELF_LEAVE },
 		{ "two rings", 3, 2, 120, .act = SELF_NOTHING },
 		{ "a short fault", 3, 3, 20, .act = SELF_NOTHING },
 		{ "separate faults", 3, 4, 250, .act = SELF_NOTHING },
@@ -90,10 +106,47 @@ static void only_the_side_that_would_lose_leaves(void **state)
 	}
 }
 
+static void a_node_that_serves_lets_corosync_wait_until_the_loop_ends(void **state)
+{
+	static const struct loop serving = { .running = true };
+	static const struct {
+		enum algorithm algorithm;
+		enum self_act on_loss;
+	} cases[] = { { ALGORITHM_LMS, SELF_NOTHING },
+		      { ALGORITHM_LMS, SELF_REBOOT },
+		      { ALGORITHM_FFSPLIT, SELF_NOTHING } };
+
+	(void)state;
+	for (size_t k = 0; k < ARRAY_SIZE(cases); k++) {
+		struct lab *l = lab_of(3);
+
+		l->policy.wait_max_ms = l->policy.wait_ms = STRETCH_MS;
+		l->policy.algorithm = cases[k].algorithm;
+		l->policy.on_loss = cases[k].on_loss;
+		for (uint32_t i = 0; i < l->count; i++)
+			send_event(l, i,
+				   &(struct event){ .type = EVENT_CONFIG, .u.policy = l->policy });
+		prepare(l, &serving);
+		for (uint32_t i = 0; i < 20; i++) {
+			lab_view(l, 0, 9 + 4 * i, all, 1);
+			lab_run(l, 2000);
+			assert_int_equal(l->node[0].pub.answer, ANSWER_SILENT);
+			assert_int_equal(l->node[1].pub.answer, ANSWER_YES);
+		}
+		for (uint32_t i = 1; i < l->count; i++)
+			lab_view(l, i, 99, all + 1, 2);
+		lab_run(l, 1000);
+		assert_int_equal(l->node[0].pub.answer, ANSWER_NO);
+		assert_int_equal(l->node[1].pub.answer, ANSWER_YES);
+		free(l);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_side_that_would_lose_leaves),
+		cmocka_unit_test(a_node_that_serves_lets_corosync_wait_until_the_loop_ends),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -5,17 +5,17 @@
  * If two nodes lose each other while a third hears both, totem forms the same two rings again after
  * each consensus timeout. The first message of the smaller ring breaks the larger one, usually
  * before votequorum has announced it. So no vote can help the larger ring, and Pacemaker never
- * fences. The nodes of the smaller ring do see their rings, and end the loop by leaving.
+ * fences. The nodes of the smaller ring do see their rings, and end the loop by leaving if they
+ * are idle.
  */
 #include "core/evict/evict.h"
 
 /* A short fault can form the same ring twice. */
 enum { LOOP_RINGS = 3 };
 
-/* In a loop, a ring follows within token + consensus, or twice that if an attempt was aborted. */
 static bool has_ended(const struct arb *a, const struct ring_series *s)
 {
-	return a->now_ms >= s->last_ms + 2 * timing_split_ms(&a->policy, a->nodes.count);
+	return a->now_ms >= s->last_ms + node_loop_gap_ms(a);
 }
 
 static void watch_rings(struct arb *a, uint8_t i)
@@ -23,6 +23,8 @@ static void watch_rings(struct arb *a, uint8_t i)
 	const struct slot *slot = &a->peer[i].slot;
 	struct ring_series *s = &a->peer[i].series;
 	uint64_t members = node_slots(a, &slot->view.members);
+	/* A node that boots into a loop learns of only some rings, so its gaps can be longer. */
+	bool newcomer = i == a->own_slot && !a->warm;
 
 	if (s->host_life != slot->host_life || s->members != members)
 		*s = (struct ring_series){ .host_life = slot->host_life, .members = members };
@@ -30,7 +32,7 @@ static void watch_rings(struct arb *a, uint8_t i)
 		s->had_vote = true;
 	if (s->count != 0 && s->seq == slot->view.ring.seq)
 		return;
-	if (s->count == 0 || has_ended(a, s)) {
+	if (s->count == 0 || (has_ended(a, s) && !newcomer)) {
 		s->count = 0;
 		s->first_ms = a->now_ms;
 		s->acted = false;
@@ -74,6 +76,17 @@ static bool must_yield(const struct arb *a)
 	return false;
 }
 
+/* Would Pacemaker fence this node after a clean split? After a boot it has not joined here, or does
+ * not run at all, so the saved CIB counts. */
+static bool would_be_fenced(const struct arb *a)
+{
+	enum evict_gate gate = gate_check_pacemaker(a, a->node_id);
+
+	if (a->warm)
+		return gate == EVICT_GATE_OPEN;
+	return a->evictor.facts.fences_first && gate != EVICT_GATE_MAINTENANCE;
+}
+
 static bool may_leave(const struct arb *a)
 {
 	const struct ring_series *s = &a->peer[a->own_slot].series;
@@ -84,16 +97,14 @@ static bool may_leave(const struct arb *a)
 	/* A ring that has had the vote may be fencing the other nodes. */
 	if (s->acted || s->had_vote)
 		return false;
-	/* A node that boots while the cut lasts would otherwise reboot forever. */
-	if (!a->warm)
-		return false;
-	/* Leave only if Pacemaker would fence this node after a clean split. */
-	return gate_check_pacemaker(a, a->node_id) == EVICT_GATE_OPEN;
+	return !node_serves(a) && would_be_fenced(a);
 }
 
 void loop_round(struct step *st)
 {
 	struct arb *a = st->a;
+	/* A node that boots while the cut lasts must not reboot forever. */
+	enum self_act act = a->warm ? a->policy.on_poison : SELF_LEAVE;
 	struct ring_series *own;
 
 	FOR_EACH_SLOT (i, peers_that(a, peer_live))
@@ -103,8 +114,8 @@ void loop_round(struct step *st)
 		return;
 	own = &a->peer[a->own_slot].series;
 	own->acted = true;
-	step_log(st, LOG_RING_LOOP, own->count, (uint64_t)a->policy.on_poison);
-	step_action(st, NULL, ACTION_SELF)->u.self = a->policy.on_poison;
+	step_log(st, LOG_RING_LOOP, own->count, (uint64_t)act);
+	step_action(st, NULL, ACTION_SELF)->u.self = act;
 }
 
 void loop_status(const struct arb *a, struct evict_status *s)

@@ -92,6 +92,18 @@ static bool must_make_way(const struct arb *a)
 	       RULE(on_loss_makes_way_for_more_nodes);
 }
 
+/* Does this node serve, while nodes outside its ring have not been able to form theirs? */
+static bool serves_beside_late_nodes(const struct arb *a)
+{
+	if (!node_serves(a))
+		return false;
+	FOR_EACH_SLOT (i, peers_that(a, peer_available) & ~node_slots(a, &a->view.members)) {
+		if (members_contain(&a->peer[i].slot.view.members, a->node_id))
+			return true;
+	}
+	return false;
+}
+
 static bool has_lost(const struct arb *a)
 {
 	const struct grant *g = &a->reg.accepted.grant;
@@ -113,7 +125,7 @@ static bool may_wait(const struct arb *a)
 	if (has_lost(a) || holds_up_a_member(a))
 		return false;
 	if (!had_outage(a) && (is_hopeless(a) || must_make_way(a)))
-		return false;
+		return serves_beside_late_nodes(a);
 	return RULE(an_undecided_node_lets_corosync_wait);
 }
 
@@ -133,5 +145,9 @@ void wait_run(struct arb *a)
 	const struct policy *p = &a->policy;
 	uint64_t wait_ms = min_u64(timing_sync_ms(p) + p->wait_ms - p->margin_ms, STRETCH_MS);
 
+	/* In a partial cut no side can take over, so a "no" would only stop the services. Each ring
+	 * arms corosync's timer again. */
+	if (a->now_ms < a->wait.until_ms && !had_outage(a) && serves_beside_late_nodes(a))
+		a->wait.since_ms = a->view_ms;
 	a->wait.until_ms = may_wait(a) ? a->wait.since_ms + wait_ms : 0;
 }
