@@ -109,14 +109,26 @@ static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char
 /* Beside corosync-qdevice no weight counts, and that of the peer is not even known. */
 static void check_mixed_pair(struct health *h, xmlXPathContext *x)
 {
-	const char *deciding = holds(x, root_of(x), PRIMARIES) ? PRIMARIES : SERVICES;
 	const struct health_node *winner = health_winner(h);
 
-	if (winner == NULL || runs_any(x, winner, deciding))
+	if (winner == NULL || runs_any(x, winner, SERVICES))
 		return;
 	FOR_EACH_SLOT (i, h->members)
-		if (runs_any(x, &h->node[i], deciding))
+		if (runs_any(x, &h->node[i], SERVICES))
 			PROBLEM_RAISE(h, MIXED_IDLE_WINS, .node = winner, .what = h->node[i].name);
+}
+
+static void check_winner(struct health *h, xmlXPathContext *x)
+{
+	uint64_t primaries = 0;
+
+	FOR_EACH_SLOT (i, h->members)
+		if (runs_any(x, &h->node[i], PRIMARIES))
+			primaries |= slot_bit(i);
+	if (primaries != 0)
+		detect_primary(h, primaries);
+	else if (h->s->arb.peer_client == CLIENT_STOCK && h->s->arb.policy.workload_auto)
+		check_mixed_pair(h, x);
 }
 
 static void check_state(struct health *h, xmlXPathContext *x)
@@ -135,8 +147,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
 		h->exposed = true;
 	xmlXPathFreeObject(found);
-	if (h->s->arb.peer_client == CLIENT_STOCK && h->s->arb.policy.workload_auto)
-		check_mixed_pair(h, x);
+	check_winner(h, x);
 }
 
 /* returns: the state of the cluster, or NULL. It is kept for the next calls. */

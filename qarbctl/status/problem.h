@@ -138,6 +138,9 @@ void detect_links(struct health *h);
 /* A part of detect_resources(). in: names, Pacemaker's name of each member; empty if offline. */
 void detect_controllers(struct health *h, const char *const names[NODES_MAX]);
 void detect_cib(struct health *h);
+/* A part of detect_resources(). in: primaries, the members that have a promoted role. */
+void detect_primary(struct health *h, uint64_t primaries);
+
 void detect_resources(struct health *h);
 void detect_failover(struct health *h);
 /* This one replaces all others if qarbd has given no status. */

@@ -108,6 +108,9 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 
 		crm_mon = cases[i].state;
 		cluster_ask(l, 0, 0);
+		/* The primary must not lose a split. */
+		if (crm_mon != NULL && strstr(crm_mon, "'Promoted'><node id='2'") != NULL)
+			shown.status.arb.policy.tie_breaker = TIE_HIGHEST;
 		h = health_examine(&shown);
 		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
 		    h->fatal_nodes != cases[i].fatal || h->survives_split != (cases[i].fatal == 0))
@@ -172,7 +175,6 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 		{ false, STATE("", "") },
 		{ false, STATE("", MANAGED("db", "1")) },
 		{ true, STATE("", MANAGED("db", "2")) },
-		{ true, STATE("", MANAGED("web", "1") PROMOTED("2")) },
 		{ false, STATE("", MANAGED("web", "2") PROMOTED("1")) },
 	};
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -191,6 +193,54 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 	free(l);
 }
 
+static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
+{
+	static const struct {
+		const char *advice; /* empty: no risk */
+		uint32_t nodes;
+		uint32_t weight[4];    /* node2 is the primary */
+		uint32_t device_votes; /* unless 0, node1 has two votes */
+		bool unweighed, stock;
+	} cases[] = {
+		{ "", 2, .weight = { 1, 9 } },
+		{ "", 2, { 1, 9 }, .device_votes = 2 },
+		{ "", 3, .unweighed = true },
+		{ "", 4, .weight = { 1, 9, 1, 1 } },
+		{ "workload=auto", 2, .unweighed = true },
+		{ "workload=auto", 4, .unweighed = true },
+		{ "to node1, or correct the weights", 2, .weight = { 10, 9 } },
+		{ "to node3, or correct the weights", 4, .weight = { 0, 9, 5, 5 } },
+		{ "to node1, or give all nodes the same", 2, { 1, 9 }, .device_votes = 1 },
+		{ "to node1, or use qarb on both", 2, { 1, 9 }, .stock = true },
+	};
+
+	(void)state;
+	crm_mon = STATE("", MANAGED("web", "1") PROMOTED("2"));
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		struct lab *l = cluster_new(
+			(struct shape){ .nodes = cases[i].nodes, .arbiters = 1 });
+		struct ipc_status *s = &shown.status;
+		const struct health *h;
+
+		for (uint32_t k = 0; k < l->count; k++)
+			feed_weight(&l->node[k].feed, cases[i].weight[k]);
+		lab_run(l, 1000);
+		cluster_ask(l, 0, 0);
+		s->arb.evict.bridge = s->arb.evict.known = true;
+		s->arb.evict.fencer = s->arb.evict.fencing_enabled = true;
+		s->arb.policy.workload_auto = !cases[i].unweighed;
+		if (cases[i].stock)
+			s->arb.peer_client = CLIENT_STOCK;
+		s->device_votes = cases[i].device_votes;
+		s->node[0].votes = s->device_votes != 0 ? 2 : 1;
+		h = health_examine(&shown);
+		if (h->verdict != (cases[i].advice[0] != 0 ? HEALTH_AT_RISK : HEALTH_HEALTHY) ||
+		    strstr(h->advice, cases[i].advice) == NULL)
+			fail_msg("case %zu: %s; do: %s", i, h->problem, h->advice);
+		free(l);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -198,6 +248,7 @@ int main(void)
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
+		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

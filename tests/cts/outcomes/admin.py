@@ -68,6 +68,7 @@ class Admin:
             (r"reboot this node", self.reboot),
             (r"stop and start the cluster on this node", self.restart_cluster),
             (r"back online in Pacemaker", self.bring_online),
+            (r"^move the promoted role to", self.move_primary),
             (r"remove the property", self.remove_property),
             (r"run '", self.type_commands),
             (r"see '|look up|if this lasts|^wait|until its qarbd has ended", lambda h: False),
@@ -336,6 +337,14 @@ class Admin:
         if not self.story.setting or self.story.setting not in health.advice:
             return False
         return self.c.run(self.desk, "crm_attribute", "--name", self.story.setting, "--delete")[0] == 0
+
+    def move_primary(self, health: Health) -> bool:
+        node = self.named_nodes(health.advice)[0]
+        tool = ("crm_resource", "--resource", "pg-clone")
+        self.c.run(self.desk, *tool, "--move", "--master", "--node", f"node{node}")
+        wait(COPY_SECONDS, lambda: self.world.users.serving() == node)
+        self.c.run(self.desk, *tool, "--clear")
+        return True
 
     def reboot(self, health: Health) -> bool:
         self.world.power_off([self.desk])
