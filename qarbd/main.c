@@ -188,6 +188,7 @@ int main(int argc, char **argv)
 			      "heartbeat is delayed by late_ms\n",
 			      RUN_DIR "/write-failed", strerror(errno));
 	pledgefile_load(m, STATE_DIR);
+	weightfile_load(m, RUN_DIR "/weights");
 	m->foreground = o.foreground;
 	m->debug = o.debug;
 	m->life_fd = ends[0];

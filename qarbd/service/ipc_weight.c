@@ -9,12 +9,17 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
 
 static void ipc_weight_publish(struct shm *m, const struct weight_table *t)
 {
+	struct weight_table before = { 0 };
+
+	(void)LATEST_GET(&m->leases, &before);
 	LATEST_PUT(&m->leases, t);
 	shm_wake(m, PROC_DECIDER);
+	weightfile_follow(&before, t);
 }
 
 static void ipc_weight_set(struct shm *m, struct weight_table *t, const struct ipc_request *q,

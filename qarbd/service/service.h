@@ -173,6 +173,13 @@ void pledgefile_load(struct shm *m, const char *dir);
 /* Store what the decider wants, and report that.  in and out: count, 0 at first. */
 void pledgefile_follow(struct shm *m, const char *dir, uint64_t *count);
 
+/* weightfile.c: keeps the weights of `qarbctl weight set` over a restart. */
+
+/* Call this once, before the first child starts. in: path, which must stay valid. */
+void weightfile_load(struct shm *m, const char *path);
+/* Write the file if a weight without a lease has changed. */
+void weightfile_follow(const struct weight_table *before, const struct weight_table *now);
+
 /* pairmap.c: votequorum's times for a pair with a qnetd. */
 
 /* What the decider has asked for. */

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include <cmocka.h>
 
 #include "qarbd/service/ipc_server.h"
+#include "qarbd/service/service.h"
 
 static struct shm *shm;
 static struct ipc_response answer;
@@ -128,6 +130,24 @@ static void the_automatic_weight_is_listed_if_it_counts(void **state)
 	assert_false(name_is_valid(answer.weights.weight[1].name));
 }
 
+static void a_new_daemon_has_the_weights_without_a_lease(void **state)
+{
+	static char path[] = "/tmp/qarb-weights.XXXXXX";
+	int fd = mkstemp(path);
+
+	assert_true(dprintf(fd, "no-number\nold 1\nlarge 4294967296\n") > 0);
+	assert_int_equal(close(fd), 0);
+	weightfile_load(shm, path);
+	assert_int_equal(published_sum(0), 1);
+	assert_int_equal(ask(IPC_WEIGHT, "kept", 20, 0, 0), RC_OK);
+	assert_int_equal(ask(IPC_WEIGHT, "leased", 300, 3000, 0), RC_OK);
+	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "old", 0, 0, 0), RC_OK);
+	assert_int_equal(open_shm(state), 0);
+	weightfile_load(shm, path);
+	assert_int_equal(unlink(path), 0);
+	assert_int_equal(published_sum(0), 20);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -136,6 +156,7 @@ int main(void)
 		cmocka_unit_test_setup(the_list_names_what_holds, open_shm),
 		cmocka_unit_test_setup(a_killed_service_forgets_nothing, open_shm),
 		cmocka_unit_test_setup(the_automatic_weight_is_listed_if_it_counts, open_shm),
+		cmocka_unit_test_setup(a_new_daemon_has_the_weights_without_a_lease, open_shm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
