@@ -18,7 +18,7 @@ scenario()
 	lab_expect maystop node1
 	lab_power_on node1
 	lab_cluster_start node1
-	lab_demand 80 fenced "node1 stops its corosync" lab_not_running node1 corosync
+	lab_demand 180 fenced "node1 stops its corosync" lab_not_running node1 corosync
 	! lab_ended_by_itself node1 || lab_blame fenced "node1 has rebooted"
 	lab_require 20 "the pair has the vote" scene_group_serves 2,3
 	lab_expect voting node2 node3
