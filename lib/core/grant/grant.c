@@ -173,10 +173,16 @@ static bool await_survivors(struct arb *a, const struct choice *c, const struct 
  * wait until it is clear that the ring of w does not keep forming. */
 static uint64_t late_ring_due_ms(const struct arb *a, const struct contender *w, uint64_t late)
 {
-	uint64_t due_ms = a->leader.unsettled_ms + node_loop_gap_ms(a);
+	uint64_t due_ms = a->leader.unsettled_ms + timing_split_ms(&a->policy, a->nodes.count);
+	int without_ring = 0;
 
 	if (__builtin_popcountll(late) <= __builtin_popcountll(w->set))
-		return a->leader.unsettled_ms + timing_split_ms(&a->policy, a->nodes.count);
+		return due_ms;
+	/* A single node that hangs must not prolong the wait. */
+	FOR_EACH_SLOT (i, late)
+		without_ring += members_contain(&a->peer[i].slot.view.members, w->low);
+	if (without_ring > 1)
+		due_ms = a->leader.unsettled_ms + node_loop_gap_ms(a);
 	FOR_EACH_SLOT (i, w->set)
 		due_ms = max_u64(due_ms, node_loops_until_ms(a, i));
 	return due_ms;
