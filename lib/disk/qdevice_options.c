@@ -6,79 +6,24 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #include "base/check.h"
 #include "sys/checkrun.h"
 #include "sys/smallfile.h"
 
 #define OPTIONS_VARIABLE "COROSYNC_QDEVICE_OPTIONS"
-#define OPTIONS_DEBIAN "/etc/default/corosync-qdevice"
-#define OPTIONS_OTHERS "/etc/sysconfig/corosync-qdevice"
-#define BLANKS " \t"
-#define LINE_ENDS "\r\n"
 
-/* ---- the file, by the rules of systemd.exec(5) ---- */
-
-/* Copy text up to one of the `ends`. A backslash is dropped before one of the `escaped`, or before
- * anything if that is NULL. An escaped newline is dropped, too.
- * in and out: to.  returns: the rest of the text, from that end on. */
-static const char *file_copy(const char *at, const char *ends, const char *escaped, char **to)
+/* The last assignment counts. */
+static void options_find_variable(const char *at, char value[ENVFILE_SIZE])
 {
-	for (; *at != 0 && strchr(ends, *at) == NULL; at++) {
-		if (*at == '\\' && at[1] != 0 &&
-		    (escaped == NULL || strchr(escaped, at[1]) != NULL)) {
-			at++;
-			if (*at == '\n')
-				continue;
-		}
-		*(*to)++ = *at;
-	}
-	return at;
-}
-
-/* A value is any number of quoted parts, and then the rest of the line, in which quotes stay.
- * returns: the text after it. */
-static const char *file_take_value(const char *at, char *value)
-{
-	for (at += strspn(at, BLANKS); *at == '"' || *at == '\''; at += strspn(at, BLANKS)) {
-		if (*at == '"')
-			at = file_copy(at + 1, "\"", "\"\\`$\n", &value);
-		else
-			at = file_copy(at + 1, "'", "", &value);
-		if (*at != 0)
-			at++;
-	}
-	at = file_copy(at, LINE_ENDS, NULL, &value);
-	*value = 0;
-	return at;
-}
-
-static bool file_assigns_variable(const char *line)
-{
-	if (strncmp(line, OPTIONS_VARIABLE, strlen(OPTIONS_VARIABLE)) != 0)
-		return false;
-	line += strlen(OPTIONS_VARIABLE);
-	return line[strspn(line, BLANKS)] == '=';
-}
-
-/* The last assignment counts. systemd ignores one that begins with `export`. */
-static void file_find_variable(const char *at, char value[QDEVICE_OPTIONS_FILE_SIZE])
-{
-	char other[QDEVICE_OPTIONS_FILE_SIZE] = "";
+	static const char wanted[] = OPTIONS_VARIABLE "=";
+	char assignment[ENVFILE_SIZE];
 
 	value[0] = 0;
-	for (at += strspn(at, BLANKS LINE_ENDS); *at != 0; at += strspn(at, BLANKS LINE_ENDS)) {
-		const char *sign = at + strcspn(at, "=" LINE_ENDS);
-
-		if (*at == '#' || *at == ';' || *sign != '=')
-			at += strcspn(at, LINE_ENDS);
-		else
-			at = file_take_value(sign + 1, file_assigns_variable(at) ? value : other);
-	}
+	while (envfile_next(&at, assignment))
+		if (strncmp(assignment, wanted, strlen(wanted)) == 0)
+			(void)stpcpy(value, assignment + strlen(wanted));
 }
-
-/* ---- the command line ---- */
 
 /* returns: NULL for a setting that does not apply. */
 static char *options_member(struct qdevice_options *o, const char *name)
@@ -140,7 +85,7 @@ const char *qdevice_options_parse(const char *text, struct qdevice_options *o)
 	*o = (struct qdevice_options){ .nssdb_dir = "/etc/corosync/qdevice/net/nssdb",
 				       .nickname = "Cluster Cert",
 				       .server_name = "Qnetd Server" };
-	file_find_variable(text, value);
+	options_find_variable(text, value);
 	if (strchr(value, 'S') == NULL)
 		return NULL;
 	fault = argwords_split(value, buffer, sizeof(buffer), word);
@@ -149,7 +94,7 @@ const char *qdevice_options_parse(const char *text, struct qdevice_options *o)
 
 bool qdevice_options_load(struct qdevice_options *o, char *why, size_t size)
 {
-	const char *path = access(OPTIONS_DEBIAN, F_OK) == 0 ? OPTIONS_DEBIAN : OPTIONS_OTHERS;
+	const char *path = envfile_of_qdevice();
 	char text[QDEVICE_OPTIONS_FILE_SIZE] = "";
 	ssize_t length = smallfile_read(AT_FDCWD, path, 0, text, sizeof(text));
 	const char *fault;

@@ -9,7 +9,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum { QDEVICE_OPTION_SIZE = 256, QDEVICE_OPTIONS_FILE_SIZE = 16384 };
+#include "sys/envfile.h"
+
+enum { QDEVICE_OPTION_SIZE = 256, QDEVICE_OPTIONS_FILE_SIZE = ENVFILE_SIZE };
 
 struct qdevice_options {
 	char nssdb_dir[QDEVICE_OPTION_SIZE];   /* has no single quote */
