@@ -54,6 +54,11 @@ void fitness_compute(const struct heuristics *h, const struct check_states *s, s
 	f->fit = f->score >= f->min_score;
 }
 
+bool check_is_exec(const struct check_config *c)
+{
+	return memcmp(c->name, CHECK_EXEC_PREFIX, sizeof(CHECK_EXEC_PREFIX) - 1) == 0;
+}
+
 const char *check_result_text(enum check_result result)
 {
 	static const char *const texts[CHECK_RESULT_COUNT] = {

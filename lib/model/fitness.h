@@ -14,6 +14,9 @@ enum {
 	CHECK_OUTPUT_SIZE = 160,
 };
 
+/* A check with such a name is a heuristic of corosync-qdevice, and runs as it did there. */
+#define CHECK_EXEC_PREFIX "exec_"
+
 struct check_config {
 	char name[NAME_SIZE];
 	char program[CHECK_PROGRAM_SIZE]; /* with its arguments */
@@ -83,6 +86,8 @@ bool fitness_take(struct check_state *s, const struct check_config *c,
 		  const struct check_outcome *outcome, uint64_t now_ms);
 /* Compute f. s has one state for each check of h. */
 void fitness_compute(const struct heuristics *h, const struct check_states *s, struct fitness *f);
+/* returns: whether its name begins with CHECK_EXEC_PREFIX. */
+bool check_is_exec(const struct check_config *c);
 /* returns: "passed", "failed" ... */
 const char *check_result_text(enum check_result result);
 

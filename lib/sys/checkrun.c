@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,18 +18,22 @@
 
 #include "sys/child.h"
 #include "sys/clock.h"
+#include "sys/execenv.h"
 
 enum {
 	CHECKRUN_FD = 3, /* the runner process writes the outcome here */
 	CHECKRUN_READ_SIZE = 16384,
 	CHECKRUN_STACK = 8 * 1024 * 1024,
-	CHECKRUN_KILL_MS = 10, /* first pause between attempts to kill descendants */
+	CHECKRUN_TERM_MS = 1000, /* from SIGTERM to SIGKILL */
+	CHECKRUN_KILL_MS = 10,	 /* first pause between attempts to kill descendants */
 	CHECKRUN_KILL_MAX_MS = 1000,
 };
 
 /* State of the runner process. */
 struct run {
 	const struct check_config *c;
+	const char *const *extra_env;
+	bool trial; /* see checkrun_try() */
 	uint64_t start_ms;
 	int signal_fd;
 	int output_fd; /* -1 after the end of the output */
@@ -41,12 +46,21 @@ struct run {
 
 /* ---- the program itself ---- */
 
-static void checkrun_prepare(void)
+static void checkrun_limit(unsigned int resource, rlim_t wanted)
 {
 	struct rlimit l;
+
+	if (getrlimit(resource, &l) != 0)
+		return;
+	l.rlim_cur = l.rlim_max < wanted ? l.rlim_max : wanted;
+	(void)setrlimit(resource, &l);
+}
+
+/* Undo what is special about the daemon. */
+static void checkrun_reset(void)
+{
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
 
-	(void)setsid();
 	/* Signals that are ignored stay so across exec. */
 	for (int number = 1; number <= SIGRTMAX; number++)
 		(void)signal(number, SIG_DFL);
@@ -55,23 +69,41 @@ static void checkrun_prepare(void)
 		(void)!write(fd, "0", 1);
 		(void)close(fd);
 	}
-	/* Do not pass on the small stack limit of the daemon. */
-	if (getrlimit(RLIMIT_STACK, &l) == 0) {
-		l.rlim_cur = l.rlim_max < CHECKRUN_STACK ? l.rlim_max : CHECKRUN_STACK;
-		(void)setrlimit(RLIMIT_STACK, &l);
-	}
+	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
+	checkrun_limit(RLIMIT_STACK, CHECKRUN_STACK);
+	checkrun_limit(RLIMIT_CORE, 0);
 }
 
-static void checkrun_environment(const struct check_config *c, const char *const *extra_env)
+static void checkrun_prepare(void)
 {
-	(void)clearenv();
-	(void)setenv("PATH", CHECKRUN_PATH, 1);
-	(void)setenv("LC_ALL", "C.UTF-8", 1);
-	(void)setenv("HOME", "/", 1);
-	if (extra_env == NULL)
-		(void)setenv("QARB_CHECK", c->name, 1);
-	for (; extra_env != NULL && *extra_env != NULL; extra_env++)
-		(void)putenv((char *)(uintptr_t)*extra_env);
+	(void)setsid();
+	checkrun_reset();
+}
+
+/* Under corosync-qdevice, a write to a closed pipe does not end a program. */
+static void checkrun_prepare_exec(void)
+{
+	checkrun_reset();
+	(void)signal(SIGPIPE, SIG_IGN);
+	(void)signal(SIGINT, SIG_IGN);
+}
+
+static void checkrun_environment(const struct run *r)
+{
+	if (check_is_exec(r->c)) {
+		if (r->trial)
+			execenv_leave_session();
+		execenv_apply();
+	} else {
+		(void)clearenv();
+		(void)setenv("PATH", CHECKRUN_PATH, 1);
+		(void)setenv("LC_ALL", "C.UTF-8", 1);
+		(void)setenv("HOME", "/", 1);
+	}
+	if (r->extra_env == NULL)
+		(void)setenv("QARB_CHECK", r->c->name, 1);
+	for (const char *const *extra = r->extra_env; extra != NULL && *extra != NULL; extra++)
+		(void)putenv((char *)(uintptr_t)*extra);
 }
 
 /* ---- the program's output ---- */
@@ -147,6 +179,12 @@ static void checkrun_kill_children(void)
 		(void)fclose(f);
 }
 
+static bool checkrun_all_ended(struct run *r)
+{
+	checkrun_reap(r);
+	return waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD;
+}
+
 /* Kill all descendants and wait until they are gone. A process that is blocked in the kernel, for
  * example on a hung filesystem, only dies when it is unblocked. */
 static void checkrun_clean(struct run *r)
@@ -158,13 +196,29 @@ static void checkrun_clean(struct run *r)
 		struct pollfd p = { .fd = r->signal_fd, .events = POLLIN };
 
 		checkrun_kill_children();
-		checkrun_reap(r);
-		if (waitpid(-1, NULL, WNOHANG) < 0 && errno == ECHILD)
+		if (checkrun_all_ended(r))
 			return;
 		(void)poll(&p, 1, pause_ms);
 		if (pause_ms < CHECKRUN_KILL_MAX_MS)
 			pause_ms *= 2;
 	}
+}
+
+/* As under corosync-qdevice: what a finished run has started stays, such as a shared ssh
+ * connection. An unfinished run gets time to remove its lock, or all later runs might fail. */
+static void checkrun_clean_exec(struct run *r)
+{
+	uint64_t end_ms = clock_now_ms() + CHECKRUN_TERM_MS;
+
+	if (r->outcome.result != CHECK_NONE && r->outcome.result != CHECK_LATE)
+		return;
+	/* The program is in the group of this process, unless it has made its own. */
+	(void)kill(-getpid(), SIGTERM);
+	(void)kill(-r->pid, SIGTERM);
+	while (!checkrun_all_ended(r) && clock_now_ms() < end_ms)
+		(void)poll(&(struct pollfd){ .fd = r->signal_fd, .events = POLLIN }, 1,
+			   CHECKRUN_KILL_MS);
+	checkrun_clean(r);
 }
 
 /* Wait for the outcome. There is none if the parent drops the run. */
@@ -196,15 +250,23 @@ static void checkrun_wait(struct run *r)
 }
 
 /* The program inherits its environment, umask and directory from this process. */
-static bool checkrun_fork(struct run *r, const char *const *extra_env)
+static bool checkrun_fork(struct run *r)
 {
-	static const struct child_options options = { .prepare = checkrun_prepare };
+	struct child_options options = { .prepare = checkrun_prepare };
 	const char *const shell[] = { "/bin/sh", "-c", r->c->program, NULL };
 	char buffer[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1];
 	sigset_t child;
 
-	checkrun_environment(r->c, extra_env);
+	if (check_is_exec(r->c)) {
+		/* Programs notice whether they lead their session, and whether they write to
+		 * /dev/null. For example, grep then ends at its first match. */
+		(void)setsid();
+		(void)signal(SIGTERM, SIG_IGN);
+		options.prepare = checkrun_prepare_exec;
+		options.drop_stdout = options.drop_stderr = !r->trial;
+	}
+	checkrun_environment(r);
 	(void)umask(022);
 	(void)sigemptyset(&child);
 	(void)sigaddset(&child, SIGCHLD);
@@ -221,12 +283,11 @@ static bool checkrun_fork(struct run *r, const char *const *extra_env)
 	return r->pid > 0;
 }
 
-static _Noreturn void checkrun_run(const struct check_config *c, const char *const *extra_env)
+static _Noreturn void checkrun_run(struct run *r)
 {
-	struct run *r = &(struct run){ .c = c, .start_ms = clock_now_ms() };
-
+	r->start_ms = clock_now_ms();
 	(void)prctl(PR_SET_NAME, "qarbd-check", 0, 0, 0);
-	if (!checkrun_fork(r, extra_env)) {
+	if (!checkrun_fork(r)) {
 		r->outcome.result = CHECK_NOT_STARTED;
 		r->outcome.code = errno;
 	} else {
@@ -236,14 +297,16 @@ static _Noreturn void checkrun_run(const struct check_config *c, const char *con
 	(void)signal(SIGPIPE, SIG_IGN);
 	if (r->outcome.result != CHECK_NONE)
 		(void)!write(CHECKRUN_FD, &r->outcome, sizeof(r->outcome));
-	if (r->pid > 0)
+	if (r->pid > 0 && check_is_exec(r->c))
+		checkrun_clean_exec(r);
+	else if (r->pid > 0)
 		checkrun_clean(r);
 	_exit(0);
 }
 
 /* ---- the parent ---- */
 
-bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r)
+static bool checkrun_start_runner(struct run *run, struct checkrun *r)
 {
 	int ends[2];
 
@@ -257,7 +320,7 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 		if (ends[1] != CHECKRUN_FD)
 			(void)dup3(ends[1], CHECKRUN_FD, O_CLOEXEC);
 		child_close_from(CHECKRUN_FD + 1);
-		checkrun_run(c, extra_env);
+		checkrun_run(run);
 	}
 	(void)close(ends[1]);
 	if (r->pid > 0) {
@@ -267,6 +330,16 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 	(void)close(ends[0]);
 	r->pid = 0;
 	return false;
+}
+
+bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r)
+{
+	return checkrun_start_runner(&(struct run){ .c = c, .extra_env = extra_env }, r);
+}
+
+bool checkrun_try(const struct check_config *c, struct checkrun *r)
+{
+	return checkrun_start_runner(&(struct run){ .c = c, .trial = true }, r);
 }
 
 bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)

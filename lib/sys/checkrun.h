@@ -2,6 +2,7 @@
 /*
  * Runs one check without blocking the caller. A runner process starts the program, reports the
  * outcome as soon as it is known, kills any processes that the check left behind, and then exits.
+ * A heuristic of corosync-qdevice (check_is_exec) gets what that program would give it instead.
  */
 #ifndef QARB_SYS_CHECKRUN_H
 #define QARB_SYS_CHECKRUN_H
@@ -39,6 +40,8 @@ struct checkrun {
  * out: r.
  * returns: whether the check was started; if not, errno has the reason. */
 bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r);
+/* The same in a command. It keeps the output of every check. */
+bool checkrun_try(const struct check_config *c, struct checkrun *r);
 /* Call this when r->fd is readable.
  * out: outcome, on true.
  * returns: whether there is an outcome. r->pid becomes 0 once all processes of the run are gone. */

@@ -36,8 +36,6 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 	int code = 0;
 	sigset_t none;
 
-	if (o->prepare != NULL)
-		o->prepare();
 	if (o->interrupt != NULL)
 		(void)setpgid(0, 0);
 	/* Blocked and ignored signals are inherited. */
@@ -45,6 +43,8 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 	(void)sigprocmask(SIG_SETMASK, &none, NULL);
 	(void)signal(SIGPIPE, SIG_DFL);
 	(void)signal(SIGXFSZ, SIG_DFL);
+	if (o->prepare != NULL)
+		o->prepare();
 	if (null >= 0 && (o->input_fd == 0 || dup2(o->input_fd, STDIN_FILENO) >= 0) &&
 	    dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
 	    dup2(o->drop_stderr ? null : output, STDERR_FILENO) >= 0) {

@@ -15,7 +15,7 @@
 struct child_options {
 	/* Call this function in the child instead of executing argv[0]. */
 	int (*function)(int argc, char **argv);
-	void (*prepare)(void); /* if set, the child calls it first */
+	void (*prepare)(void); /* if set, the child calls it before the exec */
 	int input_fd;	       /* standard input; 0: /dev/null, but a function keeps its own */
 	/* Discard the stream. By default both streams are collected as one text. */
 	bool drop_stdout;

@@ -30,6 +30,8 @@ static const char *file_copy(const char *at, const char *ends, const char *escap
  * returns: the text after it. */
 static const char *file_take_value(const char *at, char *value)
 {
+	const char *unquoted;
+
 	for (at += strspn(at, BLANKS); *at == '"' || *at == '\''; at += strspn(at, BLANKS)) {
 		if (*at == '"')
 			at = file_copy(at + 1, "\"", "\"\\`$\n", &value);
@@ -38,7 +40,13 @@ static const char *file_take_value(const char *at, char *value)
 		if (*at != 0)
 			at++;
 	}
+	unquoted = at;
 	at = file_copy(at, LINE_ENDS, NULL, &value);
+	/* Blanks at the end are dropped, unless they are escaped. */
+	for (const char *last = at - 1; last > unquoted && strchr(BLANKS, *last) != NULL; last--) {
+		if (last[-1] != '\\')
+			value--;
+	}
 	*value = 0;
 	return at;
 }

@@ -122,7 +122,7 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 			"heuristic %s: by default corosync-qdevice does not search for a program, "
 			"so this check may always have failed. qarbd searches for it.",
 			name);
-	return add_check(c, name, line, false);
+	return add_check(c, status_text(CHECK_EXEC_PREFIX "%s", name), line, false);
 }
 
 /* Find "-c3" or "-c 3".  returns: the number, or fallback if the option is not given. */

@@ -110,7 +110,7 @@ static void run_all(const struct heuristics *h, struct check_outcome outcome[CHE
 	struct checkrun run[CHECKS_MAX];
 
 	for (uint32_t i = 0; i < h->count; i++)
-		if (!checkrun_start(&h->check[i], NULL, &run[i]))
+		if (!checkrun_try(&h->check[i], &run[i]))
 			outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED,
 							     .code = EAGAIN };
 	for (uint32_t i = 0; i < h->count; i++) {
