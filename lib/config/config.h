@@ -21,10 +21,10 @@ enum {
 
 struct config_item {
 	char key[CONFIG_KEY_SIZE];
-	char value[CONFIG_VALUE_SIZE];
+	char value[CHECK_PROGRAM_SIZE]; /* limited by config_value_max() */
 };
 
-/* Keys in any order. The struct has about half a MiB, so never put it on the stack. */
+/* Keys in any order. The struct has nearly a MiB, so never put it on the stack. */
 struct config_items {
 	uint32_t count;
 	uint32_t dropped;		/* keys that did not fit */
@@ -32,6 +32,9 @@ struct config_items {
 	char twice[CONFIG_KEY_SIZE];	/* a quorum.device key that is given twice, or empty */
 	struct config_item item[CONFIG_ITEMS_MAX];
 };
+
+/* returns: the length of the longest value. Only that of a heuristic exceeds CONFIG_VALUE_SIZE. */
+size_t config_value_max(const char *key);
 
 /* Errors or warnings, one line each: `key = value: what is wrong`. */
 struct config_problems {

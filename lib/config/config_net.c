@@ -180,17 +180,17 @@ static void net_take_exec(struct config_parser *p, const struct check_config *ti
 	struct heuristics *h = &p->c->heuristics;
 	struct check_config k = *times;
 	char line[2 * CHECK_PROGRAM_SIZE];
-	bool name_fits, line_fits;
+	bool line_fits;
 
 	(void)argwords_from_qdevice(config_text(p, KEY_exec_command), line, sizeof(line));
-	name_fits = (size_t)snprintf(k.name, sizeof(k.name), "exec_%s", p->section) <
-		    sizeof(k.name);
+	/* A name that is cut off gets a number, so that it stays unique. */
+	if ((size_t)snprintf(k.name, sizeof(k.name), CHECK_EXEC_PREFIX "%s", p->section) >=
+	    sizeof(k.name))
+		(void)snprintf(k.name, sizeof(k.name), CHECK_EXEC_PREFIX "%.46s~%u", p->section,
+			       h->count);
 	line_fits = (size_t)snprintf(k.program, sizeof(k.program), "%s", line) < sizeof(k.program);
 	if (h->count == CHECKS_MAX)
 		config_complain(p, KEY_exec_command, "there must be at most %d checks", CHECKS_MAX);
-	else if (!name_fits)
-		config_complain(p, KEY_exec_command, "the key must be at most %zu characters long",
-				sizeof(k.name) - 1);
 	else if (line[0] == 0 || !line_fits)
 		config_complain(p, KEY_exec_command,
 				"must be a program with its arguments, in at most %zu characters",

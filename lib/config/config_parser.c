@@ -11,6 +11,13 @@
 
 enum { FULL_KEY_SIZE = 2 * CONFIG_KEY_SIZE };
 
+size_t config_value_max(const char *key)
+{
+	if (strstr(key, ".heuristics.") != NULL)
+		return CHECK_PROGRAM_SIZE - 1;
+	return CONFIG_VALUE_SIZE - 1;
+}
+
 void config_add(struct config_items *items, const char *key, const char *value)
 {
 	uint32_t i = 0;
@@ -23,7 +30,7 @@ void config_add(struct config_items *items, const char *key, const char *value)
 	}
 	items->count += i == items->count;
 	(void)snprintf(items->item[i].key, CONFIG_KEY_SIZE, "%s", key);
-	(void)snprintf(items->item[i].value, CONFIG_VALUE_SIZE, "%s", value);
+	(void)snprintf(items->item[i].value, config_value_max(key) + 1, "%s", value);
 }
 
 const char *config_find(const struct config_items *items, const char *key)

@@ -120,8 +120,8 @@ void config_check_keys(struct config_parser *p)
 			"quorum.device.qarb = (%u keys too many): there must be at most %d keys",
 			items->dropped, CONFIG_ITEMS_MAX);
 	if (items->too_long[0] != 0)
-		config_problem(p->problems, "%s = (too long): must have at most %d characters",
-			       items->too_long, CONFIG_VALUE_SIZE - 1);
+		config_problem(p->problems, "%s = (too long): must have at most %zu characters",
+			       items->too_long, config_value_max(items->too_long));
 }
 
 /* in: item, a key directly in the section quorum.device. */

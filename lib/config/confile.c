@@ -115,9 +115,9 @@ static enum rc take_key(struct confile *f, const char *name, const char *value)
 				     "the value of %s begins or ends with a non-breaking space "
 				     "(U+00A0): remove it",
 				     key);
-	if (strlen(value) >= CONFIG_VALUE_SIZE)
-		return confile_fault(f, "the value of %s is longer than %d characters", key,
-				     CONFIG_VALUE_SIZE - 1);
+	if (strlen(value) > config_value_max(key))
+		return confile_fault(f, "the value of %s is longer than %zu characters", key,
+				     config_value_max(key));
 	record_repeated_key(f->items, key, value);
 	config_add(f->items, key, value);
 	if (f->items->dropped != 0)

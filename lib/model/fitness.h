@@ -9,8 +9,8 @@
 #include "model/limits.h"
 
 enum {
-	CHECKS_MAX = 16,
-	CHECK_PROGRAM_SIZE = 256,
+	CHECKS_MAX = 32,
+	CHECK_PROGRAM_SIZE = 512, /* a whole line of corosync.conf */
 	CHECK_OUTPUT_SIZE = 160,
 };
 

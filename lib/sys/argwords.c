@@ -75,6 +75,24 @@ static const char *take_exec_word(const char *text, char *word)
 	return text;
 }
 
+/* Escaping each single quote could make the line too long. No shell reads it, so double quotes
+ * are safe. */
+static void append_exec_word(char *line, size_t size, const char *word)
+{
+	size_t n = strlen(line);
+
+	if (strchr(word, '\'') == NULL) {
+		argwords_append(line, size, word);
+		return;
+	}
+	n += (size_t)snprintf(line + n, size - n, "%s\"", n != 0 ? " " : "");
+	for (; *word != 0 && n < size; word++)
+		n += (size_t)snprintf(line + n, size - n,
+				      strchr("\"\\", *word) != NULL ? "\\%c" : "%c", *word);
+	if (n < size)
+		(void)snprintf(line + n, size - n, "\"");
+}
+
 bool argwords_from_qdevice(const char *command, char *line, size_t size)
 {
 	char path[CHECK_PROGRAM_SIZE + 1] = "/";
@@ -87,7 +105,7 @@ bool argwords_from_qdevice(const char *command, char *line, size_t size)
 	has_path = word[0] == 0 || strchr(word, '/') != NULL;
 	/* An empty word ends the command. A relative path begins in the root directory. */
 	for (bool first = true; word[0] != 0; first = false) {
-		argwords_append(line, size, first && word[0] != '/' && has_path ? path : word);
+		append_exec_word(line, size, first && word[0] != '/' && has_path ? path : word);
 		command = take_exec_word(command, word);
 	}
 	return has_path;

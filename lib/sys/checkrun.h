@@ -14,7 +14,7 @@
 /* The directories that are searched for a program that is given without a path. */
 #define CHECKRUN_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-enum { ARGWORDS_MAX = 64 };
+enum { ARGWORDS_MAX = CHECK_PROGRAM_SIZE / 2 };
 
 /* Split a command line into words, with the quoting rules of sh. Nothing is expanded.
  * in: buffer, which must be larger than the text.

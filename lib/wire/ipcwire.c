@@ -318,10 +318,28 @@ static void walk_why(struct codec *l, struct ipc_status *s)
 		codec_bool(l, &s->arb.policy.qnetd);
 }
 
+/* A text has at most 255 characters, so a full piece is followed by another one. Earlier versions
+ * have only the first piece. */
+static void walk_program(struct codec *l, char program[CHECK_PROGRAM_SIZE])
+{
+	for (size_t at = 0;; at += UINT8_MAX) {
+		uint32_t most = (uint32_t)min_u64(UINT8_MAX, CHECK_PROGRAM_SIZE - 1 - at);
+		char piece[UINT8_MAX + 1] = "";
+
+		if (!l->reading)
+			memcpy(piece, program + at, most);
+		codec_text(l, piece, most + 1);
+		if (l->reading)
+			memcpy(program + at, piece, most + 1);
+		if (strnlen(piece, most) < UINT8_MAX || l->version < IPCWIRE_0_5)
+			return;
+	}
+}
+
 static void walk_check(struct codec *l, struct ipc_check *c)
 {
 	codec_text(l, c->config.name, sizeof(c->config.name));
-	codec_text(l, c->config.program, sizeof(c->config.program));
+	walk_program(l, c->config.program);
 	codec_bool(l, &c->config.shell);
 	codec_u32(l, &c->config.score);
 	codec_u32(l, &c->config.interval_ms);

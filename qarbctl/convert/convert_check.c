@@ -7,6 +7,9 @@
 #include "sys/checkrun.h"
 #include "qarbctl/convert/convert.h"
 
+/* What a line of corosync.conf can hold after the indentation and the key. */
+enum { CONVERT_PROGRAM_MAX = 480 };
+
 static bool is_taken(const struct heuristics *h, const char *name)
 {
 	for (uint32_t i = 0; i < h->count; i++)
@@ -61,10 +64,16 @@ static struct check_config *add_check(struct convert *c, const char *name, const
 	}
 	h->count++;
 	/* corosync.conf allows no braces in a value, and limits its length. */
-	if (fits && strlen(program) < sizeof(k->program) && strchr(program, '{') == NULL) {
+	if (fits && strlen(program) <= CONVERT_PROGRAM_MAX && strchr(program, '{') == NULL) {
 		memcpy(k->program, program, strlen(program) + 1);
 		return k;
 	}
+	/* A running cluster must not get a check whose script is still missing. */
+	if (convert_notes != NULL)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "heuristic %s: must have at most %d characters, and no brace: put the "
+			     "command into a script",
+			     k->name, CONVERT_PROGRAM_MAX);
 	(void)stpcpy(stpcpy(k->program, "/etc/qarb/"), k->name);
 	k->shell = false;
 	convert_note("heuristic %s: its program is too long for corosync.conf, or contains a "

@@ -155,10 +155,10 @@ static enum rc confmap_add(struct config_items *items, const char *key)
 		uint32_t u32;
 		int64_t i64;
 		uint64_t u64;
-		char text[CONFIG_VALUE_SIZE];
+		char text[CHECK_PROGRAM_SIZE];
 	} v;
 	char number[32] = "";
-	size_t size = sizeof(v);
+	size_t size = config_value_max(key) + 1;
 	cmap_value_types_t type;
 	cs_error_t e;
 

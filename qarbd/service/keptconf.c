@@ -20,7 +20,7 @@
 #include "qarbd/shared/proc.h"
 #include "sys/smallfile.h"
 
-enum { KEPTCONF_HEAD_SIZE = 64, KEPTCONF_LINE_SIZE = CONFIG_KEY_SIZE + CONFIG_VALUE_SIZE + 1 };
+enum { KEPTCONF_HEAD_SIZE = 64, KEPTCONF_LINE_SIZE = sizeof(struct config_item) + 1 };
 
 /* returns: false if the process of corosync is not known. */
 static bool keptconf_head(char head[KEPTCONF_HEAD_SIZE])

@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static struct config_items items, again;
 static struct config_problems problems;
 static struct config config, same, running, followed;
-static char text[CONFIG_ITEMS_MAX * (CONFIG_KEY_SIZE + CONFIG_VALUE_SIZE + 3)];
+static char text[CONFIG_ITEMS_MAX * (sizeof(struct config_item) + 3)];
 
 /* Must be a line: neither empty nor more than one. */
 static void check_line(const char *line, size_t size)

@@ -143,7 +143,7 @@ static void test_all_heuristics_must_pass(void **state)
 	assert_int_equal(warning_count(), 0);
 	assert_int_equal(config.heuristics.count, 3);
 	assert_int_equal(config.heuristics.min_score, 3);
-	assert_string_equal(k[0].program, "/usr/bin/test -f '/it'\\''s'");
+	assert_string_equal(k[0].program, "/usr/bin/test -f \"/it's\"");
 	assert_string_equal(k[2].program, "/bin/ping -c 1 'the gateway'");
 	assert_true(k->tko * k->interval_ms + k->timeout_ms < timing_ring_ms(&config.policy));
 }
@@ -226,9 +226,30 @@ static void test_a_missing_id_is_derived_as_by_corosync(void **state)
 	}
 }
 
+static void test_heuristics_are_as_many_and_as_long_as_for_qdevice(void **state)
+{
+	const struct check_config *k = config.heuristics.check;
+	char key[CONFIG_KEY_SIZE], command[481] = "/bin/echo \"";
+
+	(void)state;
+	memset(command + strlen(command), '\'', sizeof(command) - 1 - strlen(command));
+	command[sizeof(command) - 2] = '"';
+	set(EXEC "mode", "on");
+	for (int i = 0; i < 32; i++) {
+		(void)snprintf(key, sizeof(key), EXEC "exec_%090d", i);
+		set(key, command);
+	}
+	accepted();
+	assert_int_equal(config.heuristics.min_score, 32);
+	assert_string_equal(k[31].program, command);
+	assert_string_not_equal(k[0].name, k[1].name);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(test_heuristics_are_as_many_and_as_long_as_for_qdevice,
+				       start_net),
 		cmocka_unit_test_setup(test_the_file_of_pcs_needs_no_change, start_net),
 		cmocka_unit_test_setup(test_the_keys_mean_what_they_meant, start_net),
 		cmocka_unit_test_setup(test_only_a_longer_timeout_of_the_file_counts, start_net),

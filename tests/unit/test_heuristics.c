@@ -226,7 +226,7 @@ static void more_checks_than_there_is_room_for_are_refused(void **state)
 	(void)snprintf(text + strlen(text), sizeof(text) - strlen(text), "   }\n");
 	configure(text);
 	refused(call(check_main, "check", "--sbd=/dev/null", "-c", conf, NULL), COMMAND_FAILED,
-		"at most 16 checks");
+		"at most 32 checks");
 }
 
 static void words_are_quoted_as_for_the_shell(void **state)
