@@ -12,6 +12,7 @@ pkgdatadir     ?= $(prefix)/share/qarb
 schemadir      ?= $(pkgdatadir)/schema
 completionsdir ?= $(prefix)/share/bash-completion/completions
 optionsdir     ?= /etc/default
+privatetmp     ?= $(if $(wildcard /etc/debian_version),yes,no)
 ocfdir         ?= /usr/lib/ocf
 plugindir      ?= /usr/lib/nagios/plugins
 firewalldir    ?= /usr/lib/firewalld/services
@@ -29,7 +30,7 @@ $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must c
 endif
 
 # sed scripts: fill in @sbindir@ and the like, and adapt the links to pages that all lie in one directory.
-FILL  = $(foreach v,sbindir docdir optionsdir pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g;s,@commit@,$(COMMIT),g
+FILL  = $(foreach v,sbindir docdir optionsdir privatetmp pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g;s,@commit@,$(COMMIT),g
 LINKS = s,](doc/,](,g;s,](\.\./\([A-Z]\),](\1,g
 
 AGENTS := workload health

@@ -57,6 +57,8 @@ static _Noreturn void children_run_child(struct children *c, uint32_t id)
 	(void)signal(SIGPIPE, SIG_IGN);
 	proc_name(children_proc_name(id));
 	log_init(c->m, id);
+	if (id != PROC_CHECKS)
+		confine_process();
 	if (id < PROC_DISK0)
 		children_procs[id].run(c->m);
 	else

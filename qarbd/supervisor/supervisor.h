@@ -126,4 +126,7 @@ void watchdog_feed(const struct watchdog *w);
  * process opens it again in time. */
 RC_MUST_CHECK enum rc watchdog_disarm(struct watchdog *w);
 
+/* confine.c: give up for good the capabilities that qarbd itself never uses. */
+void confine_process(void);
+
 #endif

@@ -300,8 +300,8 @@ lab_device_start()
 		[[ -z $LAB_PRELOAD ]] || env+=("LD_PRELOAD=$LAB_PRELOAD")
 		# shellcheck disable=SC2206
 		env+=($LAB_QARBD_ENV)
-		# shellcheck disable=SC2046,SC2086
-		lab_bg "$1" qarbd.out $(lab_rights qarbd) "${env[@]}" "$(lab_program "$1" qarbd)" -f $LAB_QARBD_OPTIONS
+		# shellcheck disable=SC2086
+		lab_bg "$1" qarbd.out "${env[@]}" "$(lab_program "$1" qarbd)" -f $LAB_QARBD_OPTIONS
 		lab_stamp "$1" device start
 		lab_bridge_start "$1"
 		;;

@@ -1,23 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# doc/by-hand.md with packages and a disk; qarbd does its work within the sandbox of its unit.
+# doc/by-hand.md with packages and a disk; the unit lets qarbd use disks and watchdogs, and reboot.
 # Needs: own-cluster packages
 
 . "${here:?}/lab/packages.sh"
 . "$here/lab/disk.sh"
 
 add_device() { manual node1 '^qarbctl disk init .* DEVICE' && manual node1 '^pcs quorum device add .* disk='; }
-
-# Ask the kernel, because systemd ignores some settings where it cannot apply them.
-is_sandboxed() {
-	local proc capabilities
-	local -r sys_admin=21
-	proc=/proc/$(main_pid node1)
-	capabilities=$(on node1 sed -n 's/^CapBnd:\s*/0x/p' "$proc/status")
-	on node1 grep -x 'NoNewPrivs:.1' "$proc/status" && on node1 grep -x 'Seccomp:.2' "$proc/status" &&
-		((!(capabilities >> sys_admin & 1))) &&
-		on node1 test -w "$proc/root/var/lib/qarb" && on node1 test ! -w "$proc/root/etc" && on node1 test ! -w "$proc/root/usr"
-}
 
 # In a container qarbd does not open /proc/sysrq-trigger, and some kernels have none. So look at the mounts: all of /proc
 # must be there and writable, except the kernel's log and what lab/boot protects.
@@ -36,7 +25,7 @@ update_alone() {
 
 stop_all() { pcs cluster stop --all && stopped node1 pacemaker qarbd qarb-fence-bridge corosync && stopped node2 qarbd; }
 
-# The sandbox of the unit must let qarbd open a disk that appears later.
+# The unit must let qarbd open a disk that appears later.
 disk_returns() {
 	on node1 systemctl stop qarbd && on node1 rm "${loop:?}" /dev/disk/by-id/san1 && on node1 systemctl start qarbd &&
 		within 30 lacks_vote node1 && give_disk node1 && within 60 votes node1
@@ -61,8 +50,7 @@ step "the nodes have the disk" both give_disk
 step "the packages are installed, and start and enable nothing" both install_packages
 step "pcs adds the quorum device, and the disk is made" add_device
 recovers
-step "qarbd runs in its sandbox" is_sandboxed
-step "the sandbox leaves /proc writable for sysrq" may_use_sysrq
+step "the unit leaves /proc writable for sysrq" may_use_sysrq
 step "pcs shows the device" eval "pcs quorum device status | grep '^vote: YES'"
 vacates node2 pcs cluster stop node2
 step "an update by pcs takes the last vote from nobody" update_alone

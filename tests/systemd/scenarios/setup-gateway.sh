@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# setup writes `gateway: auto` only if the routers answer on all nodes. The check works in the sandbox of qarbd.
+# setup writes `gateway: auto` only if the routers answer on all nodes. The check works under the unit of qarbd.
 # Needs: no-device only-pcs
 
 . "${here:?}/lab/change.sh"
