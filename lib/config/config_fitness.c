@@ -132,8 +132,10 @@ void config_take_fitness(struct config_parser *p)
 	if (p->c->policy.qnetd)
 		config_take_execs(p);
 	config_sort(h->check, h->count, sizeof(h->check[0]));
-	for (uint32_t i = 0; i < h->count; i++)
+	for (uint32_t i = 0; i < h->count; i++) {
 		sum += h->check[i].score;
+		p->c->policy.fitness_only_ranks |= check_is_exec(&h->check[i]);
+	}
 	h->min_score = config_value(p, KEY_min_score);
 	/* If a check was refused, the sum is not known. */
 	if (h->min_score > sum && p->problems->count == before)

@@ -445,6 +445,10 @@ void config_warn(const struct config_items *items, const struct config *c,
 				"a silent node is never evicted before totem would declare it "
 				"dead, after %llu ms; remove the key, or raise it",
 				(unsigned long long)timing_detection_ms(y));
+	if (y->evict_on_score && y->fitness_only_ranks)
+		config_complain(&p, KEY_evict_on_score,
+				"has no effect while a check is named exec_*; rename those that "
+				"every node must pass");
 	if (c->scheduler == SCHEDULER_OTHER)
 		config_complain(&p, KEY_scheduler,
 				"on a busy machine heartbeats are late, which costs the vote");

@@ -74,7 +74,9 @@ static bool ring_is_sound(const struct arb *a)
 	FOR_EACH_SLOT (i, g->set) {
 		const struct slot *s = &a->peer[i].slot;
 
-		if (!peer_available(a, i) || !s->fit || !ring_same(&s->view.ring, &a->view.ring))
+		if (!s->fit && !a->policy.fitness_only_ranks)
+			return false;
+		if (!peer_available(a, i) || !ring_same(&s->view.ring, &a->view.ring))
 			return false;
 	}
 	return true;

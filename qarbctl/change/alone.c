@@ -341,7 +341,7 @@ static bool alone_has_taken_votes(uint32_t self)
 /* Whether the device could give the members quorum, unless cold_start withholds its vote. */
 static bool alone_device_suffices(const struct ipc_status *s)
 {
-	if (!status_current(s) || !s->fitness.fit)
+	if (!status_current(s) || (!s->fitness.fit && !s->arb.policy.fitness_only_ranks))
 		return false;
 	return votes_suffice(&config, &s->arb.view.members, true);
 }

@@ -90,6 +90,8 @@ void convert_finish(struct convert *c)
 		conf_set_number(c->file, QARB "heuristics.min_score", h->min_score);
 	for (uint32_t i = 0; i < h->count; i++)
 		write_check(c->file, &h->check[i]);
+	if (check_is_exec(&h->check[0]))
+		return;
 	convert_note("Every healthy node must pass the checks. Remove a check that passes "
 		     "only where a service runs or is promoted, and write `workload: "
 		     "auto` or use ocf:qarb:workload instead.");

@@ -38,8 +38,8 @@ static void checker_publish(struct checker *c)
 	 * verdict. */
 	if (f.known && (f.fit != c->published.fit || !c->published.known) && f.count != 0) {
 		if (!f.fit)
-			log_err("this node is not fit: score=%u of %u, minimum %u", f.score,
-				f.score_max, f.min_score);
+			log_warning("this node is not fit: score=%u of %u, minimum %u", f.score,
+				    f.score_max, f.min_score);
 		else if (c->published.known)
 			log_notice("this node is fit again: score=%u of %u", f.score, f.score_max);
 	}

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* No automatic eviction and no on_loss removes the last node that can run resources. */
 #include "fixture_evict.h"
+#include "core/evict/evict.h"
 
 static void set_unable(struct lab *l, uint32_t i, enum unable unable)
 {
@@ -232,9 +233,28 @@ static void on_loss_of_a_node_without_a_successor_waits_while_it_has_quorum(void
 	free(l);
 }
 
+/* Node 1 was the primary, and its heuristic has followed the service to node 2. */
+static void a_standby_that_fails_a_heuristic_of_qdevice_loses_nothing(void **state)
+{
+	struct lab *l = lab_of(2);
+
+	(void)state;
+	l->policy.fitness_only_ranks = true;
+	configure(l, true, SELF_REBOOT);
+	set_unfit(l, 0);
+	wait_evict(l);
+	wait_evict(l);
+	assert_int_equal(l->node[0].last_poll, ANSWER_YES);
+	assert_int_equal(l->node[0].self, SELF_NOTHING);
+	assert_int_equal(l->node[1].orders, 0);
+	assert_false(able_spares_target(&l->node[0].arb, 2, EVICT_DEAD));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_standby_that_fails_a_heuristic_of_qdevice_loses_nothing),
 		cmocka_unit_test(an_unable_node_does_not_evict_a_silent_one),
 		cmocka_unit_test(a_silent_node_may_have_left_standby),
 		cmocka_unit_test(an_unable_node_does_not_evict_an_unfit_one),

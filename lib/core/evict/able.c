@@ -27,7 +27,7 @@ static bool can_take_over(const struct arb *a, uint8_t i, bool must_be_fit)
 static bool any_can_take_over(const struct arb *a, uint64_t slots, bool must_be_fit)
 {
 	FOR_EACH_SLOT (i, slots) {
-		if (can_take_over(a, i, must_be_fit))
+		if (can_take_over(a, i, must_be_fit && !a->policy.fitness_only_ranks))
 			return true;
 	}
 	return false;

@@ -54,7 +54,7 @@ static void watch_slot(struct arb *a, uint8_t i)
 	 * node with a lasting fault would be fenced after each boot. */
 	if (fitness_proven(p->slot.fit, p->slot.score, p->slot.score_max))
 		p->fit_incarnation = p->slot.incarnation;
-	unfit = unfit && p->fit_incarnation == p->slot.incarnation;
+	unfit = unfit && p->fit_incarnation == p->slot.incarnation && !a->policy.fitness_only_ranks;
 
 	watch_defiance(a, i);
 	track_since(&p->unfit_since_ms, unfit, a->now_ms);

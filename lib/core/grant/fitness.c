@@ -31,7 +31,7 @@ static bool less_fit_than_peer(const struct arb *a)
  * DC, and if it lost quorum, the services of the fit nodes would stop too. */
 void fitness_run(struct arb *a)
 {
-	bool less_fit = less_fit_than_peer(a);
+	bool less_fit = !a->policy.fitness_only_ranks && less_fit_than_peer(a);
 
 	track_since(&a->less_fit_ms, less_fit, a->now_ms);
 	a->yields = less_fit && node_ring_suffices(a);
