@@ -109,7 +109,7 @@ static enum problem_id problem_of_member(const struct health *h, const struct he
 		return PROBLEM_HANDS_OVER;
 	if (health_writes_nowhere(h, n))
 		return p->state == SLOT_RUNNING ? PROBLEM_NODE_SILENT : PROBLEM_QARBD_STOPPED;
-	if (n->vote == ANSWER_NO && p->fit && n->lost == 0)
+	if (n->vote == ANSWER_NO && !health_may_yield(h, n) && n->lost == 0)
 		return PROBLEM_NO_VOTE;
 	return problem_of_unable(p->unable);
 }

@@ -100,7 +100,7 @@ static void survey_node(struct health_node *n, uint32_t i)
 	if (n->peer->unable == UNABLE_NO || n->peer->unable == UNABLE_BANNED)
 		h->able |= slot_bit(i);
 	if (arbiters_are_majority(n->reached, a->arbiter_count) &&
-	    (n->vote != ANSWER_NO || (n->peer->available && !n->peer->fit)))
+	    (n->vote != ANSWER_NO || (n->peer->available && health_may_yield(h, n))))
 		h->voters |= slot_bit(i);
 }
 
@@ -169,6 +169,11 @@ struct nodelist health_nodelist(const struct health *of)
 		list.votes[i] = of->s->node[i].votes;
 	}
 	return list;
+}
+
+bool health_may_yield(const struct health *of, const struct health_node *n)
+{
+	return !n->peer->fit && !of->s->arb.policy.fitness_only_ranks;
 }
 
 const char *health_cluster_unit(const struct health *of)

@@ -76,6 +76,8 @@ const char *health_cib(void);
 /* Whether a member writes to no arbiter, and gives no reason for that. */
 bool health_writes_nowhere(const struct health *h, const struct health_node *n);
 struct nodelist health_nodelist(const struct health *h);
+/* Whether its checks explain that a member has no vote. */
+bool health_may_yield(const struct health *h, const struct health_node *n);
 /* returns: the systemd unit that starts the whole cluster stack of a node. */
 const char *health_cluster_unit(const struct health *h);
 /* returns: the lost nodes that Pacemaker must fence before it recovers their services. */

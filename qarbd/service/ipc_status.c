@@ -7,7 +7,15 @@
 
 #include "base/mutant.h"
 
-static void fill_fitness(const struct shm *m, struct ipc_status *s)
+static const struct check_config *find_check(const struct heuristics *h, const char *name)
+{
+	for (uint32_t i = 0; i < h->count; i++)
+		if (strcmp(h->check[i].name, name) == 0)
+			return &h->check[i];
+	return NULL;
+}
+
+static void fill_fitness(const struct shm *m, struct ipc_status *s, const struct heuristics *h)
 {
 	struct check_states states;
 	size_t at = 0;
@@ -22,6 +30,12 @@ static void fill_fitness(const struct shm *m, struct ipc_status *s)
 		if (!states.check[i].passes)
 			at += (size_t)snprintf(s->failing + at, sizeof(s->failing) - at, "%s%s",
 					       at == 0 ? "" : ", ", states.check[i].name);
+	for (uint32_t i = 0; i < states.count; i++) {
+		const struct check_config *c = find_check(h, states.check[i].name);
+
+		if (c != NULL)
+			rolecheck_add(s, c, &states.check[i]);
+	}
 }
 
 /* The write and the read of a heartbeat travel to a witness together. A disk gets them in turn. */
@@ -95,7 +109,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
 	if (s->pacemaker.fences_off && !config->evict_action_is_set)
 		s->arb.policy.evict_action = FENCE_OFF;
-	fill_fitness(m, s);
+	fill_fitness(m, s, &config->heuristics);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {
@@ -105,14 +119,6 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	}
 	for (uint32_t i = 0; i < s->arb.arbiter_count && i < config->policy.arbiter_count; i++)
 		fill_arbiter(m, &s->disk[i], &config->arbiter[i], i);
-}
-
-static const struct check_config *find_check(const struct heuristics *h, const char *name)
-{
-	for (uint32_t i = 0; i < h->count; i++)
-		if (strcmp(h->check[i].name, name) == 0)
-			return &h->check[i];
-	return NULL;
 }
 
 void ipc_status_checks(const struct shm *m, uint64_t now_ms, struct ipc_response *r)
