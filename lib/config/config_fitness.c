@@ -116,7 +116,6 @@ void config_take_fitness(struct config_parser *p)
 	uint32_t before = p->problems->count;
 	uint32_t sum = 0;
 	uint32_t at = 0;
-	uint32_t own_count;
 
 	if (gateway != NULL)
 		config_take_gateway(p, gateway);
@@ -128,7 +127,6 @@ void config_take_fitness(struct config_parser *p)
 		else
 			config_take_check(p);
 	}
-	own_count = h->count;
 	if (p->c->policy.qnetd)
 		config_take_execs(p);
 	config_sort(h->check, h->count, sizeof(h->check[0]));
@@ -145,5 +143,5 @@ void config_take_fitness(struct config_parser *p)
 			sum);
 	/* For corosync-qdevice, a node has passed only if all its heuristics have. */
 	if (h->min_score == 0)
-		h->min_score = h->count != own_count ? sum : (sum + 1) / 2;
+		h->min_score = p->c->policy.fitness_only_ranks ? sum : (sum + 1) / 2;
 }

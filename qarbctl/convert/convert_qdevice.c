@@ -75,17 +75,16 @@ static uint32_t ms_or(const struct config_items *items, const char *key, uint32_
 										 : fallback;
 }
 
-/* Copy the times of the heuristics. Their defaults are derived from the device's timeouts.
- * in: sync, whether the checks ran only when the membership changed. */
-static void take_check_times(const struct config_items *items, bool sync, struct check_config *k)
+/* A check gets the time that it had in a split. The defaults are derived from the device's
+ * timeouts. */
+static void take_check_times(const struct config_items *items, struct check_config *k)
 {
 	uint32_t device_ms = ms_or(items, DEVICE "timeout", config_keys[KEY_timeout_ms].fallback);
 	uint32_t sync_ms = ms_or(items, DEVICE "sync_timeout",
 				 config_keys[KEY_sync_timeout_ms].fallback);
-	uint32_t interval_ms = sync ? 0 : ms_or(items, HEURISTICS "interval", 3 * device_ms);
+	uint32_t interval_ms = ms_or(items, HEURISTICS "interval", 3 * device_ms);
 
-	k->timeout_ms = sync ? ms_or(items, HEURISTICS "sync_timeout", sync_ms / 2)
-			     : ms_or(items, HEURISTICS "timeout", device_ms / 2);
+	k->timeout_ms = ms_or(items, HEURISTICS "sync_timeout", sync_ms / 2);
 	/* In qarb a run must end before the next one begins. */
 	k->interval_ms = max_u32(max_u32(min_u32(interval_ms, CONFIG_MS_MAX), k->timeout_ms),
 				 config_keys[KEY_check_interval_ms].min);
@@ -96,8 +95,6 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 {
 	static const char exec[] = HEURISTICS "exec_";
 	const char *mode = text_or(items, HEURISTICS "mode", "off");
-	bool sync = strcasecmp(mode, "sync") == 0;
-	struct heuristics *h = &c->heuristics;
 
 	for (uint32_t i = 0; i < items->count; i++) {
 		const struct config_item *item = &items->item[i];
@@ -117,16 +114,8 @@ static void take_heuristics(const struct config_items *items, struct convert *c)
 		else
 			k = convert_exec_check(c, name, item->value);
 		if (k != NULL)
-			take_check_times(items, sync, k);
+			take_check_times(items, k);
 	}
-	/* corosync-qdevice requires all checks to pass. */
-	h->min_score = h->count > 1 ? h->count : 0;
-	if (h->count != 0)
-		convert_note(
-			"heuristics: corosync-qdevice ran them %s when the membership changed. "
-			"Here they run every %u ms, and a split is decided by their last result. "
-			"For a more recent result, lower interval_ms and timeout_ms.",
-			sync ? "only" : "also", h->check[0].interval_ms);
 }
 
 static void take_rest(const struct config_items *items)

@@ -233,7 +233,7 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	v->node_count = config.nodes.count;
 	timing_check_node(f, &config, v);
 	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
-	v->has_checks = config.heuristics.count != 0;
+	v->has_checks = config.heuristics.count != 0 && !config.policy.fitness_only_ranks;
 }
 
 /* The speed of the storage is left out, so that each node and each run computes the same file. */

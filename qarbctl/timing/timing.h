@@ -122,7 +122,7 @@ struct timing_view {
 	struct times_advance advance;  /* with the longest takeover time of a live node */
 	uint32_t node_count;	       /* of the node list */
 	bool self_fences;	       /* a watchdog or on_loss is set */
-	bool has_checks;	       /* heuristics are configured */
+	bool has_checks;	       /* checks that can remove a node */
 	struct patient patient;	       /* what this node lacks for end_consensus */
 	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */

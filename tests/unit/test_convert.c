@@ -149,13 +149,13 @@ static void a_command_of_qdevice_keeps_its_times(void **state)
 		const char *device, *heuristics;
 		unsigned interval_ms, timeout_ms;
 	} t[] = {
-		{ "", "mode: on", 30000, 5000 },
-		{ "timeout: 4000", "mode: yes", 12000, 2000 },
-		{ "", "mode: on\ninterval: 8000\ntimeout: 7000", 8000, 7000 },
-		{ "", "mode: on\ninterval: 1000", 5000, 5000 },
-		{ "", "mode: sync\ntimeout: 1000", 15000, 15000 },
-		{ "sync_timeout: 8000", "mode: sync", 4000, 4000 },
-		{ "", "mode: sync\nsync_timeout: 3000", 3000, 3000 },
+		{ "", "mode: on", 30000, 15000 },
+		{ "timeout: 8000", "mode: yes", 24000, 15000 },
+		{ "", "mode: on\ninterval: 8000\nsync_timeout: 7000", 8000, 7000 },
+		{ "", "mode: on\ninterval: 1000", 15000, 15000 },
+		{ "", "mode: sync\ntimeout: 1000", 30000, 15000 },
+		{ "sync_timeout: 8000", "mode: sync", 30000, 4000 },
+		{ "", "mode: sync\nsync_timeout: 3000", 30000, 3000 },
 	};
 	char lines[256];
 
