@@ -10,6 +10,7 @@
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
 #include "qarbctl/change/undo.h"
+#include "qarbctl/convert/convert.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =
@@ -86,6 +87,13 @@ static void setup_note_winner(struct conf *f, const struct config *c)
 			       "answers pings, run afterwards: qarbctl set gateway=auto");
 }
 
+static void setup_note_searched(struct conf *f, const struct heuristics *h)
+{
+	for (const struct check_config *k = h->check; k < h->check + h->count; k++)
+		if (check_is_exec(k) && k->program[strspn(k->program, "'\"")] != '/')
+			config_problem(&f->notes, CONVERT_SEARCH_NOTE, k->name);
+}
+
 /* qarbd takes the place of corosync-qdevice, and the file stays. */
 static int setup_take_over(const struct change_options *o, struct conf *f)
 {
@@ -101,6 +109,7 @@ static int setup_take_over(const struct change_options *o, struct conf *f)
 				      file.cluster.nodes.count);
 	if (config_find(&f->items, QARB "workload") == NULL && CHANGE_ASK("crm_node", "--version"))
 		setup_note_winner(f, &file.config);
+	setup_note_searched(f, &file.config.heuristics);
 	f->taken_over = true;
 	return change_apply(o, f);
 }

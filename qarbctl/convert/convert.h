@@ -7,6 +7,10 @@
 #include "qarbctl/change/conf.h"
 #include "qarbctl/shared/ctl.h"
 
+#define CONVERT_SEARCH_NOTE                                                                        \
+	"heuristic %s: by default corosync-qdevice does not search for a program, so this check "  \
+	"may always have failed. qarbd searches for it."
+
 enum { CONVERT_NOTE_SIZE = STATUS_TEXT_SIZE };
 
 /* A note on the choice of the algorithm begins like this. */

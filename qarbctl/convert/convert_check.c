@@ -127,10 +127,7 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 	char line[CONVERT_NOTE_SIZE];
 
 	if (!argwords_from_qdevice(command, line, sizeof(line)))
-		convert_note(
-			"heuristic %s: by default corosync-qdevice does not search for a program, "
-			"so this check may always have failed. qarbd searches for it.",
-			name);
+		convert_note(CONVERT_SEARCH_NOTE, name);
 	return add_check(c, status_text(CHECK_EXEC_PREFIX "%s", name), line, false);
 }
 
