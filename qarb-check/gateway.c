@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "qarb-check/carrier.h"
 #include "qarb-check/checks.h"
 #include "qarb-check/routers.h"
 
@@ -15,9 +16,15 @@ static void gateway_add_host(struct ping_hosts *hosts, const char *name)
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct ping_host *host = &hosts->host[hosts->count++];
 	struct addrinfo *found;
-	int error = getaddrinfo(name, NULL, &hints, &found);
+	int error;
 
 	(void)snprintf(host->name, sizeof(host->name), "%s", name);
+	if (strncmp(name, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0) {
+		host->failure = carrier_failure(name + strlen(GATEWAY_LINK));
+		host->answered = host->failure == NULL;
+		return;
+	}
+	error = getaddrinfo(name, NULL, &hints, &found);
 	if (error != 0) {
 		host->failure = gai_strerror(error);
 		return;

@@ -157,8 +157,10 @@ uint32_t ping_all(struct ping_hosts *hosts, uint32_t need)
 {
 	struct ping_run run = { .hosts = hosts, .start_us = clock_now_us() };
 
-	for (uint32_t i = 0; i < hosts->count; i++)
+	for (uint32_t i = 0; i < hosts->count; i++) {
 		ping_open(&run, i);
+		run.answered += hosts->host[i].answered;
+	}
 	for (uint32_t sequence = 1; sequence <= PING_TRIES && run.answered < need; sequence++) {
 		for (uint32_t i = 0; i < hosts->count; i++)
 			if (run.socket[i].fd >= 0)

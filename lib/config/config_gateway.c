@@ -48,6 +48,8 @@ void config_warn_gateway(struct config_parser *p)
 	(void)snprintf(hosts, sizeof(hosts), "%s", text);
 	for (const char *host = strtok_r(hosts, " ,", &rest); host != NULL;
 	     host = strtok_r(NULL, " ,", &rest)) {
+		if (strncmp(host, GATEWAY_LINK, strlen(GATEWAY_LINK)) == 0)
+			host += strlen(GATEWAY_LINK);
 		if (is_switch(host))
 			config_complain(p, KEY_gateway,
 					"'%s' is taken for the name of a host; write auto in small "

@@ -231,9 +231,29 @@ static void another_user_needs_the_permission_to_ping(void **state)
 	expect("gateway 192.0.2.1", 0, "1 of 1 answer");
 }
 
+static void a_link_answers_while_its_network_has_a_carrier(void **state)
+{
+	(void)state;
+	NEED_NETWORK();
+	shell("ip addr add 198.51.100.1/25 dev probe && ip link set probe up");
+	expect("gateway link:192.0.2.9", 0, "1 of 1 answer");
+	expect("gateway link:198.51.100.9", 1, "(no carrier)");
+	expect("gateway link:198.51.100.9 link:192.0.2.9", 0, "1 of 2 answer");
+	expect("gateway link:198.51.100.129", 1, "(no interface is on that network)");
+	expect("gateway link:2001:db8::9", 1, "(no interface is on that network)");
+	expect("gateway link:eth0", 1, "(not a valid address)");
+	if (system("ip addr add 2001:db8::100/64 dev eth0") == 0)
+		expect("gateway link:2001:db8::9", 0, "1 of 1 answer");
+	shell("ip addr add 192.0.2.9/32 dev lo");
+	on_router("ip link set eth0 down");
+	expect("gateway link:192.0.2.9", 1, "(no carrier)");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_teardown(a_link_answers_while_its_network_has_a_carrier,
+					  remove_router),
 		cmocka_unit_test_teardown(a_node_without_a_default_router_fails, remove_router),
 		cmocka_unit_test_teardown(the_routes_are_read_at_each_run, remove_router),
 		cmocka_unit_test_teardown(a_default_route_is_found_among_thousands, remove_router),
