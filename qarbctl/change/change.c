@@ -191,16 +191,17 @@ static bool change_all_pass(struct change *change, enum task task)
 	return team_is_complete(change) && team_do(change, task, ON_ALL_NODES) == TEAM_DONE;
 }
 
-/* An unfinished change keeps its choice.  returns: the new file to go on with. */
+/* returns: the new file to go on with. */
 static const struct conf *change_ask_routers(struct change *change, const struct conf *f)
 {
-	const struct conf *without = change->options->without_routers;
+	const struct conf *const *next = change->options->other_gateways;
 	struct job *job = &change->job;
 
-	if (without == NULL || job->flags.resumed || change_all_pass(change, TASK_ROUTERS))
-		return f;
-	node_parse(&job->after, node_raise_version(without->text, job->before.text));
-	return without;
+	while (next != NULL && *next != NULL && !change_all_pass(change, TASK_ROUTERS)) {
+		f = *next++;
+		node_parse(&job->after, node_raise_version(f->text, job->before.text));
+	}
+	return f;
 }
 
 /* The way back needs no check of the new file. */

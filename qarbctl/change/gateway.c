@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/gateway.h"
 
+#include <arpa/inet.h>
+#include <fnmatch.h>
 #include <string.h>
 
+#include "cib/cibxml.h"
 #include "model/gateway.h"
+#include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 
@@ -17,9 +21,96 @@ static bool gateway_has_heuristics(const struct conf *f)
 	return config_next_name(&f->items, QARB "heuristics.", &at, name, sizeof(name));
 }
 
-const struct conf *gateway_propose(struct conf *f)
+/* returns: as status_text(), the value of the key in this corosync.conf, or "". */
+static char *gateway_of(const char *text)
 {
-	static struct conf without;
+	static struct conf f;
+	const char *value;
+
+	conf_begin(&f, text);
+	value = config_find(&f.items, QARB "gateway");
+	return status_text("%s", value != NULL ? value : "");
+}
+
+/* returns: the address that this element of the CIB gives to a service, or NULL. */
+static const char *gateway_service_address(const xmlNode *pair)
+{
+	const char *value = cibxml_attribute(pair, "value");
+	struct in6_addr address;
+	const char *type;
+
+	if (value == NULL ||
+	    !(cibxml_has(pair, "name", "ip") || cibxml_has(pair, "name", "ipv6addr")))
+		return NULL;
+	type = cibxml_attribute(pair->parent->parent, "type");
+	if (type == NULL || fnmatch("IP*addr*", type, 0) != 0)
+		return NULL;
+	if (inet_pton(AF_INET, value, &address) != 1 && inet_pton(AF_INET6, value, &address) != 1)
+		return NULL;
+	return value;
+}
+
+/* One link with a carrier is enough. So the list must be complete, or a node that still has clients
+ * could lose.  returns: a value of the key for all addresses of Pacemaker's services, or "". */
+static const char *gateway_service_links(void)
+{
+	const char *links = "";
+	const xmlNode *root;
+	xmlDoc *cib;
+
+	if (!CHANGE_ASK("cibadmin", "--query", "--scope", "resources"))
+		return "";
+	cib = xmlReadMemory(change_output, (int)strlen(change_output), NULL, NULL,
+			    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+	root = xmlDocGetRootElement(cib);
+	for (const xmlNode *n = root; n != NULL; n = cibxml_walk(root, n)) {
+		const char *address = gateway_service_address(n);
+
+		if (address != NULL)
+			links = status_text("%s%s" GATEWAY_LINK "%s", links,
+					    links[0] != 0 ? "," : "", address);
+	}
+	xmlFreeDoc(cib);
+	return strlen(links) < CONFIG_VALUE_SIZE ? links : "";
+}
+
+/* in: value, "" for none. */
+static void gateway_choose(struct conf *f, const char *value)
+{
+	if (value[0] == 0) {
+		config_problem(
+			&f->notes, GATEWAY_LINE
+			" is not chosen: no default router answers on some node. So a node that "
+			"clients cannot reach can win a split: see gateway in qarb.conf(5).");
+		return;
+	}
+	conf_set(f, QARB "gateway", value);
+	if (strcmp(value, GATEWAY_AUTO) == 0)
+		config_problem(&f->notes,
+			       GATEWAY_LINE " is chosen: the default routers answer on all nodes. "
+					    "A node that loses them does not win a split.");
+	else
+		config_problem(&f->notes,
+			       "gateway: %s is chosen: a node whose cable to the services' network "
+			       "is pulled does not win a split.",
+			       value);
+}
+
+static const struct conf *gateway_variant(const struct conf *f, const char *value,
+					  struct conf *variant)
+{
+	conf_begin(variant, f->text);
+	variant->notes = f->notes;
+	gateway_choose(variant, value);
+	return variant;
+}
+
+const struct conf *const *gateway_propose(struct conf *f)
+{
+	static struct conf with_links, without;
+	static const struct conf *others[3];
+	const struct conf **next = others;
+	const char *unfinished, *links;
 
 	if (config_find(&f->items, QARB "gateway") != NULL)
 		return NULL;
@@ -29,57 +120,54 @@ const struct conf *gateway_propose(struct conf *f)
 			       GATEWAY_LINE " is not added: the cluster has its own heuristics.");
 		return NULL;
 	}
-	conf_begin(&without, f->text);
-	without.notes = f->notes;
-	config_problem(&without.notes,
-		       GATEWAY_LINE " is not chosen: no default router answers on some node. So a "
-				    "node that clients cannot reach can win a split: see gateway "
-				    "in qarb.conf(5).");
 	/* An unfinished change goes on with its choice, whatever the routers do now. */
-	if (node_same(f->text, node_load(NODE_SAVED_NEW))) {
-		f->notes = without.notes;
+	unfinished = change_unfinished_goal();
+	if (unfinished != NULL) {
+		gateway_choose(f, gateway_of(unfinished));
 		return NULL;
 	}
-	conf_set(f, QARB "gateway", GATEWAY_AUTO);
-	config_problem(&f->notes,
-		       GATEWAY_LINE " is chosen: the default routers answer on all nodes. "
-				    "A node that loses them does not win a split.");
-	return &without;
+	links = gateway_service_links();
+	if (links[0] != 0)
+		*next++ = gateway_variant(f, links, &with_links);
+	*next++ = gateway_variant(f, "", &without);
+	*next = NULL;
+	gateway_choose(f, GATEWAY_AUTO);
+	return others;
 }
 
-bool gateway_try(void)
-{
-	if (CHANGE_ASK("qarb-check", "gateway", GATEWAY_AUTO))
-		return true;
-	(void)command_refuse(COMMAND_FAILED, "note: " GATEWAY_LINE " would fail here: %s",
-			     change_output);
-	return false;
-}
-
-/* returns: as status_text(), the value of the key, or "". */
-static char *gateway_of(const struct node_file *file)
-{
-	static struct conf f;
-	const char *value;
-
-	conf_begin(&f, file->text);
-	value = config_find(&f.items, QARB "gateway");
-	return status_text("%s", value != NULL ? value : "");
-}
-
-void gateway_warn(const struct job *job, struct config_problems *warnings)
+/* returns: NULL if the check for this value passes on this node, or else a sentence. */
+static const char *gateway_failure(const char *value)
 {
 	const char *argv[CONFIG_VALUE_SIZE] = { "qarb-check", "gateway" };
-	const char *value = gateway_of(&job->after);
 	char *rest = status_text("%s", value);
 	size_t count = 2;
 
-	if (value[0] == 0 || strcmp(value, gateway_of(&job->before)) == 0)
-		return;
 	for (const char *host;
 	     count + 1 < ARRAY_SIZE(argv) && (host = strsep(&rest, " ,")) != NULL;)
 		if (host[0] != 0)
 			argv[count++] = host;
-	if (!change_run(argv, false))
-		config_problem(warnings, "gateway: %s would fail here: %s", value, change_output);
+	if (change_run(argv, false))
+		return NULL;
+	return status_text("gateway: %s would fail here: %s", value, change_output);
+}
+
+bool gateway_try(const struct job *job)
+{
+	const char *failure = gateway_failure(gateway_of(job->after.text));
+
+	if (failure != NULL)
+		(void)command_refuse(COMMAND_FAILED, "note: %s", failure);
+	return failure == NULL;
+}
+
+void gateway_warn(const struct job *job, struct config_problems *warnings)
+{
+	const char *value = gateway_of(job->after.text);
+	const char *failure;
+
+	if (value[0] == 0 || strcmp(value, gateway_of(job->before.text)) == 0)
+		return;
+	failure = gateway_failure(value);
+	if (failure != NULL)
+		config_problem(warnings, "%s", failure);
 }

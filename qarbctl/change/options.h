@@ -18,8 +18,9 @@ struct change_options {
 	bool others_are_off;  /* leave out the nodes that are no members */
 	/* The plan shows the errors that `qarb-crm check` finds. */
 	bool survey_pacemaker;
-	/* If set, it replaces the new file unless the routers answer on all nodes. */
-	const struct conf *without_routers;
+	/* If set, files ended by NULL. While the gateway of the new file fails on some node, the
+	 * next one replaces it. */
+	const struct conf *const *other_gateways;
 };
 
 /* Whether one of the following options was given. */

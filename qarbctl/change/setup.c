@@ -161,6 +161,6 @@ int setup_main(int argc, char **argv)
 	rest_follow_arbiters(&f);
 	store_fit(&f, &o, STORE_ALL_BUCKETS);
 	if (is_new)
-		o.without_routers = gateway_propose(&f);
+		o.other_gateways = gateway_propose(&f);
 	return change_apply(&o, &f);
 }

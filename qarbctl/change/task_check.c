@@ -296,6 +296,5 @@ bool task_warn(const struct job *job)
 
 bool task_routers(const struct job *job)
 {
-	(void)job;
-	return gateway_try();
+	return gateway_try(job);
 }

@@ -40,7 +40,7 @@ struct mock_node {
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool failed; /* the unit qarbd */
-	bool router_answers;
+	bool router_answers, has_carrier;
 	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */
 	struct quorumstate started_with; /* the options that a reload does not change */

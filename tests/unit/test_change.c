@@ -520,12 +520,36 @@ static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
 	assert_true(good);
 }
 
+#define RESOURCE(type, ip)                                                                         \
+	"<primitive type='" type "'><instance_attributes><nvpair name='ip' value='" ip             \
+	"'/></instance_attributes></primitive>"
+
+static void without_routers_the_cables_of_the_services_are_checked(void **state)
+{
+	(void)state;
+	for (int on_all = 0; on_all < 2; on_all++) {
+		begin(two_node);
+		mock->cib = "<resources>" RESOURCE("IPaddr2", "192.0.2.9")
+			RESOURCE("fence_ilo", "192.0.2.8")
+				RESOURCE("IPaddr2", "2001:db8::9") "</resources>";
+		mock->node[0].has_carrier = true;
+		mock->node[1].has_carrier = on_all;
+		demand(setup("--yes", "witness:w3") == 0 && is_done() && !said("no valid address"));
+		if (on_all)
+			demand(strstr(mock->node[1].loaded,
+				      "gateway: link:192.0.2.9,link:2001:db8::9\n") != NULL);
+		else
+			demand(strstr(mock->node[1].loaded, "gateway") == NULL);
+	}
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
 		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
 	};
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(without_routers_the_cables_of_the_services_are_checked),
 		cmocka_unit_test(the_gateway_is_written_if_the_routers_answer_on_all_nodes),
 		cmocka_unit_test(the_gateway_is_not_added_to_settings_of_the_administrator),
 		cmocka_unit_test(an_unfinished_setup_keeps_its_choice_of_the_gateway),
