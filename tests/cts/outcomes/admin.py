@@ -272,6 +272,8 @@ class Admin:
     def repair_fence_device(self, health: Health) -> bool:
         """The command after "or" is for those who cannot repair the device."""
         repaired = self.repair("fence-device")
+        if "this node's cable" in health.advice and self.world.suffers(self.desk, "cable"):
+            repaired = self.repair("cable")
         if repaired and "; or " in health.advice:
             return True
         if "is powered off" in health.advice:

@@ -45,8 +45,6 @@ def situation_tags(story: Story) -> set[str]:
         "cold-start-waits": not story.qnetd and not story.begins_by_setting("cold_start=any"),
         "lasting-split": any(e.kind in (*SPLITS, "cable") and not e.seconds for e in story.events),
         "node-loses-quorum-disk": any(loses_quorum_disk(story, node) for node in story.nodes),
-        "primary-loses-cable-unchecked": not story.router and any(
-            e.kind == "cable" and e.nodes == [story.primary] for e in story.events),
         "tie-is-against-primary": pair_splits and story.stock != 0 and story.primary != 1,
     }
     return {tag for tag, present in found.items() if present}
