@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# A heuristic sees the same under corosync-qdevice, after setup, and with a witness. It may pass only on the primary.
+# Needs: no-device only-pcs
+
+. "${here:?}/lab/change.sh"
+
+# It records what it sees and what it may do, and passes where the service runs.
+write_probe() {
+	on "$1" sh -c 'cat >/usr/local/bin/probe && chmod 755 /usr/local/bin/probe' <<-'END'
+		#!/bin/bash
+		try() { "$@" >/dev/null 2>&1; echo "$*: $?"; }
+		files=$(readlink /proc/$$/fd/[012])
+		{
+			printf '<%s>' "$@"
+			echo "$files|$PWD|$HOME|$LANG|$LC_ALL|$PATH|$SITE|$EDITED|$(umask)|$(id)"
+			grep -E '^(Cap|NoNewPrivs|Seccomp|SigIgn|SigBlk)' /proc/self/status
+			ulimit -S -c -n -s
+			ps -o cls=,ni= $$
+			cat /proc/self/oom_score_adj
+			try touch /etc/probed /usr/probed /home/probed
+			try test -e /tmp/outside
+			try su -s /bin/sh -c 'echo >/dev/stderr' nobody
+			try unshare --net true
+			try setarch -R true
+		} >/run/seen.$$
+		mv /run/seen.$$ /run/seen
+		test -e /run/app
+	END
+}
+
+add_heuristic() {
+	write_probe "$1" && write_qdevice "$1" && on "$1" sh -ec '
+		touch /tmp/outside
+		echo "SITE=north pole " >>/etc/default/corosync-qdevice
+		mkdir -p /etc/systemd/system/corosync-qdevice.service.d
+		printf "[Service]\nEnvironment=EDITED=yes\n" >/etc/systemd/system/corosync-qdevice.service.d/override.conf
+		systemctl daemon-reload' &&
+		on "$1" sed -i '/model: net/r /dev/stdin' "${conf:?}" <<-END
+			heuristics {
+			    mode: on
+			    interval: 5000
+			    exec_primary: /usr/local/bin/probe it's "a \"b\"" c\ d \$HOME $(seq -s ' ' 100)
+			}
+		END
+}
+
+start_qdevice() {
+	on arbiter systemctl start corosync-qnetd && on node1 corosync-cfgtool -R &&
+		both on systemctl enable --now corosync-qdevice && within 60 both qnetd_votes
+}
+
+next_run() { on node1 rm -f /run/seen && within 60 on node1 test -e /run/seen; }
+record_run() { next_run && told on node1 cat /run/seen >"${lab:?}/seen" && grep '|north pole|yes|' "$lab/seen"; }
+sees_the_same() { next_run && on node1 cat /run/seen | diff "$lab/seen" -; }
+is_only_advised() { on "$1" qarbctl health | tee /dev/stderr | grep -z '^HEALTHY.*passes only on the primary'; }
+has_no_error() { ! on "$1" journalctl -q -u qarbd -p err --since "@$begun" | grep .; }
+rests() { on "$1" qarbctl status --output-as=prometheus | grep -x 'qarb_resting 1'; }
+
+is_confined() {
+	local status
+	local -r sys_admin=21
+	status=$(on node1 cat "/proc/$(on node1 pgrep -x qarbd-disk0)/status")
+	grep -x 'NoNewPrivs:.1' <<<"$status" && ((!($(sed -n 's/^CapPrm:\s*/0x/p' <<<"$status") >> sys_admin & 1)))
+}
+
+nothing_has_changed() {
+	step "the heuristic sees the same" sees_the_same
+	step "both nodes have the vote" both votes
+	step "health has only an advice" within 60 both is_only_advised
+	step "no error is logged" both has_no_error
+}
+
+begun=$(date +%s)
+step "the nodes get a heuristic" both add_heuristic
+step "corosync-qdevice starts" start_qdevice
+step "it runs the heuristic" record_run
+step "a new record of quorum begins" both forget_quorum
+step "qarbd takes over" change setup
+nothing_has_changed
+set_up_witness
+nothing_has_changed
+step "the cluster rests" within 120 both rests
+step "the worker of the witness has given up its rights" is_confined
+spend_cluster
