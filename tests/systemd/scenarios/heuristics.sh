@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # A heuristic sees the same under corosync-qdevice, after setup, and with a witness. It may pass only on the primary.
-# Needs: no-device only-pcs
+# Needs: own-cluster
 
-. "${here:?}/lab/change.sh"
+. "${here:?}/lab/nodes.sh"
 
-# It records what it sees and what it may do, and passes where the service runs.
+# It records what it sees and what it may do, and passes only on node1.
 write_probe() {
 	on "$1" sh -c 'cat >/usr/local/bin/probe && chmod 755 /usr/local/bin/probe' <<-'END'
 		#!/bin/bash
@@ -25,7 +25,7 @@ write_probe() {
 			try setarch -R true
 		} >/run/seen.$$
 		mv /run/seen.$$ /run/seen
-		test -e /run/app
+		[ "$HOSTNAME" = node1 ]
 	END
 }
 
@@ -39,7 +39,7 @@ add_heuristic() {
 		on "$1" sed -i '/model: net/r /dev/stdin' "${conf:?}" <<-END
 			heuristics {
 			    mode: on
-			    interval: 5000
+			    interval: 2000
 			    exec_primary: /usr/local/bin/probe it's "a \"b\"" c\ d \$HOME $(seq -s ' ' 100)
 			}
 		END
@@ -53,8 +53,8 @@ start_qdevice() {
 next_run() { on node1 rm -f /run/seen && within 60 on node1 test -e /run/seen; }
 record_run() { next_run && told on node1 cat /run/seen >"${lab:?}/seen" && grep '|north pole|yes|' "$lab/seen"; }
 sees_the_same() { next_run && on node1 cat /run/seen | diff "$lab/seen" -; }
-is_only_advised() { on "$1" qarbctl health | tee /dev/stderr | grep -z '^HEALTHY.*passes only on the primary'; }
-has_no_error() { ! on "$1" journalctl -q -u qarbd -p err --since "@$begun" | grep .; }
+is_only_advised() { told on "$1" qarbctl health | grep -z ': HEALTHY.*passes only on the primary'; }
+has_no_error() { ! on "$1" journalctl -q -u qarbd -p err | grep .; }
 rests() { on "$1" qarbctl status --output-as=prometheus | grep -x 'qarb_resting 1'; }
 
 is_confined() {
@@ -71,15 +71,15 @@ nothing_has_changed() {
 	step "no error is logged" both has_no_error
 }
 
-begun=$(date +%s)
+make_nodes 2 ''
 step "the nodes get a heuristic" both add_heuristic
 step "corosync-qdevice starts" start_qdevice
 step "it runs the heuristic" record_run
 step "a new record of quorum begins" both forget_quorum
 step "qarbd takes over" change setup
 nothing_has_changed
-set_up_witness
+step "setup moves to a witness" change setup witness:arbiter.example.org
 nothing_has_changed
 step "the cluster rests" within 120 both rests
 step "the worker of the witness has given up its rights" is_confined
-spend_cluster
+step "no node has lost quorum" both kept_quorum
