@@ -11,6 +11,18 @@
 /* A run of `qarb-check gateway` that gets no answer, with time for its start. */
 enum { CONFIG_GATEWAY_RUN_MS = GATEWAY_WAIT_MS + 150 };
 
+/* Earlier releases converted a heuristic of corosync-qdevice to the times of its regular runs, and
+ * dropped its longer limit in a split. Such a check is known by that program's defaults. */
+static uint32_t config_split_timeout_ms(const struct check_config *c)
+{
+	bool has_exec_times = c->interval_ms == config_keys[KEY_exec_interval].fallback &&
+			      c->timeout_ms == config_keys[KEY_exec_timeout].fallback;
+
+	if (has_exec_times && c->tko == 1)
+		return config_keys[KEY_exec_sync_timeout].fallback;
+	return c->timeout_ms;
+}
+
 static void config_take_check(struct config_parser *p)
 {
 	struct heuristics *h = &p->c->heuristics;
@@ -43,6 +55,7 @@ static void config_take_check(struct config_parser *p)
 	c.tko = config_value(p, KEY_check_tko);
 	if (c.timeout_ms == 0)
 		c.timeout_ms = c.interval_ms / 2;
+	c.split_timeout_ms = config_split_timeout_ms(&c);
 	if (c.timeout_ms > c.interval_ms)
 		config_complain(p, KEY_check_timeout_ms,
 				"must be at most %u (interval_ms): a run must end before the next "
@@ -60,10 +73,9 @@ static uint64_t soonest_split_ms(const struct policy *policy)
 	return min_u64(timing_detection_ms(policy), timing_default_detection_ms(policy, 2));
 }
 
-/* A pulled cable also splits the cluster. The node must be unfit before that split is decided, or
- * it wins by its weight. So the check must fail within three quarters of the time that corosync
- * needs. The rest is for the heartbeat that publishes it. The interval is shortened first, then
- * tko. */
+/* Earlier releases have no recheck. Their check fails within three quarters of the time that
+ * corosync needs for a split: the interval is shortened first, then tko. Nodes compare these times,
+ * so they must stay. */
 static void config_fit_gateway_times(struct check_config *c, const struct policy *policy)
 {
 	uint64_t allowed_ms = soonest_split_ms(policy) * 3 / 4;
@@ -103,9 +115,9 @@ static void config_take_gateway(struct config_parser *p, const char *text)
 	c->interval_ms = config_keys[KEY_check_interval_ms].fallback;
 	c->timeout_ms = c->interval_ms / 2;
 	c->tko = config_keys[KEY_check_tko].fallback;
-	/* With addresses, the times are those of earlier releases, because nodes compare them. */
 	if (strcmp(text, GATEWAY_AUTO) == 0)
 		config_fit_gateway_times(c, &p->c->policy);
+	c->split_timeout_ms = c->timeout_ms;
 	p->c->heuristics.count = 1;
 }
 

@@ -6,7 +6,6 @@
 
 #include "base/util.h"
 #include "config/config_parser.h"
-#include "model/timing.h"
 #include "sys/checkrun.h"
 #include "wire/qnetlink.h"
 
@@ -156,23 +155,15 @@ void config_take_qnetd(struct config_parser *p)
 	c->policy.arbiter_count = 1;
 }
 
-/* corosync-qdevice runs its heuristics when the membership changes, and corosync waits for them.
- * qarbd decides at once, so it runs them all the time. A fault that also splits the cluster must
- * have failed its check within three quarters of the time that corosync needs. That is one interval
- * and one run. */
-static void net_fit_exec_times(struct config_parser *p, enum net_switch mode,
-			       struct check_config *k)
+/* The times that corosync-qdevice gives its heuristics. There are regular runs even with the mode
+ * sync, because health needs them, and so does a split in which corosync cannot wait. */
+static void net_take_exec_times(struct config_parser *p, enum net_switch mode,
+				struct check_config *k)
 {
-	uint32_t fitting_ms = (uint32_t)(timing_detection_ms(&p->c->policy) * 3 / 8);
-
 	k->tko = 1;
-	k->timeout_ms = min_u32(fitting_ms, config_value(p, KEY_exec_sync_timeout));
-	k->interval_ms = fitting_ms;
-	if (mode == NET_ON) {
-		k->timeout_ms = min_u32(k->timeout_ms, config_value(p, KEY_exec_timeout));
-		k->interval_ms = min_u32(k->interval_ms, config_value(p, KEY_exec_interval));
-	}
-	k->interval_ms = max_u32(k->interval_ms, k->timeout_ms);
+	k->split_timeout_ms = config_value(p, KEY_exec_sync_timeout);
+	k->timeout_ms = mode == NET_ON ? config_value(p, KEY_exec_timeout) : k->split_timeout_ms;
+	k->interval_ms = config_value(p, KEY_exec_interval);
 }
 
 static void net_take_exec(struct config_parser *p, const struct check_config *times)
@@ -209,7 +200,7 @@ void config_take_execs(struct config_parser *p)
 		return;
 	memset(&times, 0, sizeof(times));
 	times.score = 1;
-	net_fit_exec_times(p, mode, &times);
+	net_take_exec_times(p, mode, &times);
 	/* corosync-qdevice ignores a key whose name is empty or has a dot. */
 	while (config_next_name(p->items, DEVICE "heuristics.exec_", &at, p->section,
 				sizeof(p->section)))

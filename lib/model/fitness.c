@@ -3,6 +3,17 @@
 
 #include <string.h>
 
+#include "base/util.h"
+
+uint32_t fitness_run_ms(const struct heuristics *h)
+{
+	uint32_t run_ms = 0;
+
+	for (uint32_t i = 0; i < h->count; i++)
+		run_ms = max_u32(run_ms, h->check[i].split_timeout_ms);
+	return run_ms;
+}
+
 void fitness_begin(struct check_state *s, const struct check_config *c)
 {
 	memset(s, 0, sizeof(*s));
@@ -38,6 +49,7 @@ void fitness_compute(const struct heuristics *h, const struct check_states *s, s
 	f->count = h->count;
 	f->min_score = h->min_score;
 	f->known = true;
+	f->run_ms = fitness_run_ms(h);
 	for (uint32_t i = 0; i < h->count && i < s->count; i++) {
 		const struct check_config *c = &h->check[i];
 

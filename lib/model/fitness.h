@@ -24,6 +24,7 @@ struct check_config {
 	uint32_t score;
 	uint32_t interval_ms; /* from the start of one run to the start of the next */
 	uint32_t timeout_ms;
+	uint32_t split_timeout_ms; /* the timeout in a recheck (model/recheck.h) */
 	uint32_t tko; /* how many consecutive results it takes to change the check's state */
 };
 
@@ -75,8 +76,21 @@ struct fitness {
 	bool known; /* each check has finished at least once */
 	bool fit;
 	uint32_t spread_ms; /* how much later other nodes may notice the same failure */
+	/* Rechecks (model/recheck.h). */
+	uint32_t run_ms;      /* fitness_run_ms() */
+	uint64_t answered_ms; /* the request whose runs have all ended */
+	bool reversed;	      /* by the runs of the last request, the opposite of `fit` is true */
+	uint32_t reversed_score;
 };
 
+/* Is the node fit by the results that count in a split? */
+static inline bool fitness_in_split(const struct fitness *f)
+{
+	return f->fit != f->reversed;
+}
+
+/* returns: the longest split_timeout_ms; 0 without checks. */
+uint32_t fitness_run_ms(const struct heuristics *h);
 /* Initialise a check that has never run. Its score counts until the first result. */
 void fitness_begin(struct check_state *s, const struct check_config *c);
 /* Record the outcome of one run. The first outcome takes effect at once. After that, a change needs

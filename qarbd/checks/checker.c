@@ -9,7 +9,12 @@
 #include "sys/clock.h"
 #include "qarbd/shared/log.h"
 
-enum { CHECKER_SOON_MS = 5 };
+enum {
+	CHECKER_GONE_MS = 50,	/* the processes of a run are usually gone after this time */
+	CHECKER_STUCK_MS = 500, /* and cannot be killed if they are not gone after this one */
+	CHECKER_OVERDUE_MS = 500,
+	CHECKER_RERUNS_MAX = 3,
+};
 
 static void checker_log_change(const struct check_state *s)
 {
@@ -23,6 +28,22 @@ static void checker_log_change(const struct check_state *s)
 			    what, s->last.output[0] != 0 ? ": " : "", s->last.output);
 }
 
+static void checker_add_recheck(const struct checker *c, struct fitness *f)
+{
+	uint32_t score = 0;
+
+	f->answered_ms = c->asked_ms;
+	for (uint32_t i = 0; i < c->now.count; i++) {
+		if (c->rerun[i].open)
+			f->answered_ms = c->published.answered_ms;
+		if (c->states.check[i].passes != c->rerun[i].contrary)
+			score += c->now.check[i].score;
+	}
+	f->reversed = (score >= f->min_score) != f->fit;
+	if (f->reversed)
+		f->reversed_score = score;
+}
+
 static void checker_publish(struct checker *c)
 {
 	struct fitness f;
@@ -32,6 +53,7 @@ static void checker_publish(struct checker *c)
 		return;
 	LATEST_PUT(&c->m->checks, &c->states);
 	fitness_compute(&c->now, &c->states, &f);
+	checker_add_recheck(c, &f);
 	if (LATEST_COUNT(&c->m->fitness) != 0 && memcmp(&f, &c->published, sizeof(f)) == 0)
 		return;
 	/* Log nothing until every check has a first result, because that result may change the
@@ -48,48 +70,130 @@ static void checker_publish(struct checker *c)
 	shm_wake(c->m, PROC_DECIDER);
 }
 
+/* One lost packet must not decide a split. So a result that contradicts the state is tried again at
+ * once, as far as tko asks for that. */
 static void checker_record(struct checker *c, uint32_t i, const struct check_outcome *o,
 			   uint64_t now_ms)
 {
-	if (fitness_take(&c->states.check[i], &c->now.check[i], o, now_ms))
-		checker_log_change(&c->states.check[i]);
+	struct check_state *s = &c->states.check[i];
+	struct rerun *r = &c->rerun[i];
+	bool contrary;
+
+	if ((!r->open || r->regular) && fitness_take(s, &c->now.check[i], o, now_ms))
+		checker_log_change(s);
+	contrary = (o->result == CHECK_PASSED) != s->passes;
+	if (!r->open) {
+		r->contrary = r->contrary && contrary;
+		return;
+	}
+	r->contrary = contrary;
+	r->count++;
+	r->open = contrary && r->count < min_u32(c->now.check[i].tko, CHECKER_RERUNS_MAX);
+	r->start_ms = now_ms + CHECKER_GONE_MS;
+	if (contrary && !r->open)
+		log_notice("check=%s %s after a change of the membership, which counts in a split",
+			   s->name, s->passes ? "fails" : "passes");
 }
 
-/* returns: ms until the check is due again. */
-static uint32_t checker_start_check(struct checker *c, uint32_t i, uint64_t now_ms)
+/* returns: false while the previous run is about to end. */
+static bool checker_may_start(const struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	return c->run[i].pid == 0 ||
+	       (c->run[i].outcome_taken && now_ms >= c->taken_ms[i] + CHECKER_STUCK_MS);
+}
+
+static void checker_start_check(struct checker *c, uint32_t i, uint32_t timeout_ms, uint64_t now_ms)
 {
 	struct check_outcome o = { .result = CHECK_NOT_STARTED };
+	struct check_config check = c->now.check[i];
 
-	/* The previous run is about to finish or time out. */
-	if (c->run[i].pid != 0 && !c->run[i].outcome_taken)
-		return CHECKER_SOON_MS;
+	check.timeout_ms = timeout_ms;
 	if (c->run[i].pid != 0) {
 		/* A run that cannot be killed counts as another failure. */
 		o = (struct check_outcome){
 			.result = CHECK_LATE,
-			.took_ms = c->now.check[i].timeout_ms,
+			.took_ms = timeout_ms,
 			.output = "the previous run was killed, but has not ended yet"
 		};
 		checker_record(c, i, &o, now_ms);
-	} else if (!checkrun_start(&c->now.check[i], NULL, &c->run[i])) {
+	} else if (!checkrun_start(&check, NULL, &c->run[i])) {
 		o.code = errno;
 		checker_record(c, i, &o, now_ms);
 	}
-	return c->now.check[i].interval_ms;
+}
+
+/* If this process was paused, the runs that it has missed are skipped. */
+static void checker_run_regular(struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	if (now_ms < c->due_ms[i])
+		return;
+	if (!checker_may_start(c, i, now_ms)) {
+		c->due_ms[i] = now_ms + CHECKER_GONE_MS;
+		return;
+	}
+	c->due_ms[i] = now_ms + c->now.check[i].interval_ms;
+	checker_start_check(c, i, c->now.check[i].timeout_ms, now_ms);
+}
+
+/* A split may have to be decided before a run has ended. A check that gets no answer takes longer
+ * than it usually does, so from then on it counts as failed until it ends. */
+static void checker_run_again(struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	const struct check_state *s = &c->states.check[i];
+	struct rerun *r = &c->rerun[i];
+
+	if (r->start_ms == 0 && now_ms >= r->overdue_ms) {
+		r->contrary = s->passes;
+		r->overdue_ms = UINT64_MAX;
+	}
+	if (r->start_ms == 0 || now_ms < r->start_ms)
+		return;
+	if (!checker_may_start(c, i, now_ms)) {
+		r->start_ms = now_ms + CHECKER_GONE_MS;
+		return;
+	}
+	r->start_ms = 0;
+	r->overdue_ms = now_ms + (uint64_t)s->last.took_ms * 3 / 2 + CHECKER_OVERDUE_MS;
+	r->regular = now_ms >= c->due_ms[i] || c->now.check[i].tko == 1;
+	if (r->regular)
+		c->due_ms[i] = now_ms + c->now.check[i].interval_ms;
+	checker_start_check(c, i, c->now.check[i].split_timeout_ms, now_ms);
+}
+
+/* A run that is under way may have passed its test before the split, so it is replaced. */
+static void checker_begin_rerun(struct checker *c, uint32_t i, uint64_t now_ms)
+{
+	struct rerun *r = &c->rerun[i];
+
+	r->start_ms = now_ms;
+	if (c->run[i].pid != 0 && !c->run[i].outcome_taken) {
+		checkrun_drop(&c->run[i]);
+		r->start_ms += CHECKER_GONE_MS;
+		if (!r->open || r->regular)
+			c->due_ms[i] = now_ms;
+	}
+	r->open = true;
+	r->count = 0;
 }
 
 void checker_round(struct checker *c, uint64_t now_ms)
 {
+	uint64_t asked_ms = atomic_load(&c->m->recheck_asked_ms);
 	struct check_outcome o;
 
 	for (uint32_t i = 0; i < c->now.count; i++) {
-		while (c->run[i].pid != 0 && checkrun_take(&c->run[i], &o))
+		while (c->run[i].pid != 0 && checkrun_take(&c->run[i], &o)) {
+			c->taken_ms[i] = now_ms;
 			checker_record(c, i, &o, now_ms);
-		if (now_ms < c->due_ms[i])
-			continue;
-		/* If this process was paused, skip the runs that it missed. */
-		c->due_ms[i] = now_ms + checker_start_check(c, i, now_ms);
+		}
+		if (asked_ms != c->asked_ms)
+			checker_begin_rerun(c, i, now_ms);
+		if (c->rerun[i].open)
+			checker_run_again(c, i, now_ms);
+		else
+			checker_run_regular(c, i, now_ms);
 	}
+	c->asked_ms = asked_ms;
 	checker_publish(c);
 }
 
@@ -97,8 +201,14 @@ uint64_t checker_due_ms(const struct checker *c)
 {
 	uint64_t due_ms = UINT64_MAX;
 
-	for (uint32_t i = 0; i < c->now.count; i++)
-		due_ms = min_u64(due_ms, c->due_ms[i]);
+	for (uint32_t i = 0; i < c->now.count; i++) {
+		const struct rerun *r = &c->rerun[i];
+
+		if (r->open)
+			due_ms = min_u64(due_ms, r->start_ms != 0 ? r->start_ms : r->overdue_ms);
+		else
+			due_ms = min_u64(due_ms, c->due_ms[i]);
+	}
 	return due_ms;
 }
 
@@ -116,6 +226,7 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 	memset(&c->states, 0, sizeof(c->states));
 	memset(c->run, 0, sizeof(c->run));
 	memset(c->due_ms, 0, sizeof(c->due_ms));
+	memset(c->rerun, 0, sizeof(c->rerun));
 	c->now = *next;
 	c->states.count = next->count;
 	for (uint32_t i = 0; i < next->count; i++) {
@@ -127,6 +238,8 @@ void checker_take(struct checker *c, const struct heuristics *next, uint64_t now
 			c->states.check[i] = old.states.check[k];
 			c->states.check[i].score = next->check[i].score;
 			c->run[i] = old.run[k];
+			c->rerun[i] = old.rerun[k];
+			c->taken_ms[i] = old.taken_ms[k];
 			old.run[k].pid = 0;
 			if (old.due_ms[k] < now_ms + next->check[i].interval_ms)
 				c->due_ms[i] = old.due_ms[k];

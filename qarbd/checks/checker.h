@@ -9,6 +9,17 @@
 #include "sys/checkrun.h"
 #include "qarbd/shared/shm.h"
 
+/* The part of one check in a recheck (model/recheck.h). Its runs decide only who wins a split. What
+ * else follows from a failure still takes `tko` regular runs. */
+struct rerun {
+	bool open;	     /* a further result is needed */
+	bool regular;	     /* the present run also counts as a regular one */
+	bool contrary;	     /* the last result contradicts the state of the check */
+	uint32_t count;	     /* of the runs that have ended */
+	uint64_t start_ms;   /* when the next run starts; 0: it has started */
+	uint64_t overdue_ms; /* when the present run begins to count as failed */
+};
+
 struct checker {
 	struct shm *m;
 	uint64_t config_count;
@@ -16,7 +27,10 @@ struct checker {
 	struct check_states states;
 	struct fitness published;
 	struct checkrun run[CHECKS_MAX];
-	uint64_t due_ms[CHECKS_MAX]; /* when each check starts next */
+	uint64_t due_ms[CHECKS_MAX];   /* when the next regular run of each check starts */
+	uint64_t taken_ms[CHECKS_MAX]; /* when the last outcome of each was taken */
+	uint64_t asked_ms;	       /* the last request for a recheck */
+	struct rerun rerun[CHECKS_MAX];
 };
 
 /* The main function of the process. It returns when the process must exit. */

@@ -172,6 +172,7 @@ struct shm {
 	_Atomic uint32_t config_refused;     /* 1: qarbd or corosync refused the last reload */
 	_Atomic uint32_t lacks_force_gather; /* 1: end_consensus is on, and has no effect */
 	_Atomic uint64_t gathers_since_ms;   /* with end_consensus: totem waits since then, or 0 */
+	_Atomic bool token_lost;	/* totem has begun to form a ring; the decider resets it */
 	_Atomic uint64_t report_wanted; /* counts report requests, also those of qarbd-checks */
 	QUEUE_OF(1 << 14, hellos);	/* to the decider */
 	LATEST_OF(struct weight_table, leases); /* weights of the resources on this node */
@@ -205,7 +206,8 @@ struct shm {
 	/* decider */
 	_Atomic int32_t deciding_pid; /* its pid during a round, and 0 while it waits */
 	LATEST_OF(struct publication, publication);
-	LATEST_OF(struct sight, sight); /* with end_consensus, to the service's cluster thread */
+	LATEST_OF(struct sight, sight);	   /* with end_consensus, to the service's cluster thread */
+	_Atomic uint64_t recheck_asked_ms; /* to the checks (model/recheck.h) */
 	LATEST_OF(struct arb_status, report);
 	_Atomic uint64_t report_done; /* the value of report_wanted that `report` answers */
 	_Atomic uint32_t left;	      /* the clean shutdown is complete */

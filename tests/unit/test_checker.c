@@ -37,7 +37,7 @@ static void add(const char *name, const char *program, uint32_t timeout_ms)
 	k->shell = true;
 	k->score = 1;
 	k->interval_ms = 100;
-	k->timeout_ms = timeout_ms;
+	k->timeout_ms = k->split_timeout_ms = timeout_ms;
 	k->tko = 2;
 }
 
@@ -239,6 +239,72 @@ static void without_checks_a_node_is_fit_again(void **state)
 	assert_true(checker_due_ms(&c) == UINT64_MAX);
 }
 
+/* Start a check that has one regular run. In the program, $n is the number of the run. */
+static void begin_counted(const char *program, uint32_t tko)
+{
+	char line[140];
+
+	(void)snprintf(line, sizeof(line), "echo $$ >>$M; n=$(wc -l <$M); %s", program);
+	add("counted", line, 2 * PATIENCE_MS);
+	h.check[0].interval_ms = CONFIG_MS_MAX;
+	h.check[0].tko = tko;
+	checker_take(&c, &h, clock_now_ms());
+}
+
+static void recheck(void)
+{
+	uint64_t asked_ms = atomic_fetch_add(&m->recheck_asked_ms, 1) + 1;
+
+	RUN_UNTIL(published().answered_ms == asked_ms);
+}
+
+static void tko_hides_no_failure_from_a_split(void **state)
+{
+	(void)state;
+	begin_counted("[ $n = 1 ] || [ $n = 5 ]", 10);
+	RUN_UNTIL(published().known);
+	recheck();
+	assert_int_equal(lines(), 4);
+	assert_true(published().fit && published().reversed);
+	assert_int_equal(c.states.check[0].row, 0);
+	/* The next regular run is newer. */
+	c.due_ms[0] = 0;
+	RUN_UNTIL(!published().reversed);
+}
+
+static void one_lost_packet_decides_no_split(void **state)
+{
+	(void)state;
+	begin_counted("[ $n != 2 ]", 3);
+	RUN_UNTIL(published().known);
+	recheck();
+	assert_int_equal(lines(), 3);
+	assert_true(published().fit && !published().reversed);
+}
+
+static void a_run_from_before_the_split_is_replaced(void **state)
+{
+	(void)state;
+	begin_counted("[ $n = 1 ] && echo $$ >>$M && sleep 99", 3);
+	RUN_UNTIL(lines() == 2);
+	recheck();
+	assert_true(published().known && !published().fit && !published().reversed);
+	wait_killed(1);
+}
+
+static void an_overdue_run_counts_as_failed_until_it_ends(void **state)
+{
+	(void)state;
+	begin_counted("[ $n = 1 ] || while [ -s $M ]; do sleep 0.1; done", 1);
+	RUN_UNTIL(published().known);
+	atomic_store(&m->recheck_asked_ms, 1);
+	RUN_UNTIL(published().reversed && lines() == 2);
+	assert_int_equal(published().answered_ms, 0);
+	assert_int_equal(truncate(marks, 0), 0);
+	RUN_UNTIL(published().answered_ms == 1);
+	assert_true(published().fit && !published().reversed);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -251,6 +317,12 @@ int main(void)
 		cmocka_unit_test_setup_teardown(ten_checks_that_hang_hold_up_nothing, start, end),
 		cmocka_unit_test_setup_teardown(a_reload_goes_on_with_what_is_the_same, start, end),
 		cmocka_unit_test_setup_teardown(without_checks_a_node_is_fit_again, start, end),
+		cmocka_unit_test_setup_teardown(tko_hides_no_failure_from_a_split, start, end),
+		cmocka_unit_test_setup_teardown(one_lost_packet_decides_no_split, start, end),
+		cmocka_unit_test_setup_teardown(a_run_from_before_the_split_is_replaced, start,
+						end),
+		cmocka_unit_test_setup_teardown(an_overdue_run_counts_as_failed_until_it_ends,
+						start, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

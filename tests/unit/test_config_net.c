@@ -145,7 +145,15 @@ static void test_all_heuristics_must_pass(void **state)
 	assert_int_equal(config.heuristics.min_score, 3);
 	assert_string_equal(k[0].program, "/usr/bin/test -f \"/it's\"");
 	assert_string_equal(k[2].program, "/bin/ping -c 1 'the gateway'");
-	assert_true(k->tko * k->interval_ms + k->timeout_ms < timing_ring_ms(&config.policy));
+	assert_int_equal(k->timeout_ms, 15000);
+	set(EXEC "mode", "on");
+	accepted();
+	assert_int_equal(k->interval_ms, 30000);
+	assert_int_equal(k->timeout_ms, 5000);
+	assert_int_equal(k->split_timeout_ms, 15000);
+	set(EXEC "sync_timeout", "8000");
+	accepted();
+	assert_int_equal(k->split_timeout_ms, 8000);
 }
 
 static void test_a_wrong_key_is_named(void **state)
