@@ -32,6 +32,7 @@ static void take_view(struct step *st, const struct event *e)
 	a->view.incarnation = a->incarnation;
 	a->view_ms = a->now_ms;
 	notes_view_changed(a);
+	checks_view_changed(a);
 	wait_view_changed(a);
 	vote_view_changed(a);
 	grant_view_changed(st);
@@ -174,6 +175,7 @@ static void take_event(struct step *st, const struct event *e)
 		a->warm = a->warm || a->quorate;
 		break;
 	case EVENT_FITNESS:
+		a->checks.fitness = e->u.fitness;
 		a->score = e->u.fitness.score;
 		a->score_max = e->u.fitness.score_max;
 		a->fit = e->u.fitness.fit;
@@ -197,6 +199,7 @@ static void take_event(struct step *st, const struct event *e)
 		break;
 	case EVENT_POLL_DONE:
 		vote_poll_done(st, &e->u.poll);
+		checks_poll_done(a, &e->u.poll);
 		recall_heard(&a->tenure.recall, &e->u.poll);
 		break;
 	case EVENT_PUBLICATION:
@@ -244,6 +247,9 @@ static void take_event(struct step *st, const struct event *e)
 		bond_override(st);
 		wait_override(a);
 		break;
+	case EVENT_TOKEN_LOST:
+		checks_token_lost(a);
+		break;
 	case EVENT_TYPE_COUNT:
 		CHECK(false);
 		break;
@@ -279,10 +285,11 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 	fitness_run(a);
 	standing_run(&st);
 	idle_run(a);
+	wait_run(a);
+	checks_run(a);
 	if (node_update_block(a))
 		round_now(a);
 	arbiter_log_lost(&st);
-	wait_run(a);
 	vote_run(&st);
 	self_policy_run(&st);
 	evict_run(&st);
@@ -291,8 +298,8 @@ void arb_step(struct arb *a, const struct event *e, struct actions *out)
 		hello_run(&st);
 	cast_clear(a);
 	rest_run(a);
-	heartbeat_run(&st,
-		      (struct added_times){ cover_ms(a), a->stretch.ms + grace_published_ms(a) });
+	heartbeat_run(&st, (struct added_times){ cover_ms(a) + checks_published_ms(a),
+						 a->stretch.ms + grace_published_ms(a) });
 	rest_tell(&st);
 	leave_run(&st);
 #ifdef QARB_INVARIANTS
@@ -325,6 +332,11 @@ struct extras arb_extras(const struct arb *a)
 	return (struct extras){ .stretch_ms = stretch_asked_ms(a),
 				.wait_ms = wait_asked_ms(a),
 				.grace_ms = grace_asked_ms(a) };
+}
+
+uint64_t arb_recheck_asked_ms(const struct arb *a)
+{
+	return a->checks.recheck.asked_ms;
 }
 
 /* After a split both rings may have the same sequence number, and a grant may be for the other. */

@@ -11,6 +11,7 @@
 
 #include "model/action.h"
 #include "model/config.h"
+#include "model/recheck.h"
 #include "model/status.h"
 
 /* ---- io/arbiter.c: one arbiter, which is a disk or a witness ---- */
@@ -245,6 +246,7 @@ struct leader {
 	uint64_t rival_since_ms;
 	/* since when the granted ring has had no fit node while another ring had one */
 	uint64_t less_fit_ms;
+	struct ring_id checks_logged; /* this node's ring when it last logged a wait for checks */
 	/* for status */
 	enum wait_kind waiting;
 	uint64_t waiting_slots;
@@ -359,6 +361,15 @@ struct long_wait {
 	uint64_t since_ms;	    /* when the first ring formed that this node has not answered */
 	uint64_t until_ms;	    /* when the wait ends; 0: this node may not wait */
 	uint64_t declared_until_ms; /* `qarbctl alone` has ended the wait: vote until then */
+};
+
+/* ---- vote/checks.c: corosync waits for the checks ---- */
+
+struct checks {
+	struct fitness fitness;
+	struct recheck recheck;
+	uint64_t exposed_until_ms; /* votequorum's timer may run with the check time until then */
+	bool awaited;		   /* at the last step, a decision had to wait for checks */
 };
 
 /* ---- vote/vote.c: what the voter may poll ---- */
@@ -557,6 +568,7 @@ struct arb {
 	struct stretch stretch;
 	struct grace grace;
 	struct long_wait wait;
+	struct checks checks;
 	struct rest rest;
 	struct vote vote;
 	struct evictor evictor;

@@ -2,6 +2,8 @@
 /* Changes of this node that involve several layers. */
 #include "core/core.h"
 
+enum { READS_HINTS = READS_SERVING | READS_IDLE | READS_CHECKING | READS_PATIENT };
+
 static uint32_t reads_of(const struct arb *a)
 {
 	uint32_t rest_s = (a->wanted.rest_ms + 999) / 1000;
@@ -19,20 +21,23 @@ bool node_update_block(struct arb *a)
 	uint32_t weight = standing_weight(a);
 	uint32_t hints = (uint32_t)a->standing.unable | cold_hint(a) | pace_hint(a) |
 			 tenure_hint(a);
-	uint32_t idle = idle_reads(a);
+	uint32_t more_hints = idle_reads(a) | checks_reads(a);
+	bool reversed = checks_reverse_fitness(a);
+	bool fit = a->fit != reversed;
+	uint32_t score = reversed ? a->checks.fitness.reversed_score : a->score;
 	bool registered = self_policy_registered(a);
-	bool changed = own->registered != registered || own->fit != a->fit ||
-		       own->score != a->score || own->score_max != a->score_max ||
-		       own->weight != weight || own->watchdog_ms != watchdog_ms ||
-		       own->hints != hints || (own->reads & (READS_SERVING | READS_IDLE)) != idle;
+	bool changed = own->registered != registered || own->fit != fit || own->score != score ||
+		       own->score_max != a->score_max || own->weight != weight ||
+		       own->watchdog_ms != watchdog_ms || own->hints != hints ||
+		       (own->reads & READS_HINTS) != more_hints;
 
 	own->registered = registered;
-	own->fit = a->fit;
-	own->score = a->score;
+	own->fit = fit;
+	own->score = score;
 	own->score_max = a->score_max;
 	own->weight = weight;
 	own->hints = hints;
-	own->reads = reads_of(a) | idle;
+	own->reads = reads_of(a) | more_hints;
 	own->watchdog_armed = watchdog_ms != 0;
 	own->watchdog_ms = watchdog_ms;
 	return changed;

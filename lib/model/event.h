@@ -48,7 +48,8 @@
 	X(EVENT_TENURE_PAST, "tenure_past") \
 	X(EVENT_TENURE_NOTE, "tenure_note") /* note of another node */ \
 	X(EVENT_PLEDGE_STORED, "pledge_stored") /* pledge: it is on stable storage */ \
-	X(EVENT_ALONE, "alone") /* an administrator declares that the missing nodes are off */
+	X(EVENT_ALONE, "alone") /* an administrator declares that the missing nodes are off */ \
+	X(EVENT_TOKEN_LOST, "token_lost") /* totem has begun to form a ring; only with checks */
 /* clang-format on */
 enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 
@@ -118,7 +119,7 @@ struct event {
 			bool registered;
 		} device;
 		bool quorate;
-		struct fitness fitness; /* only score, score_max, fit and spread_ms */
+		struct fitness fitness; /* without count, min_score and known */
 		uint32_t weight;
 		struct disk_facts facts;
 		enum rc rc;

@@ -90,7 +90,9 @@ void feed_start(struct feed *f, const struct heuristics *h, const struct voter_r
 	/* Until the checks have results, report the node as fit with a score of 0. That score tells
 	 * the core that the checks have not passed yet. */
 	if (h != NULL && h->count != 0) {
-		struct fitness pending = { .known = true, .fit = true };
+		struct fitness pending = { .known = true,
+					   .fit = true,
+					   .run_ms = fitness_run_ms(h) };
 
 		for (uint32_t i = 0; i < h->count; i++)
 			pending.score_max += h->check[i].score;

@@ -102,11 +102,13 @@ enum {
 	READS_SHARED = 8,  /* the node understands shared leases */
 	READS_REST = 16,   /* the node understands calm hellos, and waits for a resting holder */
 	READS_TENURE = 32, /* the node obeys HINT_TENURE, and answers notes */
-	/* These two are hints, for which `hints` has no room. */
+	/* These four are hints, for which `hints` has no room. */
 	READS_SERVING = 64,  /* the node is able and runs a service; only with cold_start: last */
 	READS_IDLE = 0x3f80, /* see slot_idle_since() */
 	READS_IDLE_SHIFT = 7,
-	READS_BITS = 16, /* the bits above these hold the writer's rest_ms, in seconds */
+	READS_CHECKING = 0x4000, /* the node's checks have not ended since its ring broke */
+	READS_PATIENT = 0x8000,	 /* the node can wait for checks without losing quorum */
+	READS_BITS = 16,	 /* the bits above these hold the writer's rest_ms, in seconds */
 
 	HINT_UNABLE = 0xff,  /* enum unable */
 	HINT_COLD = 0x100,   /* the node has not had quorum since its corosync started */

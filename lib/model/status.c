@@ -11,8 +11,8 @@ const char *const unable_words[] = { "no",	"standby",   "maintenance", "shutdown
 const char *const disk_phase_words[] = { "closed", "adopting", "beating", "out" };
 const char *const rank_step_words[] = { "none", "only",	    "able",   "fitness",
 					"size", "workload", "active", "tie_breaker" };
-const char *const wait_kind_words[] = { "nothing",   "classification", "restart",    "settle",
-					"contender", "hello",	       "old-holders" };
+const char *const wait_kind_words[] = { "nothing",   "classification", "restart",     "settle",
+					"contender", "hello",	       "old-holders", "checks" };
 const char *const decision_kind_words[] = { "none", "grant", "growth" };
 const char *const rest_state_words[] = { "off",		"resting",    "awake", "watchdog",
 					 "old-release", "no-arbiter", "slow",  "degraded" };

@@ -38,6 +38,7 @@ enum wait_kind {
 	WAIT_CONTENDER, /* no view has a live, available node (ffsplit: with half of the votes) */
 	WAIT_HELLO,	/* some members have not yet shown that they use this arbiter */
 	WAIT_HOLDERS,	/* nodes may still cast an old grant; at most their takeover time */
+	WAIT_CHECKS,	/* the checks of some nodes have not ended since the split */
 };
 
 enum decision_kind {
@@ -80,7 +81,7 @@ extern const char *const cast_kind_words[CAST_UNKNOWN + 1];
 extern const char *const unable_words[UNABLE_COUNT];
 extern const char *const disk_phase_words[DISK_OUT + 1];
 extern const char *const rank_step_words[RANK_TIE_BREAKER + 1];
-extern const char *const wait_kind_words[WAIT_HOLDERS + 1];
+extern const char *const wait_kind_words[WAIT_CHECKS + 1];
 extern const char *const decision_kind_words[DECISION_GROWTH + 1];
 extern const char *const rest_state_words[REST_DEGRADED + 1];
 

@@ -58,7 +58,7 @@ uint64_t claim_ready_ms(const struct pair *p)
 	if (l->won_ms == 0)
 		return UINT64_MAX;
 	if (l->clear)
-		return 0;
+		return l->peer_waits_ms;
 	if (!server_knows_any_holder(p))
 		return l->won_ms + long_wait_ms(p);
 	/* The holder's connection has ended. Its daemon may have been killed, or be restarting. */
@@ -84,8 +84,11 @@ static void take_first_lone_ack(struct pair *p, struct pair_output *out)
 {
 	p->link.won_ms = p->now_ms;
 	p->link.echo_is_due = true;
+	p->link.peer_waits_ms = 0;
 	if (needs_no_wait(p))
 		p->link.clear = true;
+	else
+		p->link.peer_waits_ms = checks_peer_waits_ms(p);
 	if (claim_waits(p))
 		pair_log(out, LOG_AWAITS_PEER, peer_node_id(p), claim_ready_ms(p) - p->now_ms);
 }
@@ -95,6 +98,15 @@ static void take_first_lone_ack(struct pair *p, struct pair_output *out)
 bool claim_ack_shows_peer(const struct pair *p)
 {
 	return p->link.ring_acked && p->link.answered == p->link.lists;
+}
+
+/* The peer has confirmed its NACK, so its corosync no longer waits. */
+static void take_contested_ack(struct pair_link *l)
+{
+	l->contested = true;
+	if (l->peer_waits_ms != 0)
+		l->echo_is_due = true;
+	l->peer_waits_ms = 0;
 }
 
 void claim_ack(struct pair *p, const struct ring_id *ring, struct pair_output *out)
@@ -110,7 +122,7 @@ void claim_ack(struct pair *p, const struct ring_id *ring, struct pair_output *o
 	if (is_alone(p) && l->won_ms == 0)
 		take_first_lone_ack(p, out);
 	else if (is_alone(p) && claim_ack_shows_peer(p))
-		l->contested = true;
+		take_contested_ack(l);
 	l->ring_acked = true;
 }
 

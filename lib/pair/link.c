@@ -342,6 +342,9 @@ static void send_members(struct pair *p, struct pair_output *out)
 
 	r->list.nodes = p->view.members;
 	(void)members_add(&r->list.nodes, p->node_id);
+	l->deferred = checks_defer(p);
+	if (l->deferred)
+		(void)members_add(&r->list.nodes, peer_node_id(p));
 	r->list.ring = p->view.ring;
 	r->list.heuristics = stance_of(p);
 	l->listed = r->list.ring;
@@ -356,7 +359,7 @@ static bool list_is_due(struct pair *p)
 	bool asks_once = l->login.algorithm == QNET_LMS && is_alone(p);
 	bool exchange_is_open = l->answered != l->lists || l->owes_confirmation;
 
-	if (!ring_same(&l->listed, &p->view.ring))
+	if (!ring_same(&l->listed, &p->view.ring) || (l->deferred && !checks_defer(p)))
 		return true;
 	if (asks_once || exchange_is_open)
 		return false;

@@ -14,6 +14,7 @@ void pair_init(struct pair *p, const struct identity *me, const struct pair_past
 	p->now_ms = me->now_ms;
 	p->deadline_ms = UINT64_MAX;
 	p->fitness.fit = true;
+	p->fit = true;
 	p->recalled = *past;
 	p->peer_is_older = past->peer_is_older;
 }
@@ -75,6 +76,7 @@ static void take_view(struct pair *p, const struct view *view, struct pair_outpu
 	p->polled_ms = p->now_ms;
 	p->peer.absent_ms = 0;
 	p->peer.strange_ms = 0;
+	recheck_new_ring(&p->recheck, &p->fitness, view->members.count, p->now_ms);
 	link_new_ring(p);
 	if (was_together != is_together(p)) {
 		claim_members_change(p);
@@ -150,6 +152,9 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 		break;
 	case EVENT_FITNESS:
 		p->fitness = e->u.fitness;
+		break;
+	case EVENT_TOKEN_LOST:
+		recheck_token_lost(&p->recheck, &p->fitness, &p->policy, p->now_ms);
 		break;
 	case EVENT_WEIGHT:
 		p->agent_weight = e->u.weight;
@@ -228,6 +233,7 @@ static void run(struct pair *p, bool tick, struct pair_output *out)
 	link_check(p, tick, out);
 	lease_run(p);
 	silence_run(p);
+	checks_follow(p);
 	answer_run(p, out);
 	link_run(p, out);
 	peer_greet(p, out);

@@ -168,6 +168,11 @@ static void report_server(const struct pair *p, uint64_t now_ms, struct disk_sta
 		(void)members_add(&g->members, peer_node_id(p));
 		g->set = places(p, false, true);
 	}
+	if (l->deferred) {
+		d->waiting = WAIT_CHECKS;
+		d->waiting_slots = places(p, true, false);
+		d->waiting_until_ms = p->recheck.until_ms;
+	}
 	if (claim_waits(p)) {
 		d->waiting = WAIT_HOLDERS;
 		d->waiting_slots = d->accepted.pending = places(p, false, true);

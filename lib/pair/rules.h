@@ -130,6 +130,13 @@ void link_news(struct pair *p, const struct qnet_news *news, struct pair_output 
 void link_check(struct pair *p, bool tick, struct pair_output *out);
 void link_run(struct pair *p, struct pair_output *out);
 
+/* --- checks.c: a split waits for the checks */
+void checks_follow(struct pair *p);
+/* Must the server put off a decision between two live nodes? */
+bool checks_defer(struct pair *p);
+/* For a first ACK: until when the peer may have its old quorum, unless it shows that it lives. */
+uint64_t checks_peer_waits_ms(const struct pair *p);
+
 /* --- stance.c: which node should win */
 uint32_t stance_weight(const struct pair *p);
 bool stance_wins_ties(const struct pair *p);

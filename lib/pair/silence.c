@@ -19,6 +19,7 @@ void silence_members_change(struct pair *p)
 	uint32_t sync_ms = p->policy.sync_timeout_ms;
 
 	p->declared_until_ms = 0;
+	p->parted_ms = is_alone(p) ? p->now_ms : 0;
 	silence_end(p);
 	if (is_alone(p) && !p->leaving && RULE(a_split_is_awaited))
 		p->silent_until_ms = p->now_ms + sync_ms -

@@ -98,7 +98,7 @@ static bool defends_vote(const struct pair *p)
 
 enum qnet_heuristics stance_of(const struct pair *p)
 {
-	bool fit = p->fitness.fit || !RULE(an_unfit_node_says_so);
+	bool fit = p->fit || !RULE(an_unfit_node_says_so);
 
 	if (beside_stock(p) || only_checks_count(p))
 		return stance_of_stock_client(p, fit);

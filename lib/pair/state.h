@@ -3,6 +3,7 @@
 #ifndef QARB_PAIR_STATE_H
 #define QARB_PAIR_STATE_H
 
+#include "model/recheck.h"
 #include "model/status.h"
 #include "pair/hello.h"
 #include "wire/qnetlink.h"
@@ -46,6 +47,8 @@ struct pair_link {
 
 	struct ring_id listed; /* the ring of the last list */
 	enum qnet_heuristics stance;
+	bool deferred;	/* the last list has put off the decision (checks.c) */
+	bool rechecked; /* the checks were asked to run after the login */
 	bool nodes_listed;
 	uint32_t lists;	   /* how many were sent; each has its count as its number */
 	uint32_t answered; /* the number of the last one that was answered */
@@ -60,9 +63,10 @@ struct pair_link {
 	bool clear;
 
 	/* Since this node is alone: */
-	uint64_t won_ms; /* the first ACK for a lone ring since the last NACK */
-	bool refused;	 /* it had a NACK, so the peer may hold the vote */
-	bool contested;	 /* the peer was connected after won_ms */
+	uint64_t won_ms;	/* the first ACK for a lone ring since the last NACK */
+	bool refused;		/* it had a NACK, so the peer may hold the vote */
+	bool contested;		/* the peer was connected after won_ms */
+	uint64_t peer_waits_ms; /* checks_peer_waits_ms() at won_ms */
 };
 
 struct pair_lease {
@@ -131,6 +135,8 @@ struct pair {
 	struct pair_votequorum votequorum;
 
 	struct fitness fitness;
+	struct recheck recheck;
+	bool fit; /* by the results that count for the server */
 	uint32_t agent_weight;
 	struct bridge_facts bridge;
 	uint32_t bridge_weight;
@@ -164,6 +170,7 @@ struct pair {
 
 	struct publication publication;
 	enum vote_reason reason;
+	uint64_t parted_ms;	    /* when this node last lost its peer */
 	uint64_t silent_until_ms;   /* 0: corosync is not kept waiting */
 	uint64_t declared_until_ms; /* `qarbctl alone` has ended the silence: vote until then */
 	uint64_t no_generation;	    /* the first "no" since the last yes; 0: none yet */

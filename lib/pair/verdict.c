@@ -12,8 +12,8 @@ static bool peer_is_known(const struct pair *p)
 static bool only_winner_is_fit(const struct pair *p)
 {
 	if (p->verdict.won)
-		return p->fitness.fit && peer_is_known(p) && !p->peer.hello.fit;
-	return !p->fitness.fit && (!peer_is_known(p) || p->peer.hello.fit);
+		return p->fit && peer_is_known(p) && !p->peer.hello.fit;
+	return !p->fit && (!peer_is_known(p) || p->peer.hello.fit);
 }
 
 static bool winner_had_the_vote(const struct pair *p)
@@ -84,7 +84,7 @@ static void record_contender(const struct pair *p, bool own, struct decision_sta
 		return;
 	n->weight[i] = own ? stance_weight(p) : p->peer.hello.weight;
 	n->unable[i] = own ? p->unable : p->peer.hello.unable;
-	if (own ? p->fitness.fit : p->peer.heard_ms == 0 || p->peer.hello.fit)
+	if (own ? p->fit : p->peer.heard_ms == 0 || p->peer.hello.fit)
 		n->fit |= slot_bit(i);
 	n->live = n->available |= slot_bit(i);
 	*c = (struct decision_view){

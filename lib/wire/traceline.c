@@ -327,6 +327,22 @@ static void walk_arbiter(struct line_codec *l, uint32_t *arbiter_index)
 		l->failed = true;
 }
 
+static void walk_fitness(struct line_codec *l, struct fitness *f)
+{
+	line_codec_u32(l, "score", &f->score);
+	line_codec_u32(l, "score_max", &f->score_max);
+	line_codec_bool(l, "fit", &f->fit);
+	if (line_codec_option(l, " spread=", f->spread_ms != 0))
+		f->spread_ms = line_codec_small(l, f->spread_ms, UINT32_MAX);
+	if (line_codec_option(l, " run=", f->run_ms != 0))
+		f->run_ms = line_codec_small(l, f->run_ms, UINT32_MAX);
+	if (f->run_ms == 0)
+		return;
+	line_codec_u64(l, "answered", &f->answered_ms);
+	line_codec_bool(l, "reversed", &f->reversed);
+	line_codec_u32(l, "reversed_score", &f->reversed_score);
+}
+
 /* The fields that belong to the event's type. */
 static void walk_event_fields(struct traceline *t, struct line_codec *l, struct event *e)
 {
@@ -358,12 +374,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		line_codec_bool(l, "quorate", &e->u.quorate);
 		return;
 	case EVENT_FITNESS:
-		line_codec_u32(l, "score", &e->u.fitness.score);
-		line_codec_u32(l, "score_max", &e->u.fitness.score_max);
-		line_codec_bool(l, "fit", &e->u.fitness.fit);
-		if (line_codec_option(l, " spread=", e->u.fitness.spread_ms != 0))
-			e->u.fitness.spread_ms = line_codec_small(l, e->u.fitness.spread_ms,
-								  UINT32_MAX);
+		walk_fitness(l, &e->u.fitness);
 		return;
 	case EVENT_WEIGHT:
 		line_codec_u32(l, "weight", &e->u.weight);
@@ -419,6 +430,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		return;
 	case EVENT_TICK:
 	case EVENT_ALONE:
+	case EVENT_TOKEN_LOST:
 	case EVENT_WAKE:
 	case EVENT_TYPE_COUNT:
 		return;

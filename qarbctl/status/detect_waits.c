@@ -13,6 +13,7 @@ static const enum problem_id problem_of[] = {
 	[WAIT_CONTENDER] = PROBLEM_NONE, /* it has no end, and is a line of facts.def */
 	[WAIT_HELLO] = PROBLEM_WAIT_HELLO,
 	[WAIT_HOLDERS] = PROBLEM_WAIT_HOLDERS,
+	[WAIT_CHECKS] = PROBLEM_WAIT_CHECKS,
 };
 
 /* returns: the nodes of a set of slots, as a set of struct health. */

@@ -355,6 +355,9 @@ static void check_wait(const struct scope *w)
 	case WAIT_HELLO:
 		ADD(w, HELLO, 0);
 		break;
+	case WAIT_CHECKS:
+		ADD(w, AWAITS_CHECKS, 0, nodes);
+		break;
 	case WAIT_HOLDERS:
 		ADD(w, OLD_HOLDERS, 0, nodes, left_ms);
 		break;

@@ -42,7 +42,7 @@ static void print_corosync(const struct policy *p)
 		   "how long a new membership waits for the first vote");
 	if (p->wait_ms != 0)
 		print_time("long wait", p->wait_ms,
-			   "added to sync_timeout, because Pacemaker fences first");
+			   "added to sync_timeout: Pacemaker fences first, or checks are slow");
 }
 
 static void print_values(const struct policy *p)

@@ -242,6 +242,8 @@ static void decider_feed_corosync(struct decider *d)
 		memset(&d->voter, 0, sizeof(d->voter));
 		changed = true;
 	}
+	if (atomic_exchange(&d->m->token_lost, false))
+		decider_step(d, &(struct event){ .type = EVENT_TOKEN_LOST });
 	if (changed)
 		feed_corosync(&d->feed, &d->voter);
 }
@@ -341,6 +343,17 @@ static void decider_feed_tenure(struct decider *d)
 		decider_step(d, &e);
 }
 
+static void decider_ask_checks(struct decider *d)
+{
+	uint64_t asked_ms = d->pairio != NULL ? d->pairio->pair.recheck.asked_ms
+					      : arb_recheck_asked_ms(&d->arb);
+
+	if (asked_ms <= atomic_load(&d->m->recheck_asked_ms))
+		return;
+	atomic_store(&d->m->recheck_asked_ms, asked_ms);
+	shm_wake(d->m, PROC_CHECKS);
+}
+
 static void decider_publish_status(struct decider *d)
 {
 	uint64_t wanted = atomic_load(&d->m->report_wanted);
@@ -391,6 +404,7 @@ static void decider_feed(struct decider *d)
 	decider_feed_tenure(d);
 	if (clock_now_ms() >= decider_deadline_ms(d))
 		decider_step(d, &(struct event){ .type = EVENT_TICK });
+	decider_ask_checks(d);
 	decider_publish_status(d);
 	decider_arm_timer(d);
 }

@@ -296,7 +296,7 @@ static void cluster_prepare_pair(struct cluster *c, bool running)
 	if (!running)
 		pairmap_recall_peer(c->m, cluster_ran_before(c));
 	(void)pairmap_follow(&c->pairmap, c->m);
-	pairmap_choose(&c->pairmap, &c->items, &c->next.policy);
+	pairmap_choose(&c->pairmap, &c->items, &c->next);
 }
 
 /* The times of a pair with a qnetd also change without a reload. */
@@ -456,9 +456,9 @@ static void cluster_follow_extras(struct cluster *c)
 }
 
 /* returns: when to call this again. */
-static uint64_t cluster_end_consensus(struct cluster *c)
+static uint64_t cluster_watch_totem(struct cluster *c)
 {
-	if (c->map && c->now.policy.end_consensus)
+	if (c->map && (c->now.policy.end_consensus || c->now.heuristics.count != 0))
 		return consensus_step(&c->consensus, c->m, &c->now);
 	consensus_stop(&c->consensus, c->m);
 	return UINT64_MAX;
@@ -501,7 +501,7 @@ static void cluster_round(struct cluster *c)
 	exchange_send(&c->exchange);
 	pledgefile_follow(c->m, STATE_DIR, &c->pledge_count);
 	diskrecord_follow(&c->diskrecord, c->m, &c->now);
-	until_ms = cluster_end_consensus(c);
+	until_ms = cluster_watch_totem(c);
 	if (!c->map || !c->exchange.joined)
 		until_ms = min_u64(until_ms, c->retry_ms);
 	if (c->read_ms != 0)

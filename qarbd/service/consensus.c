@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Ends totem's wait for consensus when model/gather.c says so. The voter must not do this, because
- * a request to cmap may block until a synchronisation is over, which waits for the voter. */
+/* Watches totem's wait for consensus. The checks run again when it begins, and model/gather.c may
+ * end it. The voter must not do this, because a request to cmap may block until a synchronisation
+ * is over, which waits for the voter. */
 #include "qarbd/service/service.h"
 
+#include "model/recheck.h"
 #include "qarbd/shared/log.h"
 #include "sys/clock.h"
 
@@ -38,6 +40,7 @@ static void consensus_end(struct consensus *c, enum gather_end end)
 uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config *config)
 {
 	struct gather_facts f = { .one_path = c->one_path };
+	bool waited = gather_waits(&c->gather);
 	enum gather_end end;
 
 	if (!totemmap_connect())
@@ -45,12 +48,20 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 	(void)LATEST_GET(&m->voter, &f.voter);
 	(void)LATEST_GET(&m->publication, &f.publication);
 	(void)LATEST_GET(&m->sight, &f.sight);
-	if (gather_waits(&c->gather))
+	if (gather_waits(&c->gather) && config->policy.end_consensus)
 		consensus_read_links(config, &f);
 	if (!totemmap_counts(&f.counts))
 		return clock_now_ms() + CONSENSUS_RETRY_MS;
 	f.now_ms = clock_now_ms();
 	end = gather_step(&c->gather, config, &f);
+	if (!waited && gather_waits(&c->gather) && config->heuristics.count != 0) {
+		atomic_store(&m->token_lost, true);
+		shm_wake(m, PROC_DECIDER);
+	}
+	if (!config->policy.end_consensus) {
+		atomic_store(&m->gathers_since_ms, 0);
+		return f.now_ms + recheck_look_ms(&config->policy);
+	}
 	if (end != GATHER_WAIT && !c->lacks_key)
 		consensus_end(c, end);
 	atomic_store(&m->gathers_since_ms, c->gather.wait.began_ms);

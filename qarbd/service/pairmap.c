@@ -73,11 +73,15 @@ static enum pair_timeouts pairmap_timeouts(const struct pairmap *map,
 	return PAIR_TIMEOUTS_LONG;
 }
 
-void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct policy *y)
+void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct config *c)
 {
-	enum pair_timeouts timeouts = pairmap_timeouts(map, items, y);
+	struct policy *y = &c->policy;
 	uint32_t limit_ms = max_u32(sbdfile_sync_limit_ms(NULL), SYNC_LEAST_MS);
+	enum pair_timeouts timeouts;
 
+	y->sync_timeout_ms += recheck_time_ms(y, fitness_run_ms(&c->heuristics),
+					      limit_ms < QNETD_LONG_SYNC_MS);
+	timeouts = pairmap_timeouts(map, items, y);
 	pairmap_record_peer(map->peer_is_older);
 	if (timeouts != PAIR_TIMEOUTS_SHORT_SYNC)
 		y->sync_timeout_ms = max_u32(y->sync_timeout_ms, QNETD_LONG_SYNC_MS);

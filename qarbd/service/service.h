@@ -109,7 +109,7 @@ struct consensus {
 
 /* returns: when to call this again. */
 uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config *config);
-/* Corosync has ended, or end_consensus is off. */
+/* Corosync has ended, or nothing needs this watch. */
 void consensus_stop(struct consensus *c, struct shm *m);
 
 /* hellocpg.c: in a hello, a node describes one of its arbiters to the other nodes of the ring.
@@ -192,8 +192,8 @@ struct pairmap {
 void pairmap_recall_peer(struct shm *m, bool ran_before);
 /* returns: whether the times must be chosen again. */
 bool pairmap_follow(struct pairmap *map, const struct shm *m);
-/* in: items, what cmap has now.  out: the two times of y. */
-void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct policy *y);
+/* in: items, what cmap has now.  out: the two times of c. */
+void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct config *c);
 /* returns: whether cmap has the times of y now. */
 bool pairmap_set(struct shm *m, const struct config_items *items, const struct policy *y);
 

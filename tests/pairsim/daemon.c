@@ -5,9 +5,13 @@
 #include "model/timing.h"
 #include "tests/pairsim/world.h"
 
-enum { BOOTED_MS = 100000 };
+enum { BOOTED_MS = 100000, CHECK_TIMEOUT_MS = 15000 };
 
 static const struct nodelist nodes = { 2, { 1, 2 }, { 1, 1 }, 1 };
+static const struct heuristics checks = {
+	.count = 1,
+	.check = { { .score = 1, .split_timeout_ms = CHECK_TIMEOUT_MS } },
+};
 
 static uint64_t clock_ms(const struct world *w, uint32_t i)
 {
@@ -39,6 +43,8 @@ static struct policy policy_of(const struct plan *plan, enum pair_timeouts timeo
 
 	p.consensus_ms = p.token_ms * 6 / 5;
 	timing_derive(&p);
+	if (plan->check_ms != 0)
+		p.sync_timeout_ms += recheck_time_ms(&p, CHECK_TIMEOUT_MS, false);
 	if (timeouts == PAIR_TIMEOUTS_SHORT_TIMEOUT)
 		p.timeout_ms = p.dead_ms / 2;
 	if (timeouts != PAIR_TIMEOUTS_SHORT_SYNC)
@@ -170,6 +176,34 @@ static void feed_facts(struct world *w, uint32_t i)
 	}
 }
 
+static void feed_result(struct daemon *d, bool fit, uint32_t run_ms)
+{
+	feed_fitness(&d->feed, &(struct fitness){ .known = true,
+						  .fit = fit,
+						  .score = fit,
+						  .score_max = 1,
+						  .run_ms = run_ms,
+						  .answered_ms = d->asked_ms });
+}
+
+static void feed_rechecks(struct world *w, uint32_t i)
+{
+	struct daemon *d = &w->node[i].daemon;
+	uint64_t lost_ms = w->broken_ms + d->policy.token_ms + recheck_look_ms(&d->policy);
+	bool broken = w->node[i].corosync.together && w->broken_ms > d->noticed_ms;
+
+	if (broken && world_due(w, max_u64(lost_ms, d->service_stall_ms))) {
+		d->noticed_ms = w->broken_ms;
+		daemon_tell(w, i, &(struct event){ .type = EVENT_TOKEN_LOST });
+	}
+	if (d->pair.recheck.asked_ms > d->asked_ms) {
+		d->asked_ms = d->pair.recheck.asked_ms;
+		check_begin(w, i, &d->check);
+	}
+	if (check_ends(w, &d->check))
+		feed_result(d, d->check.passes, CHECK_TIMEOUT_MS);
+}
+
 static void feed_node(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
@@ -183,11 +217,11 @@ static void feed_node(struct world *w, uint32_t i)
 		n->corosync.sync_timeout_ms = d->policy.sync_timeout_ms;
 		feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	}
-	if (w->plan->checks && (d->pair.fitness.score_max == 0 || d->pair.fitness.fit != n->fit))
-		feed_fitness(&d->feed, &(struct fitness){ .known = true,
-							  .fit = n->fit,
-							  .score = n->fit,
-							  .score_max = 1 });
+	if (w->plan->check_ms != 0)
+		feed_rechecks(w, i);
+	else if (w->plan->checks &&
+		 (d->pair.fitness.score_max == 0 || d->pair.fitness.fit != n->fit))
+		feed_result(d, n->fit, 0);
 	feed_weight(&d->feed, n->weight);
 	if (d->leaves)
 		feed_leave(&d->feed, false);
@@ -240,7 +274,7 @@ void daemon_start_decider(struct world *w, uint32_t i)
 	d->decider_stall_ms = 0;
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);
 	feed_facts(w, i);
-	feed_start(&d->feed, NULL, &d->report, &left);
+	feed_start(&d->feed, w->plan->check_ms != 0 ? &checks : NULL, &d->report, &left);
 	d->feed.user = NULL;
 }
 

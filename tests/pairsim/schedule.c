@@ -112,6 +112,8 @@ const char *schedule_run(struct world *w, uint64_t seed, bool verbose)
 	for (uint64_t left = rng_range(&s.rng, 3, 16); left > 0; left--)
 		add_fault(&s);
 	add_calm(&s);
+	if (s.plan.checks && rng_chance(&s.rng, 5000))
+		s.plan.check_ms = (uint32_t)rng_range(&s.rng, 10, 9000);
 	violation = world_run(w, &s.plan, seed, verbose);
 	return violation != NULL ? violation : judge_end(w);
 }

@@ -22,14 +22,23 @@ static void send_members(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 
-	n->stock.fit = n->fit;
+	if (n->stock.check.ends_ms != 0)
+		return;
+	n->stock.fit = w->plan->check_ms != 0 ? n->stock.check.passes : n->fit;
 	send_packet(w, i,
 		    (struct packet){ .type = QNET_NODE_LIST,
 				     .list = QNET_MEMBERS,
 				     .together = n->corosync.together,
 				     .heuristics = !w->plan->checks ? QNET_NO_HEURISTICS
-						   : n->fit	    ? QNET_PASS
+						   : n->stock.fit   ? QNET_PASS
 								    : QNET_FAIL });
+}
+
+static void check_and_send(struct world *w, uint32_t i)
+{
+	if (w->plan->check_ms != 0)
+		check_begin(w, i, &w->node[i].stock.check);
+	send_members(w, i);
 }
 
 static void cast(struct world *w, uint32_t i, enum answer answer)
@@ -60,7 +69,7 @@ static void take_reply(struct world *w, uint32_t i, const struct qnet_reply *r)
 		s->logged_in = true;
 		s->echo_ms = w->now_ms + HEARTBEAT_MS;
 		send_packet(w, i, (struct packet){ .type = QNET_SET_OPTION });
-		send_members(w, i);
+		check_and_send(w, i);
 	}
 	s->awaits_echo = s->awaits_echo && r->type != QNET_ECHO_REPLY;
 	if ((r->vote == QNET_ACK || r->vote == QNET_NACK) && ring_same(&r->ring, &s->ring))
@@ -83,15 +92,16 @@ void stock_run(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 	struct stock *s = &n->stock;
+	bool reports_changes = w->plan->checks && w->plan->check_ms == 0 && !w->plan->lms;
 	struct packet p;
 
 	if (!ring_same(&s->ring, &n->corosync.ring)) {
 		s->ring = n->corosync.ring;
 		cast(w, i, s->logged_in ? ANSWER_SILENT : s->answer);
 		if (s->logged_in)
-			send_members(w, i);
+			check_and_send(w, i);
 	}
-	if (s->logged_in && s->fit != n->fit && w->plan->checks && !w->plan->lms)
+	if (s->logged_in && s->fit != n->fit && reports_changes)
 		send_members(w, i);
 	/* It reports the quorum after each new ring, and lms then decides again. */
 	if (s->logged_in && s->syncing && !n->corosync.syncing && w->plan->lms)
@@ -110,6 +120,8 @@ void stock_run(struct world *w, uint32_t i)
 		else
 			take_reply(w, i, &p.reply);
 	}
+	if (check_ends(w, &s->check) && s->logged_in)
+		send_members(w, i);
 	if (n->connection != NULL && world_due(w, s->echo_ms)) {
 		if (s->awaits_echo || !s->logged_in) {
 			disconnect(w, i);

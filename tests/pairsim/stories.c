@@ -21,6 +21,9 @@ struct story {
 /* The same, and node 1 boots behind a split. */
 #define RIVAL LAST_NODE, AT(18000, SPLIT), ON(18000, POWER_ON, 1)
 #define FENCING .fences = { true, true }
+#define CHECKS(ms) .checks = true, .check_ms = (ms)
+/* A node loses its peer and its clients. */
+#define CLIENTLESS(id) WITH(30000, FIT, id, 0), AT(30000, SPLIT)
 
 static const struct story stories[] = {
 	{ "start", BOTH, { .step = { AT(3000, END) } } },
@@ -207,6 +210,26 @@ static const struct story stories[] = {
 		AT(26500, END) } } },
 	{ "lms-out", BOTH, { .lms = true, .step = {
 		ON(5000, SWAP, 1), ON(5000, STOP, 1), ON(6500, START, 1), AT(24000, END) } } },
+	{ "fresh-check", TWO, { CHECKS(14000), .token_ms = 1000, .step = {
+		WITH(5000, WEIGHT, 1, 1), ON(29000, STEADY, 2), CLIENTLESS(1), ON(46000, NO_VOTE, 1),
+		AT(46000, END) } } },
+	{ "quick-check-delays-nothing", TWO, { CHECKS(1000), .step = {
+		ON(29000, STEADY, 2), CLIENTLESS(1), ON(36900, NO_VOTE, 1), AT(36900, END) } } },
+	{ "fresh-check-beside-stock", TWO, { CHECKS(5000), .stock[1] = true, .step = {
+		ON(29000, STEADY, 2), WITH(29000, STALL_SERVICE, 1, 20000), WITH(29000, LATE_RING, 1, 2000),
+		CLIENTLESS(1), ON(45000, NO_VOTE, 1), AT(45000, END) } } },
+	{ "death-waits-for-no-check", TWO, { CHECKS(14000), .step = {
+		ON(29000, STEADY, 2), ON(30000, POWER_OFF, 1), AT(36800, END) } } },
+	{ "checks-hang", TWO, { CHECKS(900000), .step = {
+		WITH(5000, WEIGHT, 2, 1), ON(29000, STEADY, 2), AT(30000, SPLIT), AT(55000, END) } } },
+	{ "dies-while-checking", TWO, { FENCING, CHECKS(14000), .step = {
+		ON(29000, STEADY, 2), AT(30000, SPLIT), ON(38000, POWER_OFF, 1), AT(44500, END) } } },
+	{ "killed-while-checking", TWO, { CHECKS(14000), .step = {
+		AT(30000, SPLIT), ON(40000, KILL, 1), ON(54000, NO_VOTE, 2), ON(54000, NO_QUORUM, 1),
+		AT(57000, END) } } },
+	{ "unfit-rival-boots", TWO, { FENCING, CHECKS(5000), .step = {
+		WITH(1, FIT, 1, 0), WITH(1, FIT, 2, 0), LAST_NODE, AT(18000, SPLIT),
+		ON(30000, POWER_ON, 1), AT(60000, END) } } },
 };
 
 /* The splits in which any pair of clients must choose as two stock clients do. */
@@ -228,6 +251,10 @@ static const struct plan contests[] = {
 		ON(20000, POWER_OFF, 1), AT(20000, SPLIT), ON(40000, POWER_ON, 1), AT(90000, END) } },
 	{ .checks = true, .step = {
 		ON(20000, POWER_OFF, 2), AT(20000, SPLIT), ON(40000, POWER_ON, 2), AT(90000, END) } },
+	{ CHECKS(5000), .step = {
+		ON(29000, STEADY, 2), CLIENTLESS(1), ON(50000, NO_VOTE, 1), AT(50000, END) } },
+	{ CHECKS(5000), .step = {
+		ON(29000, STEADY, 1), CLIENTLESS(2), ON(50000, NO_VOTE, 2), AT(50000, END) } },
 };
 /* clang-format on */
 

@@ -68,6 +68,7 @@ struct plan {
 	enum tie_breaker tie_breaker; /* TIE_NODE names node 2 */
 	bool forgets_active;	      /* keep_active_partition_tie_breaker is off */
 	bool checks;
+	uint32_t check_ms; /* not 0: they take so long, and have no regular runs */
 	bool waits_for_all;
 	bool fences[2];	    /* Pacemaker fences first, as each node knows it at the start */
 	bool needs_fencing; /* a holder that the server forgets may be left to fencing */
@@ -146,6 +147,12 @@ struct corosync {
 	struct pair_hello unsent[HELLOS];
 };
 
+/* A run of the checks. It sees the state from its start. */
+struct check_run {
+	uint64_t ends_ms; /* 0: there is none */
+	bool passes;
+};
+
 struct daemon {
 	struct pair pair;
 	struct pair_output out;
@@ -156,6 +163,9 @@ struct daemon {
 	struct voter_report report;
 	bool reported;
 	bool leaves;
+	struct check_run check;
+	uint64_t asked_ms;	       /* the request that started it */
+	uint64_t noticed_ms;	       /* the world.broken_ms for which a lost token was reported */
 	uint64_t decider_ms, voter_ms; /* when each has to run next */
 	uint64_t decider_stall_ms, voter_stall_ms, service_stall_ms;
 	bool saw_join;	 /* of the peer to the CPG group, since the last hello */
@@ -174,6 +184,7 @@ struct stock {
 	struct ring_id ring;
 	bool fit;
 	uint64_t poll_ms, echo_ms, connect_ms;
+	struct check_run check;
 };
 
 struct node {
@@ -226,6 +237,19 @@ static inline bool world_due(struct world *w, uint64_t at_ms)
 static inline void world_stir(struct world *w)
 {
 	w->next_ms = w->now_ms;
+}
+
+static inline void check_begin(const struct world *w, uint32_t i, struct check_run *run)
+{
+	*run = (struct check_run){ w->now_ms + w->plan->check_ms, w->node[i].fit };
+}
+
+static inline bool check_ends(struct world *w, struct check_run *run)
+{
+	if (run->ends_ms == 0 || !world_due(w, run->ends_ms))
+		return false;
+	run->ends_ms = 0;
+	return true;
 }
 
 /* world.c. returns: the first violation, or NULL. */

@@ -357,11 +357,25 @@ static void a_holder_without_a_connection_is_forgotten_at_once(void **state)
 	client_close(&two);
 }
 
+static void a_list_that_names_the_peer_waits_only_while_the_peer_is_connected(void **state)
+{
+	(void)state;
+	new_cluster();
+	start_together();
+	client_report(&one, (struct members){ 2, { 1, 2 } }, LONE_RING, QNET_FAIL);
+	report_alone(&two, QNET_PASS);
+	assert_votes(&one, "");
+	assert_votes(&two, "");
+	assert_ack_after_close(&one, &two);
+	client_close(&one);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_server_shows_that_it_is_new_enough),
 		cmocka_unit_test(a_node_has_at_most_one_connection),
+		cmocka_unit_test(a_list_that_names_the_peer_waits_only_while_the_peer_is_connected),
 		cmocka_unit_test(the_second_node_needs_the_settings_of_the_first),
 		cmocka_unit_test(the_shortest_heartbeat_is_one_second),
 		cmocka_unit_test(a_silent_node_is_dropped_and_loses_its_vote_without_a_nack),

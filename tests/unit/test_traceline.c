@@ -198,6 +198,7 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 			break;
 		case EVENT_TICK:
 		case EVENT_ALONE:
+		case EVENT_TOKEN_LOST:
 		case EVENT_WAKE:
 		case EVENT_TYPE_COUNT:
 			break;

@@ -34,6 +34,9 @@ void fitness_run(struct arb *a)
 	bool less_fit = !a->policy.fitness_only_ranks && less_fit_than_peer(a);
 
 	track_since(&a->less_fit_ms, less_fit, a->now_ms);
+	/* A "no" would stay queued in a broken ring, and replace the yes of the next one. */
+	if (!a->yields && recheck_ring_is_broken(&a->checks.recheck, a->now_ms))
+		return;
 	a->yields = less_fit && node_ring_suffices(a);
 }
 
@@ -54,4 +57,24 @@ bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct con
 	}
 	track_since(&a->leader.less_fit_ms, less_fit, a->now_ms);
 	return less_fit && a->now_ms >= a->leader.less_fit_ms + fitness_patience_ms(a);
+}
+
+bool fitness_is_rechecked(const struct arb *a)
+{
+	return recheck_is_open(&a->checks.recheck, &a->checks.fitness, a->now_ms);
+}
+
+uint64_t fitness_awaited(const struct arb *a, uint64_t set)
+{
+	uint64_t awaited = 0;
+
+	FOR_EACH_SLOT (i, set) {
+		const struct slot *s = &a->peer[i].slot;
+
+		if (!slot_reads(s, READS_PATIENT) && RULE(checks_cost_no_quorum))
+			return 0;
+		if (slot_reads(s, READS_CHECKING))
+			awaited |= slot_bit(i);
+	}
+	return awaited;
 }

@@ -257,6 +257,40 @@ static bool await_merge(struct arb *a, const struct contender *w)
 	return true;
 }
 
+/* The nodes outside w that may get the vote, now or when their ring has formed. */
+static uint64_t rivals_of(const struct arb *a, const struct choice *c, const struct contender *w)
+{
+	uint64_t rivals = 0;
+
+	for (uint32_t k = 0; k < c->count; k++) {
+		const struct contender *other = &c->contender[k];
+
+		if (!other->consistent || choice_contends(a, other))
+			rivals |= other->set;
+	}
+	return rivals & ~node_slots(a, &w->view.members);
+}
+
+/* Live sides are ranked by checks that began after their split. */
+static bool await_checks(struct step *st, const struct choice *c, const struct contender *w)
+{
+	struct arb *a = st->a;
+	uint64_t rivals = rivals_of(a, c, w);
+	uint64_t awaited = fitness_awaited(a, w->set | rivals);
+
+	if (rivals == 0 && RULE(a_death_waits_for_no_check))
+		return false;
+	if (awaited == 0 || revoked_for(a, w) || !RULE(a_split_waits_for_checks))
+		return false;
+	report_wait(a, WAIT_CHECKS, awaited, a->now_ms + a->checks.fitness.run_ms);
+	if (!ring_same(&a->leader.checks_logged, &a->view.ring))
+		step_log(st, LOG_AWAITS_CHECKS, awaited);
+	a->leader.checks_logged = a->view.ring;
+	/* Each node ends this wait in time, so the leader is not stuck. */
+	a->leader.stuck_since_ms = 0;
+	return true;
+}
+
 /* Before a ring's first grant, wait for hellos from the members with a registered device (S6). */
 static bool await_hellos(struct arb *a, const struct contender *w)
 {
@@ -416,6 +450,8 @@ void grant_run(struct step *st)
 	if (await_survivors(a, &c, w) || await_stronger(a, &c, w) || await_members(a, w) ||
 	    await_return(st, &c, w) || await_merge(a, w))
 		return;
+	if (await_checks(st, &c, w))
+		return;
 	move_grant(st, &c, w, &c.contender[best]);
 }
 
@@ -432,6 +468,8 @@ void grant_view_changed(struct step *st)
 		return;
 	a->peer[a->own_slot].slot.view = a->view;
 	a->peer[a->own_slot].view_ms = a->now_ms;
+	if (fitness_is_rechecked(a))
+		a->peer[a->own_slot].slot.reads |= READS_CHECKING;
 	st->early = true;
 	grant_run(st);
 	st->early = false;

@@ -75,6 +75,10 @@ uint64_t fitness_patience_ms(const struct arb *a);
 /* As leader: has the granted ring `own` been unfit, while another ring was fit, for so long that it
  * must yield? */
 bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct contender *own);
+/* Are this node's checks running again because its ring has changed? */
+bool fitness_is_rechecked(const struct arb *a);
+/* The nodes of `set` whose checks are running again; 0 if a node of `set` cannot wait for them. */
+uint64_t fitness_awaited(const struct arb *a, uint64_t set);
 
 /* --- outage.c: after an outage of the arbiters, heavier nodes get time to return */
 /* After a complete round: record which nodes have not returned yet. */

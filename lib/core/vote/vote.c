@@ -26,7 +26,8 @@ bool vote_granted(const struct arb *a)
  * holds back its writes until the poll has returned. */
 static uint64_t counted_until_ms(const struct arb *a)
 {
-	uint64_t counted_ms = times_counted_ms(a);
+	uint32_t check_ms = max_u32(checks_published_ms(a), wait_for_checks_ms(a));
+	uint64_t counted_ms = times_counted_ms(a) + check_ms;
 	uint64_t since_ms = max_u64(max_u64(a->vote.poll_end_ms, a->view_ms), a->start_ms);
 
 	return max_u64(since_ms + counted_ms + counted_ms / 50 + 1,
@@ -77,7 +78,10 @@ void vote_view_changed(struct arb *a)
 static uint64_t silence_until_ms(const struct arb *a)
 {
 	uint64_t until_ms = a->view_ms + timing_sync_ms(&a->policy) - a->policy.margin_ms;
+	uint64_t in_touch_ms = round_touch_ms(a) + a->policy.hold_ms;
 
+	if (in_touch_ms > until_ms)
+		until_ms = min_u64(until_ms + wait_for_checks_ms(a), in_touch_ms);
 	if (a->vote.counting && held_until_ms(a) != 0 && RULE(a_hold_ends_the_silence))
 		until_ms = min_u64(until_ms, held_until_ms(a));
 	return until_ms;

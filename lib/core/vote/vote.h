@@ -92,6 +92,24 @@ void wait_run(struct arb *a);
 void wait_override(struct arb *a);
 /* What votequorum shall have on top of sync_timeout and the stretch. */
 uint32_t wait_asked_ms(const struct arb *a);
+/* Has this node answered in its present ring? */
+bool wait_is_over(const struct arb *a);
+/* The check time that votequorum has now. */
+uint32_t wait_check_time_ms(const struct arb *a);
+/* The same if this node may use it in its present ring, and otherwise 0. */
+uint32_t wait_for_checks_ms(const struct arb *a);
+
+/* --- checks.c: this node's part in a split that waits for checks */
+void checks_token_lost(struct arb *a);
+void checks_view_changed(struct arb *a);
+void checks_poll_done(struct arb *a, const struct event_poll *p);
+void checks_run(struct arb *a);
+/* What the next block adds to its counted time. */
+uint32_t checks_published_ms(const struct arb *a);
+/* The bits that this node adds to `reads` in its slot. Call wait_run() first. */
+uint32_t checks_reads(const struct arb *a);
+/* Must the slot publish the opposite of a->fit? */
+bool checks_reverse_fitness(const struct arb *a);
 
 /* --- cover.c: a yes that waits in votequorum's queue may still take effect */
 /* The cover: the extra counted time that the next block publishes, or 0. */

@@ -5,7 +5,8 @@
  * nothing, and the service makes sync_timeout long enough for that.
  *
  * No other node waits for this time, and a node that is cut off keeps its old quorum meanwhile. So
- * all of this applies only while Pacemaker fences first.
+ * the long wait applies only while Pacemaker fences first. Otherwise slow checks get the check time
+ * in its place, which needs a lease, and for which the other nodes do wait (checks.c).
  */
 #include "core/vote/vote.h"
 
@@ -17,12 +18,25 @@ static bool fences_first(const struct arb *a)
 	return a->evictor.facts.fences_first || !RULE(a_long_wait_needs_fencing);
 }
 
+static uint32_t wanted_check_time_ms(const struct arb *a)
+{
+	return recheck_time_ms(&a->wanted, a->checks.fitness.run_ms,
+			       a->wanted.wait_max_ms < STRETCH_MS);
+}
+
+uint32_t wait_check_time_ms(const struct arb *a)
+{
+	return min_u32(wanted_check_time_ms(a), a->policy.wait_ms);
+}
+
 uint32_t wait_asked_ms(const struct arb *a)
 {
 	uint32_t most_ms = a->wanted.wait_max_ms;
 
-	if (a->leaving || !fences_first(a))
+	if (a->leaving)
 		return 0;
+	if (!fences_first(a))
+		return wanted_check_time_ms(a);
 	return most_ms - min_u32(most_ms, stretch_asked_ms(a));
 }
 
@@ -38,7 +52,7 @@ void wait_view_changed(struct arb *a)
 		a->wait.since_ms = a->now_ms;
 }
 
-static bool has_answered(const struct arb *a)
+bool wait_is_over(const struct arb *a)
 {
 	const struct publication *p = &a->vote.publication;
 
@@ -116,7 +130,7 @@ static bool may_wait(const struct arb *a)
 {
 	if (!fences_first(a) || a->wanted.wait_max_ms == 0 || a->wait.since_ms == 0)
 		return false;
-	if (!a->quorate || has_answered(a) || node_ring_suffices(a))
+	if (!a->quorate || wait_is_over(a) || node_ring_suffices(a))
 		return false;
 	/* A queued yes comes back after the synchronisation, and the cover ends before a long one.
 	 */
@@ -127,6 +141,27 @@ static bool may_wait(const struct arb *a)
 	if (!had_outage(a) && (is_hopeless(a) || must_make_way(a)))
 		return serves_beside_late_nodes(a);
 	return RULE(an_undecided_node_lets_corosync_wait);
+}
+
+/* Does a node outside this ring still report a ring with this node, as in a partial cut? */
+static bool other_side_is_late(const struct arb *a)
+{
+	FOR_EACH_SLOT (i, peers_that(a, peer_available) & ~node_slots(a, &a->view.members)) {
+		if (members_contain(&a->peer[i].slot.view.members, a->node_id))
+			return true;
+	}
+	return false;
+}
+
+uint32_t wait_for_checks_ms(const struct arb *a)
+{
+	if (wait_check_time_ms(a) == 0 || !a->quorate || wait_is_over(a))
+		return 0;
+	if (a->published.cover.state != EXTENSION_NONE || has_lost(a) || is_hopeless(a))
+		return 0;
+	if (must_make_way(a) && other_side_is_late(a))
+		return 0;
+	return RULE(corosync_waits_for_checks) ? wait_check_time_ms(a) : 0;
 }
 
 /* Corosync takes the votes of `qarbctl alone` only after the wait. A "no" would end it too, but

@@ -188,6 +188,9 @@ static void soon(struct world *w, uint64_t takeover_ms)
 	if (p->end_consensus && takeover_ms != 0)
 		ms = (3000 + 650 * (uint64_t)(w->nodes - 2)) * 2224 / 1000;
 	ms = (ms > takeover_ms ? ms : takeover_ms) + 300;
+	/* Only a split waits for the checks. Their end is published, and read by all. */
+	if (takeover_ms == 0 && w->check_ms != 0)
+		ms += w->check_ms + 2 * p->interval_ms;
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (path_lost(w, &w->node[i])) {
 			ms += p->settle_ms;

@@ -7,9 +7,9 @@
 
 struct party {
 	uint64_t set; /* by node index: those that can cast */
-	uint64_t votes, weight;
+	uint64_t votes, fit_votes, weight;
 	uint32_t active, low, high;
-	bool able;
+	bool able, fit_and_able;
 };
 
 static bool reaches_most(const struct world *w, const struct node *n)
@@ -48,6 +48,10 @@ static struct party party_of(const struct world *w, uint32_t part)
 		p.weight += n->weight;
 		p.active++;
 		p.able |= !n->standby;
+		if (n->checks.clientless)
+			continue;
+		p.fit_votes += n->votes;
+		p.fit_and_able |= !n->standby;
 	}
 	return p;
 }
@@ -88,8 +92,15 @@ static bool tie(const struct world *w, const struct party *a, const struct party
 static bool better(const struct world *w, const struct party *a, const struct party *b,
 		   enum cover *why)
 {
+	bool some_unfit = a->fit_votes != a->votes || b->fit_votes != b->votes;
+
+	*why = COVER_COUNT;
+	if (some_unfit && a->fit_and_able != b->fit_and_able)
+		return a->fit_and_able;
+	if (some_unfit && a->fit_votes != b->fit_votes)
+		return a->fit_votes > b->fit_votes;
 	*why = COVER_BY_ABLE;
-	if (a->able != b->able)
+	if (a->able != b->able && (!some_unfit || a->fit_votes == 0))
 		return a->able;
 	*why = COVER_COUNT;
 	if (a->votes != b->votes) {

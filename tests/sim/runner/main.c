@@ -18,7 +18,7 @@ static int usage(void)
 	      "       sim --mutants [--stories DIRECTORY] | --bench [--arbiters N] | --selftest\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
 	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
-	      "        --plain, --no-profiles, --mutant M\n",
+	      "        --plain, --no-profiles, --checks, --mutant M\n",
 	      stderr);
 	return 2;
 }
@@ -75,6 +75,7 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--witness", .given = &o->witness },
 		{ "--plain", .given = &o->plain },
 		{ "--no-profiles", .given = &o->no_profiles },
+		{ "--checks", .given = &o->checks },
 		{ "--small", .given = &o->small },
 		{ "--update", .given = &o->update },
 		{ "--golden", .text = &o->golden },

@@ -115,6 +115,7 @@ bool runs_one(const struct options *o, uint64_t seed, FILE *out, bool verbose, s
 	w->class = class_of(o, seed);
 	w->plain = o->plain;
 	w->no_profiles = o->no_profiles;
+	w->draws_checks = o->checks;
 	w->arbiters = arbiters_of(o, seed);
 	w->witnesses = witnesses_of(o, seed, w->arbiters);
 	w->cover[COVER_MIXED] += w->witnesses != 0 && w->witnesses != (1u << w->arbiters) - 1;
@@ -169,6 +170,8 @@ void runs_print_options(const struct options *o)
 		printf(" --arbiters %u", o->arbiters);
 	if (o->plain)
 		printf(" --plain");
+	if (o->checks)
+		printf(" --checks");
 	if (o->no_profiles)
 		printf(" --no-profiles");
 	if (o->small)

@@ -16,12 +16,12 @@
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           an extended lease; grace yes: with a longer timeout
  *	fences-first yes    until "fencing 0"; corosync may then wait for long
- *	tenure yes          the daemons know tenure
- *	line yes            times that follow slow rounds, and rare hellos; rest MS
- *	arbiters 3            disks, of which these are witnesses: witness yes|NUMBER ...
- *	private yes         each node has its own copies
- *	private-arbiter 1 2   node 1 has its own copy of arbiter 2
- *	other-arbiter 1 2 3   node 1 has other disks than the others in its list, as arbiters 2 and
+ *	checks MS           they take so long; clientless ID ...: fail in a split; checks-hang ID
+ *... tenure yes          the daemons know tenure line yes            times that follow slow rounds,
+ *and rare hellos; rest MS arbiters 3            disks, of which these are witnesses: witness
+ *yes|NUMBER ... private yes         each node has its own copies private-arbiter 1 2   node 1 has
+ *its own copy of arbiter 2 other-arbiter 1 2 3   node 1 has other disks than the others in its
+ *list, as arbiters 2 and
  *3
  *
  * Then follow lines of a time in ms, what happens, a node id or "all", and arguments:
@@ -127,6 +127,8 @@ struct story {
 	const char *path;
 	uint32_t line;
 	uint32_t nodes, seed, timing, evict_after_ms, watchdog_ms, slots, outage_ms, rest_ms;
+	uint32_t check_ms;
+	uint64_t clientless, checks_hang;
 	char tie[16];
 	uint32_t votes[NODES_MAX], weight[NODES_MAX];
 	uint64_t absent, unregistered, unlisted, standby, old; /* by node id - 1 */
@@ -199,6 +201,8 @@ static bool set_up(struct story *s, FILE *out)
 		w->node[i].weight = s->weight[i];
 		w->node[i].standby = (s->standby & slot_bit(i)) != 0;
 		w->node[i].old = (s->old & slot_bit(i)) != 0;
+		w->node[i].checks.clientless = (s->clientless & slot_bit(i)) != 0;
+		w->node[i].checks.hang = (s->checks_hang & slot_bit(i)) != 0;
 		w->node[i].absent = (s->absent & slot_bit(i)) != 0;
 		w->node[i].device.unregistered = (s->unregistered & slot_bit(i)) != 0;
 	}
@@ -215,6 +219,7 @@ static bool set_up(struct story *s, FILE *out)
 	w->evict.first_chance = s->fences_first ? 10000 : 0;
 	w->tenure.known = s->tenure;
 	w->policy.rest_ms = s->rest_ms;
+	w->check_ms = s->check_ms;
 	if (s->line_times || s->rest_ms != 0)
 		timing_derive_line(&w->policy);
 	w->policy.on_poison = SELF_REBOOT;
@@ -306,6 +311,9 @@ static bool setting(struct story *s, const char *key, const char *value)
 		{ "watchdog", .number = &s->watchdog_ms, .min = 1, .max = UINT32_MAX },
 		{ "outage", .number = &s->outage_ms, .min = 1, .max = UINT32_MAX },
 		{ "rest", .number = &s->rest_ms, .min = 1, .max = REST_MS_MAX },
+		{ "checks", .number = &s->check_ms, .min = 1, .max = CONFIG_MS_MAX },
+		{ "clientless", .ids = &s->clientless },
+		{ "checks-hang", .ids = &s->checks_hang },
 		{ "grace", .yes = &s->grace },
 		{ "fences-first", .yes = &s->fences_first },
 		{ "tenure", .yes = &s->tenure },

@@ -174,6 +174,8 @@ static void timings(struct world *w, uint64_t r)
 	x = timing_takeover_ms(&t);
 	w->takeover_ms = x;
 	fencing_policy(w);
+	if (w->draws_checks)
+		checks_draw(w);
 	w->plan.bound_us = (5 * x / 2 + 2 * timing_detection_ms(p) + 2 * p->sync_timeout_ms +
 			    2 * p->settle_ms + p->late_ms + 2 * p->dead_ms + 1000) *
 			   1000;

@@ -25,6 +25,7 @@ struct ring {
 
 /* A ring that will form. */
 struct form {
+	uint64_t at;
 	bool used;
 	uint64_t mask;
 	uint32_t serial;

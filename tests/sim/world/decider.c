@@ -262,9 +262,7 @@ static void decider_feed(struct world *w, struct node *n)
 {
 	struct decider *d = &n->decider;
 	struct voter_report report = decider_voter_report(w, n);
-	struct fitness fitness = {
-		.known = true, .fit = !n->unfit, .score = !n->unfit, .score_max = 1
-	};
+	struct fitness fitness = checks_fitness(w, n);
 	struct policy policy = config_policy(w, n);
 
 	if (d->config_changed)
@@ -411,6 +409,8 @@ void decider_start(struct world *w, struct node *n)
 {
 	struct voter_report report = decider_voter_report(w, n);
 	struct publication left = n->voter.page;
+	struct heuristics checks = { .count = 1,
+				     .check = { { .score = 1, .split_timeout_ms = w->check_ms } } };
 	struct identity me;
 
 	if (n->proc[PROC_DECIDER].alive || !proc_runs(n, PROC_SUPERVISOR))
@@ -433,7 +433,7 @@ void decider_start(struct world *w, struct node *n)
 	n->decider.started = false;
 	tenureio_decider_starts(w, n);
 	decider_feed_config(w, n);
-	feed_start(&n->decider.feed, NULL, &report, &left);
+	feed_start(&n->decider.feed, w->check_ms != 0 && !n->old ? &checks : NULL, &report, &left);
 	n->decider.started = true;
 	for (uint32_t i = 0; i < n->decider.kept_count; i++) {
 		struct event e = { .type = EVENT_POLL_DONE, .u.poll = n->decider.kept[i] };
@@ -442,7 +442,7 @@ void decider_start(struct world *w, struct node *n)
 	}
 	n->decider.kept_count = 0;
 	fencing_start(w, n);
-	n->decider.fitness_changed = n->unfit;
+	n->decider.fitness_changed = n->unfit || w->check_ms != 0;
 	decider_feed(w, n);
 	for (uint32_t s = 0; s < w->arbiters; s++) {
 		n->worker[s].open_due = true;

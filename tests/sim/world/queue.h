@@ -47,6 +47,7 @@ enum ev_kind {
 	/* votequorum.c */
 	EV_RING_FORM,
 	EV_TOKEN_LOST,
+	EV_CHECKS_STEP,
 	EV_ENDER_STEP,
 	EV_RING_INSTALL,
 	EV_RING_INFO,

@@ -104,6 +104,7 @@ static void form_later(struct world *w, uint64_t mask, uint64_t at, bool again)
 	f->used = true;
 	f->mask = mask;
 	f->again = again;
+	f->at = at;
 	f->serial = ++w->serial;
 	queue_push(w, at, EV_RING_FORM, 0, f->serial, (uint64_t)(f - w->net.form));
 	fault_ring(w, mask, at);

@@ -201,7 +201,7 @@ static void install(struct world *w, struct node *n, int ring)
 			w->cover[COVER_SYNC_REARMED]++;
 		arm(w, n,
 		    n->conf.sync_timeout_ms + n->conf.extras.stretch_ms + n->conf.extras.wait_ms);
-		v->waits_long = n->conf.extras.wait_ms != 0 ||
+		v->waits_long = n->conf.extras.wait_ms > w->check_ms ||
 				(n->fence.bridge.facts.fences_first &&
 				 n->conf.extras.stretch_ms != 0);
 		w->cover[COVER_LONG_WAIT] += v->waits_long;
@@ -460,6 +460,7 @@ void vq_start(struct world *w, struct node *n)
 	n->vq.life_at = w->now;
 	TRACE(w, "node %u: corosync starts", n->id);
 	ender_start(w, n);
+	checks_start(w, n);
 	totem_topology(w);
 }
 
@@ -515,6 +516,9 @@ void vq_event(struct world *w, const struct ev *e)
 		break;
 	case EV_TOKEN_LOST:
 		gather_token_lost(w, n, e);
+		break;
+	case EV_CHECKS_STEP:
+		checks_step(w, n, e);
 		break;
 	case EV_ENDER_STEP:
 		ender_step(w, n, e);

@@ -16,6 +16,7 @@
 #include "core/arb.h"
 #include "tests/sim/faults/faults.h"
 #include "tests/sim/judges/judges.h"
+#include "tests/sim/world/checks.h"
 #include "tests/sim/world/clock.h"
 #include "tests/sim/world/config.h"
 #include "tests/sim/world/corosync.h"
@@ -50,6 +51,7 @@ struct node {
 	struct decider decider;
 	struct voter voter;
 	struct ender ender;
+	struct node_checks checks;
 	struct worker worker[ARBITERS_MAX]; /* by arbiter */
 	struct fence fence;
 	struct dog dog;
@@ -96,6 +98,8 @@ struct world {
 	struct mail mail;
 	struct fencing evict;
 	struct tenure_world tenure;
+	bool draws_checks;
+	uint32_t check_ms; /* how long the checks take; 0: there are no rechecks */
 	/* disks */
 	uint32_t arbiters;  /* arbiters: 1 to ARBITERS_MAX */
 	uint32_t witnesses; /* which of them are witnesses, by bit */

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A split waits for the checks, and a death does not (doc/qnetd-protocol.md#fresh-checks). Only the
+ * server knows which of them has happened. So while its checks run, a node lists its peer as a
+ * member of its lone ring. If the peer is connected, the lists disagree and the server decides
+ * nothing. If not, the ACK comes as soon as it would for the true list.
+ */
+#include "pair/rules.h"
+
+/* What a check shows before it has ended is good enough only if corosync waits for the answer. And
+ * a node without any result must not take the vote from a holder. */
+static void update_fit(struct pair *p)
+{
+	const struct fitness *f = &p->fitness;
+	bool has_no_result = f->fit && f->score == 0 && f->score_max != 0;
+
+	if (has_no_result && !is_silent(p))
+		p->fit = p->held || !RULE(a_newcomer_must_pass_first);
+	else if (is_silent(p) || f->run_ms == 0 || f->answered_ms >= p->recheck.asked_ms)
+		p->fit = fitness_in_split(f);
+}
+
+/* As with corosync-qdevice, the checks also run after a login. The outage of the server may have
+ * failed them, and regular runs are rare. */
+void checks_follow(struct pair *p)
+{
+	update_fit(p);
+	if (p->link.phase != LINK_UP || p->link.rechecked || is_silent(p))
+		return;
+	p->link.rechecked = true;
+	if (!recheck_is_open(&p->recheck, &p->fitness, p->now_ms))
+		recheck_ask(&p->recheck, &p->fitness, p->now_ms);
+}
+
+/* On a new connection, the peer may already have an ACK that only the true list takes from it. */
+static bool link_is_of_common_ring(const struct pair_link *l)
+{
+	return l->acked_ms != 0 && l->won_ms == 0;
+}
+
+bool checks_defer(struct pair *p)
+{
+	uint64_t decision_ms = timing_qnetd_answer_ms(&p->policy) / 2;
+
+	/* The corosync of an older peer does not wait. */
+	if (!is_silent(p) || !link_is_of_common_ring(&p->link) || p->peer_is_older)
+		return false;
+	if (!recheck_is_open(&p->recheck, &p->fitness, p->now_ms))
+		return false;
+	wake_at(p, p->recheck.until_ms);
+	return !is_due(p, p->silent_until_ms - decision_ms) && RULE(the_server_waits_for_checks);
+}
+
+/* A peer that died before the split is dropped soon after it. If the ACK comes later, the peer's
+ * daemon may have died while its corosync waited for the checks. */
+uint64_t checks_peer_waits_ms(const struct pair *p)
+{
+	const struct policy *y = &p->policy;
+	uint64_t kept_ms = (uint64_t)p->link.login.heartbeat_ms * 3 / 2;
+	uint64_t answered_ms = p->parted_ms + timing_qnetd_answer_ms(y);
+	bool has_check_time = p->fitness.run_ms != 0 &&
+			      y->sync_timeout_ms > timing_qnetd_answer_ms(y);
+
+	if (!has_check_time || p->bridge.fences_first || p->parted_ms == 0)
+		return 0;
+	if (p->now_ms + min_u64(kept_ms, timing_ring_ms(y)) < answered_ms + kept_ms)
+		return 0;
+	return RULE(a_checking_peer_is_waited_for) ? answered_ms + y->sync_timeout_ms : 0;
+}
