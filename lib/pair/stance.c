@@ -96,6 +96,16 @@ static bool defends_vote(const struct pair *p)
 	return p->held && (stance_keeps_active(p) || serves) && RULE(a_holder_defends_its_vote);
 }
 
+/* An unfit holder must beat an unfit peer, and lose to a fit one. If it would lose the tie with an
+ * unfit peer, it reports no result. The server takes a new connection for active only after an ACK.
+ */
+static enum qnet_heuristics stance_of_unfit_holder(const struct pair *p)
+{
+	bool wins_tie = stance_keeps_active(p) ? p->link.won_ms != 0 : stance_wins_ties(p);
+
+	return wins_tie || !RULE(an_unfit_holder_beats_its_like) ? QNET_FAIL : QNET_NO_HEURISTICS;
+}
+
 enum qnet_heuristics stance_of(const struct pair *p)
 {
 	bool fit = p->fit || !RULE(an_unfit_node_says_so);
@@ -103,7 +113,8 @@ enum qnet_heuristics stance_of(const struct pair *p)
 	if (beside_stock(p) || only_checks_count(p))
 		return stance_of_stock_client(p, fit);
 	if (defends_vote(p))
-		return fit || p->policy.algorithm == ALGORITHM_LMS ? QNET_PASS : QNET_FAIL;
+		return fit || p->policy.algorithm == ALGORITHM_LMS ? QNET_PASS
+								   : stance_of_unfit_holder(p);
 	if (fit)
 		return p->preferred ? QNET_PASS : QNET_NO_HEURISTICS;
 	/* This beats an unfit peer, and loses to a fit one by the tie breaker. */

@@ -230,6 +230,13 @@ static const struct story stories[] = {
 	{ "unfit-rival-boots", TWO, { FENCING, CHECKS(5000), .step = {
 		WITH(1, FIT, 1, 0), WITH(1, FIT, 2, 0), LAST_NODE, AT(18000, SPLIT),
 		ON(30000, POWER_ON, 1), AT(60000, END) } } },
+	{ "unfit-holder-restarts", TWO, { FENCING, .checks = true, .step = {
+		WITH(1, FIT, 1, 0), WITH(1, FIT, 2, 0), RIVAL, ON(30000, STOP, 2), ON(31000, START, 2),
+		AT(50000, SERVER_OFF), ON(50000, CUT, 2), AT(51000, SERVER_ON), ON(54000, MEND, 2),
+		AT(110000, END) } } },
+	{ "unfit-holder-serves", TWO, { .checks = true, .forgets_active = true, .step = {
+		WITH(1, FIT, 1, 0), WITH(1, FIT, 2, 0), WITH(5000, WEIGHT, 2, 1), ON(9000, STEADY, 2),
+		AT(10000, SPLIT), AT(30000, END) } } },
 };
 
 /* The splits in which any pair of clients must choose as two stock clients do. */
