@@ -10,8 +10,8 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	CHECKER_GONE_MS = 50,	/* the processes of a run are usually gone after this time */
-	CHECKER_STUCK_MS = 500, /* and cannot be killed if they are not gone after this one */
+	CHECKER_GONE_MS = 50,	 /* the processes of a run are usually gone after this time */
+	CHECKER_STUCK_MS = 1500, /* and cannot be killed if they are not gone after this one */
 	CHECKER_OVERDUE_MS = 500,
 	CHECKER_RERUNS_MAX = 3,
 };

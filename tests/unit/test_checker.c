@@ -164,7 +164,7 @@ static void a_killed_run_that_has_not_ended_counts_as_a_failure(void **state)
 	add("slow", "true", 100);
 	checker_take(&c, &h, 1000);
 	c.run[0] = (struct checkrun){ .pid = getpid(), .fd = ends[0], .outcome_taken = true };
-	checker_round(&c, 1000);
+	checker_round(&c, 2000);
 	assert_int_equal(c.states.check[0].last.result, CHECK_LATE);
 	assert_string_equal(c.states.check[0].last.output,
 			    "the previous run was killed, but has not ended yet");
