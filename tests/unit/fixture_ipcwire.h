@@ -44,7 +44,13 @@ static inline void fullest_status(struct ipc_response *r)
 	s->wait_for_all = IPC_WFA_WAITING;
 	s->quorum_votes = 44;
 	s->expected_votes = 599;
-	s->fitness = (struct fitness){ CHECKS_MAX, 5, 6, 7, true, true, 8 };
+	s->fitness = (struct fitness){ .count = CHECKS_MAX,
+				       .score = 5,
+				       .score_max = 6,
+				       .min_score = 7,
+				       .known = true,
+				       .fit = true,
+				       .spread_ms = 8 };
 	fill_text(s->failing, sizeof(s->failing), 'f');
 	s->node_count = NODES_MAX;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {

@@ -141,7 +141,13 @@ static void the_fullest_checks_are_read_back(void **state)
 	memset(&sent, 0, sizeof(sent));
 	sent.type = IPC_HEURISTICS;
 	sent.version = IPCWIRE_VERSION;
-	sent.checks.fitness = (struct fitness){ CHECKS_MAX, 1, 2, 3, true, true, 4 };
+	sent.checks.fitness = (struct fitness){ .count = CHECKS_MAX,
+						.score = 1,
+						.score_max = 2,
+						.min_score = 3,
+						.known = true,
+						.fit = true,
+						.spread_ms = 4 };
 	sent.checks.count = CHECKS_MAX;
 	for (uint32_t i = 0; i < CHECKS_MAX; i++) {
 		struct ipc_check *c = &sent.checks.check[i];

@@ -330,7 +330,13 @@ static void set_fitness(struct lab *l, uint32_t i, bool fit)
 static void ask_unfit(struct lab *l, uint32_t i)
 {
 	ask(l, i, IPC_STATUS);
-	shown.status.fitness = (struct fitness){ 2, 0, 2, 1, true, false, 100 };
+	shown.status.fitness = (struct fitness){ .count = 2,
+						 .score = 0,
+						 .score_max = 2,
+						 .min_score = 1,
+						 .known = true,
+						 .fit = false,
+						 .spread_ms = 100 };
 	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "db, gateway");
 }
 
