@@ -277,12 +277,15 @@ static bool await_checks(struct step *st, const struct choice *c, const struct c
 	struct arb *a = st->a;
 	uint64_t rivals = rivals_of(a, c, w);
 	uint64_t awaited = fitness_awaited(a, w->set | rivals);
+	uint64_t end_ms = a->checks.recheck.until_ms;
 
 	if (rivals == 0 && RULE(a_death_waits_for_no_check))
 		return false;
 	if (awaited == 0 || revoked_for(a, w) || !RULE(a_split_waits_for_checks))
 		return false;
-	report_wait(a, WAIT_CHECKS, awaited, a->now_ms + a->checks.fitness.run_ms);
+	FOR_EACH_SLOT (i, awaited)
+		end_ms = max_u64(end_ms, a->peer[i].view_ms + a->checks.fitness.run_ms);
+	report_wait(a, WAIT_CHECKS, awaited, end_ms);
 	if (!ring_same(&a->leader.checks_logged, &a->view.ring))
 		step_log(st, LOG_AWAITS_CHECKS, awaited);
 	a->leader.checks_logged = a->view.ring;
