@@ -37,6 +37,18 @@ static void consensus_end(struct consensus *c, enum gather_end end)
 		   consensus_reasons[end]);
 }
 
+/* The next ring may have formed while this thread was reading the counters. */
+static void consensus_report_loss(struct shm *m, const struct ring_id *broken)
+{
+	struct voter_report now = { 0 };
+
+	(void)LATEST_GET(&m->voter, &now);
+	if (!ring_same(&now.ring, broken))
+		return;
+	atomic_store(&m->token_lost, true);
+	shm_wake(m, PROC_DECIDER);
+}
+
 uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config *config)
 {
 	struct gather_facts f = { .one_path = c->one_path };
@@ -54,10 +66,8 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 		return clock_now_ms() + CONSENSUS_RETRY_MS;
 	f.now_ms = clock_now_ms();
 	end = gather_step(&c->gather, config, &f);
-	if (!waited && gather_waits(&c->gather) && config->heuristics.count != 0) {
-		atomic_store(&m->token_lost, true);
-		shm_wake(m, PROC_DECIDER);
-	}
+	if (!waited && gather_waits(&c->gather) && config->heuristics.count != 0)
+		consensus_report_loss(m, &f.voter.ring);
 	if (!config->policy.end_consensus) {
 		atomic_store(&m->gathers_since_ms, 0);
 		return f.now_ms + recheck_look_ms(&config->policy);
