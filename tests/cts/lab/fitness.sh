@@ -102,7 +102,7 @@ lab_client_boot()
 }
 
 # Has corosync announced a ring of this node alone, with quorum (1) or without (0)? lab_alone_with NODE 0|1
-lab_alone_with() { [[ "$(lab_last_line "$1" Q) " == *" quorate=$2 "*" members=$(lab_id_of "$1") "* ]]; }
+lab_alone_with() { [[ "$(grep ^Q "$LAB_DIR/samples/$1" | tail -n 1) " == *" quorate=$2 "*" members=$(lab_id_of "$1") "* ]]; }
 
 lab_cut_from_clients() { lab_split 1 "2,$(lab_id_of "$FITNESS_CLIENT")"; }
 
