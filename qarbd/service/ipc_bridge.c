@@ -104,7 +104,7 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 
 static bool ipc_bridge_is_unfit(const struct arb_status *report, uint32_t node_id)
 {
-	if (!members_contain(&report->view.members, node_id))
+	if (report->policy.fitness_only_ranks || !members_contain(&report->view.members, node_id))
 		return false;
 	for (uint32_t k = 0; k < report->arbiter_count; k++) {
 		const struct peer_status *p = disk_status_peer(&report->disk[k], node_id);
