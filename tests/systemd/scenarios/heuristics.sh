@@ -54,7 +54,7 @@ next_run() { on node1 rm -f /run/seen && within 60 on node1 test -e /run/seen; }
 record_run() { next_run && told on node1 cat /run/seen >"${lab:?}/seen" && grep '|north pole|yes|' "$lab/seen"; }
 sees_the_same() { next_run && on node1 cat /run/seen | diff "$lab/seen" -; }
 is_only_advised() { told on "$1" qarbctl health | grep -z ': HEALTHY.*passes only on the primary'; }
-has_no_error() { ! on "$1" journalctl -q -u qarbd -p err | grep .; }
+has_no_error() { ! on "$1" journalctl -q -t qarbd -p err | grep .; }
 rests() { on "$1" qarbctl status --output-as=prometheus | grep -x 'qarb_resting 1'; }
 
 is_confined() {
