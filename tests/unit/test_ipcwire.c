@@ -257,7 +257,7 @@ static void the_walk_knows_the_model_of_today(void **state)
 	assert_int_equal(sizeof(struct agreed_state), 1216); /* the set of arbiters is not sent */
 	assert_int_equal(sizeof(struct publication), 328);
 	assert_int_equal(sizeof(struct view), 288);
-	assert_int_equal(sizeof(struct fitness), 24);
+	assert_int_equal(sizeof(struct fitness), 48); /* the recheck is not sent */
 }
 
 int main(void)
