@@ -225,7 +225,9 @@
 	X(MEMBER, 5, 5, uint32_t, leader_node_id) /* 0: unknown */ \
 	X(OUTPUT, "leader", FIELD_UNLESS(0, r->leader_node_id), "Node ID of the leader, if known.") \
 	X(METRIC, "arbiter_leader_node_id", r->leader_node_id, "Node ID of the leader, or 0.") \
-	X(WORD, 16, 5, wait_kind, waiting, "What this node, as leader, waits for before deciding.") \
+	X(NESTED, 16, 5, enum wait_kind waiting, walk_wait(l, &r->waiting)) \
+	X(OUTPUT, "waiting", FIELD_WORD(wait_kind_words, r->waiting), \
+	  "What this node, as leader, waits for before deciding.") \
 	X(MEMBER, 17, 5, uint64_t, waiting_slots) \
 	X(MEMBER, 18, 5, uint64_t, waiting_until_ms) /* 0: no limit is known */ \
 	X(OUTPUT, "waiting_left_ms", \

@@ -63,6 +63,16 @@ static void walk_extended_enum(struct codec *l, uint32_t *value, uint32_t first_
 		*value = v;
 }
 
+static void walk_wait(struct codec *l, enum wait_kind *kind)
+{
+	bool old = l->version < IPCWIRE_0_5;
+	uint32_t v = old && *kind == WAIT_CHECKS ? WAIT_SETTLE : *kind;
+
+	v = codec_small(l, v, old ? WAIT_HOLDERS : WAIT_CHECKS);
+	if (l->reading)
+		*kind = (enum wait_kind)v;
+}
+
 static void walk_reason(struct codec *l, enum vote_reason *reason)
 {
 	walk_extended_enum(l, reason, REASON_COLD_START, REASON_COUNT - 1, REASON_STARTING);
