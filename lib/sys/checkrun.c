@@ -283,6 +283,12 @@ static bool checkrun_fork(struct run *r)
 	return r->pid > 0;
 }
 
+static void checkrun_send(struct check_outcome outcome)
+{
+	(void)signal(SIGPIPE, SIG_IGN);
+	(void)!write(CHECKRUN_FD, &outcome, sizeof(outcome));
+}
+
 static _Noreturn void checkrun_run(struct run *r)
 {
 	r->start_ms = clock_now_ms();
@@ -294,9 +300,8 @@ static _Noreturn void checkrun_run(struct run *r)
 		checkrun_wait(r);
 	}
 	r->outcome.took_ms = (uint32_t)(clock_now_ms() - r->start_ms);
-	(void)signal(SIGPIPE, SIG_IGN);
 	if (r->outcome.result != CHECK_NONE)
-		(void)!write(CHECKRUN_FD, &r->outcome, sizeof(r->outcome));
+		checkrun_send(r->outcome);
 	if (r->pid > 0 && check_is_exec(r->c))
 		checkrun_clean_exec(r);
 	else if (r->pid > 0)
