@@ -77,6 +77,9 @@ struct story_op {
 extern const struct story_op story_op[OP_COUNT];
 int story_run(const char *path, const char *golden, bool update, bool verbose);
 
+/* Compare the trace with the golden file, or write that file. returns: an exit code. */
+int golden_check(const char *golden, bool update, const char *text);
+
 /* ---- selftest.c ---- */
 
 int selftest_run(void);

@@ -541,35 +541,6 @@ static bool run_line(struct story *s, char *line, FILE *out)
 	return !s->w->violation.found && happen(s, what) && !s->w->violation.found;
 }
 
-/* Compare the trace with the golden file, or write that file. returns: an exit code. */
-static int golden_check(const char *golden, bool update, const char *text)
-{
-	FILE *f = fopen(golden, update ? "w" : "r");
-	char want[4096];
-	int rc = 0;
-
-	if (f == NULL) {
-		fprintf(stderr, "sim: %s: %s\n", golden, strerror(errno));
-		return 1;
-	}
-	if (update)
-		fputs(text, f);
-	for (size_t line = 1; !update && rc == 0; line++) {
-		int length = (int)strcspn(text, "\n");
-
-		if (fgets(want, sizeof(want), f) == NULL)
-			want[0] = '\0';
-		if (want[0] == '\0' && text[0] == '\0')
-			break;
-		rc = strncmp(want, text, (size_t)length + 1) != 0;
-		if (rc != 0)
-			fprintf(stderr, "sim: %s:%zu differs:\n- %.*s\n+ %.*s\n", golden, line,
-				(int)strcspn(want, "\n"), want, length, text);
-		text += length + (text[length] != '\0');
-	}
-	return fclose(f) == 0 ? rc : 1;
-}
-
 int story_run(const char *path, const char *golden, bool update, bool verbose)
 {
 	static struct world world;
