@@ -16,13 +16,14 @@
  *	ahead yes           decisions on rings that have not formed
  *	outage MS           an extended lease; grace yes: with a longer timeout
  *	fences-first yes    until "fencing 0"; corosync may then wait for long
- *	checks MS           they take so long; clientless ID ...: fail in a split; checks-hang ID
- *... tenure yes          the daemons know tenure line yes            times that follow slow rounds,
- *and rare hellos; rest MS arbiters 3            disks, of which these are witnesses: witness
- *yes|NUMBER ... private yes         each node has its own copies private-arbiter 1 2   node 1 has
- *its own copy of arbiter 2 other-arbiter 1 2 3   node 1 has other disks than the others in its
- *list, as arbiters 2 and
- *3
+ *	checks MS           they take so long
+ *	clientless ID ...   their checks fail in a split; checks-hang ID ...
+ *	tenure yes          the daemons know tenure
+ *	line yes            times that follow slow rounds, and rare hellos; rest MS
+ *	arbiters 3          disks, of which these are witnesses: witness yes|NUMBER ...
+ *	private yes         each node has its own copies
+ *	private-arbiter 1 2   node 1 has its own copy of arbiter 2
+ *	other-arbiter 1 2 3   node 1 has other disks than the others as arbiters 2 and 3
  *
  * Then follow lines of a time in ms, what happens, a node id or "all", and arguments:
  *
