@@ -132,21 +132,29 @@ static void forecast_collect(struct forecast *f, uint64_t now_ms)
 
 /* ---- the questions ---- */
 
-/* A service does not count as recovered on an unfit node, unless all nodes are unfit. But any node
- * is better than one that Pacemaker has lost. */
+/* A service does not count as recovered on an unfit node, unless all nodes are unfit. Nor does it
+ * on a silent one, which may be evicted too: the CIB shows its death only seconds later. But any
+ * node is better than one that Pacemaker has lost. */
 static struct cibloss_question forecast_question(const struct evict_answer *a,
 						 const struct node_facts *target)
 {
 	struct cibloss_question q = { .copies = target->lost ? COPIES_DISCONNECTED
 							     : COPIES_CURRENT };
+	/* If this node has lost its arbiters, the silence of the others proves nothing. */
+	bool trusts_silence = target->node_id != a->own_node_id;
 	bool some_fit = false;
 
 	(void)members_add(&q.nodes, target->node_id);
+	if (target->lost)
+		return q;
 	for (uint32_t i = 0; i < a->node_count; i++)
 		some_fit = some_fit || (!a->node[i].unfit && !a->node[i].gone);
-	for (uint32_t i = 0; i < a->node_count; i++)
-		if (a->node[i].unfit && some_fit && !target->lost)
-			(void)members_add(&q.nodes, a->node[i].node_id);
+	for (const struct evict_node *n = a->node; n < a->node + a->node_count; n++) {
+		bool away = trusts_silence && (n->silent || n->gone);
+
+		if (away || (n->unfit && some_fit))
+			(void)members_add(&q.nodes, n->node_id);
+	}
 	return q;
 }
 

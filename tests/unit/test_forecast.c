@@ -165,6 +165,28 @@ static void an_unfit_node_is_no_successor(void **state)
 	assert_true(may_be_evicted());
 }
 
+static void a_silent_or_dead_node_is_no_successor(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(3, BAN("no", "db-clone", "2"));
+	answer.node[2].silent = true;
+	(void)settle();
+	assert_true(node1->no_successor);
+	answer.node[2].silent = false;
+	answer.node[2].gone = true;
+	(void)settle();
+	assert_true(node1->no_successor);
+	answer.node[2].gone = false;
+	(void)settle();
+	assert_true(may_be_evicted());
+	/* on_loss of a node without its arbiters */
+	answer.own_node_id = 1;
+	answer.node[2].silent = true;
+	(void)settle();
+	assert_true(may_be_evicted());
+}
+
 static void an_idle_node_reports_that_it_is_banned(void **state)
 {
 	(void)state;
@@ -205,6 +227,7 @@ int main(void)
 		cmocka_unit_test_setup(a_lost_node_is_spared_only_for_a_promoted_role, reset),
 		cmocka_unit_test_setup(a_dc_that_has_stopped_everything_is_not_spared, reset),
 		cmocka_unit_test_setup(an_unfit_node_is_no_successor, reset),
+		cmocka_unit_test_setup(a_silent_or_dead_node_is_no_successor, reset),
 		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
 		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),
 	};
