@@ -168,13 +168,22 @@ static void forecast_pose(struct forecast *f, struct forecast_item *item, uint32
 	*item = (struct forecast_item){ .node_id = node_id, .question = *q };
 }
 
+/* The fault that made a node a candidate may also have broken its replication. */
+static bool forecast_is_certain(const struct forecast_item *item, uint64_t now_ms)
+{
+	if (!item->answer.known)
+		return false;
+	return item->answer.down != 0 || now_ms - item->wanted_ms >= item->answer.lag_ms;
+}
+
 /* Pacemaker no longer manages the services of a node that it has lost. Such a node is spared only
  * for a promoted role. */
 static void forecast_report(const struct forecast_item *item, uint64_t now_ms, struct node_facts *n)
 {
 	bool fresh = item->digest != 0 && now_ms - item->current_ms <= FORECAST_STALE_MS;
+	bool usable = n->lost || forecast_is_certain(item, now_ms);
 
-	n->successor_unknown = !item->wanted || !fresh || (!item->answer.known && !n->lost);
+	n->successor_unknown = !item->wanted || !fresh || !usable;
 	n->no_successor = false;
 	if (!n->successor_unknown)
 		n->no_successor = n->lost ? item->answer.primary : item->answer.down != 0;
@@ -192,10 +201,13 @@ static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const str
 		struct cibloss_question q = forecast_question(a, n);
 
 		/* Other rules deal with a node that Pacemaker does not know. */
-		item->wanted = false;
-		if (!n->known)
+		if (!n->known) {
+			item->wanted = false;
 			continue;
+		}
 		forecast_pose(f, item, n->node_id, &q);
+		if (!item->wanted)
+			item->wanted_ms = now_ms;
 		item->wanted = a->node[i].candidate || older;
 		if (item->digest == f->digest)
 			item->current_ms = now_ms;

@@ -25,6 +25,7 @@ enum {
 struct forecast_item {
 	uint32_t node_id;
 	bool wanted;
+	uint64_t wanted_ms; /* since when, with this question */
 	struct cibloss_question question;
 	struct cibloss answer;
 	uint64_t digest;     /* of the CIB that the answer is for; 0: there is no answer */

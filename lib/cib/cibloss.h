@@ -34,10 +34,11 @@ struct cibloss {
 	/* The nodes have a promoted role now, and such a role would stay down. If that is not
 	 * known: they have one, and some copy is not ready. */
 	bool primary;
-	uint32_t down;			/* resources that would stay down */
-	uint32_t intended;		/* how many of them are pinned or unmanaged */
-	bool some_move;			/* a service of these nodes would be recovered */
-	bool total;			/* there are services, and none would run anywhere */
+	uint64_t lag_ms;   /* a copy may be stale for this long before the CIB shows it */
+	uint32_t down;	   /* resources that would stay down */
+	uint32_t intended; /* how many of them are pinned or unmanaged */
+	bool some_move;	   /* a service of these nodes would be recovered */
+	bool total;	   /* there are services, and none would run anywhere */
 	char names[CIBLOSS_NAMES_SIZE]; /* for people; the intended ones only if there are no others
 					 */
 	struct cibobstacle obstacle;	/* of the first name, unless that is intended */

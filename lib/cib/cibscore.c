@@ -3,6 +3,10 @@
 
 #include <stdio.h>
 
+/* With its defaults, DRBD notices a dead link within 11 s. The rest is for the agent and the CIB.
+ */
+enum { CIBSCORE_NOTICE_MS = 15000 };
+
 static xmlNode *cibscore_add(xmlNode *parent, const char *element, const char *id)
 {
 	xmlNode *n = xmlNewChild(parent, NULL, (const xmlChar *)element, NULL);
@@ -100,4 +104,32 @@ void cibscore_correct(const struct cibactive *live, const struct cibusage_cluste
 		else if (i->role == ROLE_PROMOTED && cibscore_is_drbd(&live->c, i->rsc))
 			cibscore_correct_drbd(live, c, i, copies);
 	}
+}
+
+/* returns: the longest interval of an instance's operations, or 0. */
+static uint64_t cibscore_monitor_ms(const struct cibinstance *i)
+{
+	const xmlNode *history = cibusage_child_with(cibusage_histories(i->state), "lrm_resource",
+						     "id", cibxml_id(i->rsc));
+	uint64_t longest_ms = 0;
+
+	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
+		long long interval_ms = cibvalue_number(cibxml_attribute(op, "interval"), 0);
+
+		longest_ms = max_u64(longest_ms, (uint64_t)interval_ms);
+	}
+	return longest_ms;
+}
+
+/* The agent lowers the score of a copy in that copy's next monitor. */
+uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc)
+{
+	uint64_t monitor_ms = 0;
+
+	if (!cibscore_is_drbd(&live->c, rsc))
+		return 0;
+	for (CIBACTIVE_EACH(i, live))
+		if (i->rsc == rsc && i->role != ROLE_PROMOTED)
+			monitor_ms = max_u64(monitor_ms, cibscore_monitor_ms(i));
+	return monitor_ms + CIBSCORE_NOTICE_MS;
 }

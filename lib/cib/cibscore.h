@@ -17,6 +17,8 @@ enum cibscore_copies {
  * in: live, the cluster before a loss; c, a copy of its CIB after the loss, which is changed. */
 void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
 		      enum cibscore_copies copies);
+/* returns: how long the scores of a primitive may hide a broken link; 0 unless it is DRBD. */
+uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc);
 /* Let all nodes promote a primitive. returns: whether a member had no such score. */
 bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
 bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);

@@ -187,6 +187,33 @@ static void a_silent_or_dead_node_is_no_successor(void **state)
 	assert_true(may_be_evicted());
 }
 
+static void a_working_drbd_primary_waits_for_the_monitor_of_its_copy(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, IS_DRBD, ID("db"),
+	    "<operations><op id='m' name='monitor' interval='31s'/></operations>", THEN,
+	    SCORED("2", "10000"));
+	(void)settle();
+	update(31000);
+	assert_false(may_be_evicted());
+	update(20000);
+	assert_true(may_be_evicted());
+	/* The next fault has a wait of its own. */
+	answer.node[0].candidate = false;
+	update(0);
+	answer.node[0].candidate = answer.node[1].candidate = true;
+	(void)settle();
+	assert_false(may_be_evicted());
+	assert_false(facts.node[1].successor_unknown);
+	node1->lost = true;
+	answer.node[0].candidate = false;
+	update(0);
+	answer.node[0].candidate = true;
+	(void)settle();
+	assert_true(may_be_evicted());
+}
+
 static void an_idle_node_reports_that_it_is_banned(void **state)
 {
 	(void)state;
@@ -228,6 +255,8 @@ int main(void)
 		cmocka_unit_test_setup(a_dc_that_has_stopped_everything_is_not_spared, reset),
 		cmocka_unit_test_setup(an_unfit_node_is_no_successor, reset),
 		cmocka_unit_test_setup(a_silent_or_dead_node_is_no_successor, reset),
+		cmocka_unit_test_setup(a_working_drbd_primary_waits_for_the_monitor_of_its_copy,
+				       reset),
 		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
 		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),
 	};
