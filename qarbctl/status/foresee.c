@@ -2,12 +2,21 @@
 /* The line `next:` of `qarbctl health`: what is about to happen, and when. */
 #include "qarbctl/status/health.h"
 
-/* Has qarbd found that the node's eviction is due, but needless? */
+static bool is_lasting(enum evict_gate gate)
+{
+	bool needless = gate == EVICT_GATE_MANAGED || gate == EVICT_GATE_ANSWERS;
+	/* A daemon that has started after the node fell silent never gets this proof. */
+	bool unproven = gate == EVICT_GATE_NOT_SHARED || gate == EVICT_GATE_NOT_SEEN;
+
+	return needless || unproven;
+}
+
+/* Has qarbd found that the node's eviction is due, but that it will not order it? */
 static bool is_spared(const struct evict_status *e, uint32_t node_id)
 {
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (t->node_id == node_id && !t->ordered)
-			return t->gate == EVICT_GATE_MANAGED || t->gate == EVICT_GATE_ANSWERS;
+			return is_lasting(t->gate);
 	return false;
 }
 

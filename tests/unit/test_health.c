@@ -173,6 +173,21 @@ static void the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster(void **
 	free(l);
 }
 
+static void a_restarted_daemon_announces_no_eviction_that_it_cannot_order(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	l->node[1].up = false;
+	cluster_start(l, 0, 101);
+	cluster_ring(l, 3);
+	lab_run(l, 60000);
+	health_of(l, 0, 0);
+	assert_printed("node2 hangs");
+	assert_not_printed("be fenced");
+	free(l);
+}
+
 static void a_node_that_has_just_booted_is_not_due_to_be_fenced(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -472,6 +487,7 @@ int main(void)
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
 		cmocka_unit_test(the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster),
+		cmocka_unit_test(a_restarted_daemon_announces_no_eviction_that_it_cannot_order),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),
 		cmocka_unit_test(more_votes_on_the_node_that_does_not_serve_win_only_with_ffsplit),
 		cmocka_unit_test(the_first_line_admits_what_was_not_checked),
