@@ -190,8 +190,9 @@ static bool cluster_state_says_off(const struct cibusage_cluster *c, const char 
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
 	struct cibusage_cluster c;
-	const char *timeout;
+	const char *timeout, *policy;
 	long long timeout_ms;
+	bool services_stay;
 
 	memset(f, 0, sizeof(*f));
 	f->known = cibxml_is(cib, "cib") && cibxml_child(cib, "configuration") != NULL;
@@ -208,8 +209,10 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	f->fences_off = cluster_state_says_off(&c, "fencing-action") ||
 			cluster_state_says_off(&c, "stonith-action");
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
-	f->quorum_ignored = cibvalue_is(cluster_state_property(&c, "no-quorum-policy"), "ignore");
-	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 0 && !f->quorum_ignored)
+	policy = cluster_state_property(&c, "no-quorum-policy");
+	f->quorum_ignored = cibvalue_is(policy, "ignore");
+	services_stay = f->quorum_ignored || cibvalue_is(policy, "freeze");
+	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 0 && !services_stay)
 		f->inquorate_dc_id = (uint32_t)cibvalue_number(cibxml_attribute(cib, "dc-uuid"), 0);
 	timeout = cluster_state_property(&c, "fencing-timeout");
 	timeout_ms = cibvalue_ms(timeout != NULL ? timeout

@@ -43,7 +43,7 @@ struct cluster_state {
 	bool quorum_ignored; /* no-quorum-policy=ignore */
 	bool fences_off;     /* Pacemaker switches a node off, and does not reboot it */
 	uint32_t stonith_timeout_ms; /* the cluster property, or Pacemaker's default of 60 s */
-	uint32_t inquorate_dc_id;    /* the DC, if it recovers nothing for lack of quorum; or 0 */
+	uint32_t inquorate_dc_id;    /* the DC, if it stops services for lack of quorum; or 0 */
 	uint32_t node_count;
 	struct cibnode node[NODES_MAX];
 };

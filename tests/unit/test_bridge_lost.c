@@ -101,6 +101,7 @@ static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **stat
 		{ CIB("dc-uuid='2' have-quorum='0'", "stop"), true, true },
 		{ CIB("dc-uuid='2' have-quorum='0'", "stop"), false, false },
 		{ CIB("dc-uuid='2' have-quorum='0'", "ignore"), true, false },
+		{ CIB("dc-uuid='2' have-quorum='0'", "freeze"), true, false },
 		{ CIB("dc-uuid='2' have-quorum='1'", "stop"), true, false },
 		{ CIB("dc-uuid='3' have-quorum='0'", "stop"), true, false },
 		{ CIB("dc-uuid='2'", "stop"), true, false },
