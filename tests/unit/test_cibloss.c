@@ -264,8 +264,10 @@ static void guest_nodes_and_bundles(void **state)
 	} cases[] = {
 		{ 1, "", "/cib", "dc-uuid=1" },
 		{ 2, "", "/cib", "dc-uuid=2" },
-		{ 1, "vm and app: constraint no", BAN("no", "vm", "2") },
-		{ 1, "single-box: constraint no", BAN("no", "single-box", "2") },
+		{ 1, "vm: constraint no", BAN("no", "vm", "2") },
+		{ 1, "single-box: constraint no",
+		  BAN_IF("no", "single-box", "",
+			 "attribute='#uname' operation='ne' value='node1'") },
 		{ 2, "db: constraint no", BAN("no", "db-bundle", "1") },
 	};
 
