@@ -95,11 +95,15 @@ static void checker_record(struct checker *c, uint32_t i, const struct check_out
 			   s->name, s->passes ? "fails" : "passes");
 }
 
-/* returns: false while the previous run is about to end. */
+/* returns: false while the previous run is about to end. It may still hold a lock. */
 static bool checker_may_start(const struct checker *c, uint32_t i, uint64_t now_ms)
 {
-	return c->run[i].pid == 0 ||
-	       (c->run[i].outcome_taken && now_ms >= c->taken_ms[i] + CHECKER_STUCK_MS);
+	bool is_stuck = now_ms >= c->taken_ms[i] + CHECKER_STUCK_MS;
+	pid_t replaced = c->rerun[i].replaced;
+
+	if (c->run[i].pid != 0)
+		return c->run[i].outcome_taken && is_stuck;
+	return replaced == 0 || is_stuck || waitpid(replaced, NULL, WNOHANG) != 0;
 }
 
 static void checker_start_check(struct checker *c, uint32_t i, uint32_t timeout_ms, uint64_t now_ms)
@@ -153,6 +157,7 @@ static void checker_run_again(struct checker *c, uint32_t i, uint64_t now_ms)
 		return;
 	}
 	r->start_ms = 0;
+	r->replaced = 0;
 	r->overdue_ms = now_ms + (uint64_t)s->last.took_ms * 3 / 2 + CHECKER_OVERDUE_MS;
 	r->regular = now_ms >= c->due_ms[i] || c->now.check[i].tko == 1;
 	if (r->regular)
@@ -167,8 +172,9 @@ static void checker_begin_rerun(struct checker *c, uint32_t i, uint64_t now_ms)
 
 	r->start_ms = now_ms;
 	if (c->run[i].pid != 0 && !c->run[i].outcome_taken) {
+		r->replaced = c->run[i].pid;
+		c->taken_ms[i] = now_ms;
 		checkrun_drop(&c->run[i]);
-		r->start_ms += CHECKER_GONE_MS;
 		if (!r->open || r->regular)
 			c->due_ms[i] = now_ms;
 	}

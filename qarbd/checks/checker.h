@@ -16,6 +16,7 @@ struct rerun {
 	bool regular;	     /* the present run also counts as a regular one */
 	bool contrary;	     /* the last result contradicts the state of the check */
 	uint32_t count;	     /* of the runs that have ended */
+	pid_t replaced;	     /* the runner that must end before the next run; 0: none */
 	uint64_t start_ms;   /* when the next run starts; 0: it has started */
 	uint64_t overdue_ms; /* when the present run begins to count as failed */
 };
@@ -28,7 +29,7 @@ struct checker {
 	struct fitness published;
 	struct checkrun run[CHECKS_MAX];
 	uint64_t due_ms[CHECKS_MAX];   /* when the next regular run of each check starts */
-	uint64_t taken_ms[CHECKS_MAX]; /* when the last outcome of each was taken */
+	uint64_t taken_ms[CHECKS_MAX]; /* when the last run of each ended or was replaced */
 	uint64_t asked_ms;	       /* the last request for a recheck */
 	struct rerun rerun[CHECKS_MAX];
 };

@@ -292,6 +292,25 @@ static void a_run_from_before_the_split_is_replaced(void **state)
 	wait_killed(1);
 }
 
+static void a_replaced_heuristic_frees_its_lock_first(void **state)
+{
+	(void)state;
+	add("exec_locks",
+	    "exec 9<$M; flock -n 9 || exit; [ -s $M ] && exit; trap '' TERM; echo >$M; sleep 99",
+	    2 * PATIENCE_MS);
+	h.check[0].interval_ms = CONFIG_MS_MAX;
+	h.check[0].tko = 1;
+	checker_take(&c, &h, clock_now_ms());
+	RUN_UNTIL(lines() == 1);
+	/* The checker's time stands still, so a busy machine cannot make it give up. */
+	atomic_store(&m->recheck_asked_ms, 1);
+	checker_round(&c, 1000);
+	checker_round(&c, 2000);
+	assert_true(wait(NULL) > 0);
+	RUN_UNTIL(published().answered_ms == 1);
+	assert_true(published().fit && !published().reversed);
+}
+
 static void an_overdue_run_counts_as_failed_until_it_ends(void **state)
 {
 	(void)state;
@@ -320,6 +339,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(tko_hides_no_failure_from_a_split, start, end),
 		cmocka_unit_test_setup_teardown(one_lost_packet_decides_no_split, start, end),
 		cmocka_unit_test_setup_teardown(a_run_from_before_the_split_is_replaced, start,
+						end),
+		cmocka_unit_test_setup_teardown(a_replaced_heuristic_frees_its_lock_first, start,
 						end),
 		cmocka_unit_test_setup_teardown(an_overdue_run_counts_as_failed_until_it_ends,
 						start, end),
