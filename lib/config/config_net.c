@@ -193,11 +193,13 @@ static void net_take_exec(struct config_parser *p, const struct check_config *ti
 void config_take_execs(struct config_parser *p)
 {
 	enum net_switch mode = net_switch(p, KEY_exec_mode, "sync", NET_OFF);
+	bool has_own_checks = p->c->heuristics.count != 0;
 	struct check_config times;
 	uint32_t at = 0;
 
 	if (mode == NET_OFF)
 		return;
+	p->c->policy.only_rechecks_rank = mode != NET_ON && !has_own_checks;
 	memset(&times, 0, sizeof(times));
 	times.score = 1;
 	net_take_exec_times(p, mode, &times);

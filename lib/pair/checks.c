@@ -7,17 +7,31 @@
  */
 #include "pair/rules.h"
 
-/* What a check shows before it has ended is good enough only if corosync waits for the answer. And
- * a node without any result must not take the vote from a holder. */
+/* What a check shows before it has ended is good enough only if corosync waits for the answer. */
+static bool results_count(const struct pair *p)
+{
+	const struct fitness *f = &p->fitness;
+	bool recheck_is_taken = f->answered_ms != 0 && f->answered_ms == p->fit_answered_ms;
+
+	if (is_silent(p) || f->run_ms == 0)
+		return true;
+	if (p->policy.only_rechecks_rank && is_alone(p) && recheck_is_taken)
+		return false;
+	return f->answered_ms >= p->recheck.asked_ms;
+}
+
+/* A node without any result must not take the vote from a holder. */
 static void update_fit(struct pair *p)
 {
 	const struct fitness *f = &p->fitness;
 	bool has_no_result = f->fit && f->score == 0 && f->score_max != 0;
 
-	if (has_no_result && !is_silent(p))
+	if (has_no_result && !is_silent(p)) {
 		p->fit = p->held || !RULE(a_newcomer_must_pass_first);
-	else if (is_silent(p) || f->run_ms == 0 || f->answered_ms >= p->recheck.asked_ms)
+	} else if (results_count(p)) {
 		p->fit = fitness_in_split(f);
+		p->fit_answered_ms = f->answered_ms;
+	}
 }
 
 /* As with corosync-qdevice, the checks also run after a login. The outage of the server may have

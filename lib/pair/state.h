@@ -136,7 +136,8 @@ struct pair {
 
 	struct fitness fitness;
 	struct recheck recheck;
-	bool fit; /* by the results that count for the server */
+	bool fit;		  /* by the results that count for the server */
+	uint64_t fit_answered_ms; /* fitness.answered_ms when those were taken */
 	uint32_t agent_weight;
 	struct bridge_facts bridge;
 	uint32_t bridge_weight;
