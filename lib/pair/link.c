@@ -123,8 +123,10 @@ static bool is_for_lone_ring(const struct pair *p, const struct qnet_reply *r)
 
 static void take_ack(struct pair *p, const struct qnet_reply *r, struct pair_output *out)
 {
-	if (is_for_lone_ring(p, r))
+	if (is_for_lone_ring(p, r)) {
 		verdict_note(p, true);
+		silence_ack(p);
+	}
 	claim_ack(p, &r->ring, out);
 	p->link.nacks = 0;
 }

@@ -108,6 +108,7 @@ uint64_t silence_merge_ms(const struct pair *p);
 void silence_members_change(struct pair *p);
 /* Call it before claim_nack(). */
 void silence_nack(struct pair *p);
+void silence_ack(struct pair *p);
 void silence_end(struct pair *p);
 /* An administrator has declared that the peer is off. */
 void silence_override(struct pair *p);

@@ -29,6 +29,7 @@ void silence_members_change(struct pair *p)
 void silence_end(struct pair *p)
 {
 	p->silent_until_ms = 0;
+	p->whole_silence_ms = 0;
 }
 
 /* Corosync takes the votes of `qarbctl alone` only after its wait. */
@@ -45,10 +46,18 @@ void silence_override(struct pair *p)
 /* After an outage the winner waits for the ring, so the loser need not give up before that. */
 void silence_nack(struct pair *p)
 {
+	p->whole_silence_ms = max_u64(p->whole_silence_ms, p->silent_until_ms);
 	if (p->link.clear || !beside_qarbd(p))
 		silence_end(p);
 	else
 		p->silent_until_ms = min_u64(p->silent_until_ms, p->now_ms + silence_merge_ms(p));
+}
+
+/* The server has changed its choice, and the wait for that ACK must not cost the quorum. */
+void silence_ack(struct pair *p)
+{
+	if (is_silent(p) && RULE(an_ack_restores_the_silence))
+		p->silent_until_ms = max_u64(p->silent_until_ms, p->whole_silence_ms);
 }
 
 /* Is the server about to decide, and would its ACK count at once? */

@@ -173,6 +173,7 @@ struct pair {
 	enum vote_reason reason;
 	uint64_t parted_ms;	    /* when this node last lost its peer */
 	uint64_t silent_until_ms;   /* 0: corosync is not kept waiting */
+	uint64_t whole_silence_ms;  /* that time before a NACK shortened it */
 	uint64_t declared_until_ms; /* `qarbctl alone` has ended the silence: vote until then */
 	uint64_t no_generation;	    /* the first "no" since the last yes; 0: none yet */
 	bool stopped;		    /* votequorum has taken that "no" */

@@ -227,6 +227,9 @@ static const struct story stories[] = {
 	{ "killed-while-checking", TWO, { CHECKS(14000), .step = {
 		AT(30000, SPLIT), ON(40000, KILL, 1), ON(54000, NO_VOTE, 2), ON(54000, NO_QUORUM, 1),
 		AT(57000, END) } } },
+	{ "server-restarts-in-the-checks", TWO, { FENCING, CHECKS(9000), .step = {
+		ON(29000, STEADY, 2), CLIENTLESS(1), AT(37000, SERVER_OFF), AT(38000, SERVER_ON),
+		ON(60000, NO_VOTE, 1), AT(60000, END) } } },
 	{ "unfit-rival-boots", TWO, { FENCING, CHECKS(5000), .step = {
 		WITH(1, FIT, 1, 0), WITH(1, FIT, 2, 0), LAST_NODE, AT(18000, SPLIT),
 		ON(30000, POWER_ON, 1), AT(60000, END) } } },
