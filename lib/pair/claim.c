@@ -126,14 +126,14 @@ void claim_ack(struct pair *p, const struct ring_id *ring, struct pair_output *o
 	l->ring_acked = true;
 }
 
-void claim_nack(struct pair *p)
+void claim_nack(struct pair *p, bool ranked)
 {
 	struct pair_link *l = &p->link;
 
 	l->acked_ms = 0;
 	l->won_ms = 0;
 	l->ring_acked = false;
-	l->refused = is_alone(p);
+	l->refused = ranked && is_alone(p);
 	if (RULE(a_nack_ends_a_clear_link))
 		l->clear = false;
 }

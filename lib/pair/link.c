@@ -131,14 +131,24 @@ static void take_ack(struct pair *p, const struct qnet_reply *r, struct pair_out
 	p->link.nacks = 0;
 }
 
+/* The first list has the nodes, and the second the members. If the server decides between them, it
+ * refuses this node without ranking it. A true loser gets another NACK when it repeats its list. */
+static bool may_be_unranked(const struct pair *p, const struct qnet_reply *r)
+{
+	return r->type == QNET_VOTE && p->link.answered == 1;
+}
+
 static void take_nack(struct pair *p, const struct qnet_reply *r)
 {
-	if (is_for_lone_ring(p, r)) {
+	bool ranked = !may_be_unranked(p, r);
+
+	if (ranked && is_for_lone_ring(p, r)) {
 		verdict_note(p, false);
 		stance_lose(p);
 	}
-	silence_nack(p);
-	claim_nack(p);
+	if (ranked)
+		silence_nack(p);
+	claim_nack(p, ranked);
 	lease_drop(p);
 	p->link.nacks++;
 }

@@ -78,7 +78,8 @@ bool claim_waits(const struct pair *p);
 /* Would an ACK that arrives now show that the peer is connected? */
 bool claim_ack_shows_peer(const struct pair *p);
 void claim_ack(struct pair *p, const struct ring_id *ring, struct pair_output *out);
-void claim_nack(struct pair *p);
+/* in: ranked, whether the server has compared this node with its peer. */
+void claim_nack(struct pair *p, bool ranked);
 /* The peer had no claim at some time after stamp_ms. */
 void claim_peer_had_none(struct pair *p, uint64_t stamp_ms);
 /* returns: whether this answered echo gives a lease. */

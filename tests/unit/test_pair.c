@@ -476,6 +476,32 @@ static void alone_ends_the_silence_with_a_short_vote(void **state)
 	assert_int_equal(pair.publication.answer, ANSWER_NO);
 }
 
+static void list_answered(uint32_t number)
+{
+	news(QNET_RECEIVED, (struct qnet_reply){ .type = QNET_NODE_LIST_REPLY, .number = number });
+}
+
+/* Both nodes log in at once, and the server reads the members of the peer first. */
+static void a_nack_before_the_members_are_read_is_no_defeat(void **state)
+{
+	(void)state;
+	pair.bridge.fences_first = true;
+	tell((struct event){ .type = EVENT_WEIGHT, .u.weight = 5 });
+	vote_together(0);
+	enter(8, (struct members){ 1, { 1 } });
+	news(QNET_CLOSED, (struct qnet_reply){ 0 });
+	now_ms += 1000;
+	log_in(QNET_NO_ERROR, true);
+	list_answered(1);
+	vote(QNET_NACK);
+	list_answered(2);
+	assert_int_equal(last[QNET_NODE_LIST].list.heuristics, QNET_PASS);
+	vote(QNET_ACK);
+	now_ms += QNETD_HEAD_START_MS;
+	echo();
+	assert_int_equal(pair.publication.answer, ANSWER_YES);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -503,6 +529,7 @@ int main(void)
 		cmocka_unit_test_setup(a_node_that_could_not_have_quorum_is_not_preferred, start),
 		cmocka_unit_test_setup(a_fencing_is_shown_until_the_peer_is_heard_again, start),
 		cmocka_unit_test_setup(alone_ends_the_silence_with_a_short_vote, start),
+		cmocka_unit_test_setup(a_nack_before_the_members_are_read_is_no_defeat, start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
