@@ -106,16 +106,19 @@ static bool must_make_way(const struct arb *a)
 	       RULE(on_loss_makes_way_for_more_nodes);
 }
 
-/* Does this node serve, while nodes outside its ring have not been able to form theirs? */
-static bool serves_beside_late_nodes(const struct arb *a)
+/* Does a node outside this ring still report a ring with this node, as in a partial cut? */
+static bool other_side_is_late(const struct arb *a)
 {
-	if (!node_serves(a))
-		return false;
 	FOR_EACH_SLOT (i, peers_that(a, peer_available) & ~node_slots(a, &a->view.members)) {
 		if (members_contain(&a->peer[i].slot.view.members, a->node_id))
 			return true;
 	}
 	return false;
+}
+
+static bool serves_beside_late_nodes(const struct arb *a)
+{
+	return node_serves(a) && other_side_is_late(a);
 }
 
 static bool has_lost(const struct arb *a)
@@ -141,16 +144,6 @@ static bool may_wait(const struct arb *a)
 	if (!had_outage(a) && (is_hopeless(a) || must_make_way(a)))
 		return serves_beside_late_nodes(a);
 	return RULE(an_undecided_node_lets_corosync_wait);
-}
-
-/* Does a node outside this ring still report a ring with this node, as in a partial cut? */
-static bool other_side_is_late(const struct arb *a)
-{
-	FOR_EACH_SLOT (i, peers_that(a, peer_available) & ~node_slots(a, &a->view.members)) {
-		if (members_contain(&a->peer[i].slot.view.members, a->node_id))
-			return true;
-	}
-	return false;
 }
 
 uint32_t wait_for_checks_ms(const struct arb *a)
