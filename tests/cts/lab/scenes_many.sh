@@ -141,3 +141,33 @@ scene_partial_cut()
 	lab_service_runs node3 || lab_blame service "node3 does not serve any more"
 	lab_expect voting node3
 }
+
+# The same cut, but totem has no choice: it keeps forming rings, and leaves out node1. Needs LAB_SLOW_NODE=node3.
+# At each consensus timeout, node3 hears node2 first. Their ring is then so slow that node1 always breaks it.
+scene_loop_without_node1()
+{
+	lab_cut node1 node2
+	# All nodes must lose the token at the same time.
+	sleep 1
+	lab_path_slow node1 200 200 node3
+	lab_path_slow node2 100 100 node3
+}
+
+scene_rings_formed() { grep -c 'A new membership' "$LAB_DIR/$1/log/corosync/corosync.log"; }
+
+# The service on node1 outlasts a loop that is longer than the long wait, and the repair.
+scene_serves_through_loop()
+{
+	local before
+	before=$(scene_rings_formed node1)
+	lab_expect steady node1
+	scene_loop_without_node1
+	sleep 45
+	(($(scene_rings_formed node1) >= before + 4)) || lab_blame voting "node1 has not kept forming rings"
+	grep -q 'Members left: 2 3' "$LAB_DIR/node1/log/corosync/corosync.log" || lab_fail "node1 was not left out"
+	lab_cable_slow 0 0
+	lab_heal
+	lab_require 60 "the nodes are one ring again" lab_ring_is_active node1 1,2,3
+	sleep 5
+	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
+}
