@@ -148,6 +148,7 @@ struct ring_series {
 	uint32_t count;
 	bool had_vote; /* only this node's slot: it has voted in a ring of these members */
 	bool acted;    /* only this node's slot: it has begun to leave */
+	bool left_out; /* when it was last live, its ring kept forming without this node */
 };
 
 /* A block of which this node knew before a complete round showed it. */

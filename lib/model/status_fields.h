@@ -166,7 +166,7 @@
 	X(MEMBER, 6, 5, bool, poisoned) /* this node has read a poison addressed to it */ \
 	X(MEMBER, 7, 5, uint32_t, watchdog_ms) /* as published in the slot; 0: not armed */ \
 	X(MEMBER, 12, 10, uint32_t, loop_node_id) /* a node whose ring keeps forming; 0: none */ \
-	X(MEMBER, 13, 10, uint32_t, loop_rings) /* how often that ring has formed in a row */ \
+	X(MEMBER, 13, 10, uint32_t, loop_rings) /* rings in a row; with ID 0, of a lost node */ \
 	X(BYTE, 8, 5, uint32_t, count, EVICT_ORDERS_MAX) \
 	X(NESTED, 9, 5, struct evict_item item[EVICT_ORDERS_MAX], \
 	  walk_evictions(l, r->item, r->count)) \

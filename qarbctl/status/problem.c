@@ -10,6 +10,7 @@
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/status/health.h"
+#include "sys/leftout.h"
 
 const struct remedy_type remedy_types[] = {
 #define REMEDY(name, code, place, needs, command, sentence)                                        \
@@ -86,10 +87,19 @@ static void make_run(char *to, size_t size, const struct problem *p)
 	}
 }
 
+/* A node that was left out in a partial cut would begin the loop of rings again. */
+static bool has_seen_a_loop(const struct health *h)
+{
+	return h->s->arb.host_life == 0 ? leftout_is_marked() : h->s->arb.evict.loop_rings != 0;
+}
+
 /* If quorum is ignored, a node that starts behind a cut fences the node that serves. It has the
  * property in its own copy of the CIB, so deleting it here beforehand would not help. */
 static const char *caution_before_a_start(const struct health *h)
 {
+	if (has_seen_a_loop(h))
+		return "first repair any fault of the cluster network, because corosync kept "
+		       "forming rings; then ";
 	if (!h->s->pacemaker.quorum_ignored)
 		return "";
 	return "first repair any fault of the cluster network, because Pacemaker ignores quorum; "

@@ -108,6 +108,7 @@ static void apply_self(struct decider *d, enum self_act act)
 {
 	if (atomic_load(&d->m->self_wanted) != SELF_REBOOT)
 		atomic_store(&d->m->self_wanted, (uint32_t)act);
+	shm_wake(d->m, PROC_SERVICE);
 	shm_wake(d->m, PROC_SUPERVISOR);
 }
 

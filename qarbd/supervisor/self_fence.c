@@ -20,6 +20,7 @@ enum {
 	SELF_FENCE_SIGNAL_MS = 5000, /* SIGTERM is repeated, in case it was lost */
 	SELF_FENCE_METHOD_MS = 1000, /* after this time the next method is tried */
 	SELF_FENCE_AGAIN_MS = 10000, /* pause after all methods have failed */
+	SELF_FENCE_MARK_MS = 3000,   /* the local disk may hang */
 };
 
 void self_fence_open(struct self_fence *s, const char *sysrq)
@@ -114,14 +115,12 @@ bool self_fence_contained(void)
 	return stat("/proc/self/ns/pid", &st) == 0 && st.st_ino != first;
 }
 
-/* Pacemaker cannot stop while totem keeps forming rings, so it ends only with corosync. Without
- * this signal it would take that for a failure, and start again. */
-static void self_fence_dismiss_pacemaker(void)
+enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c, bool marked,
+				    uint64_t now_ms)
 {
-	int pid = self_fence_find("pacemakerd");
-
-	if (pid > 0)
-		(void)kill(pid, SIGTERM);
+	if (s->mark_until_ms == 0)
+		s->mark_until_ms = now_ms + SELF_FENCE_MARK_MS;
+	return marked || now_ms >= s->mark_until_ms ? c->policy.on_poison : SELF_NOTHING;
 }
 
 void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
@@ -132,11 +131,6 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 	} else if (act == SELF_STOP && s->phase == SELF_FENCE_NONE) {
 		s->phase = SELF_FENCE_PACEMAKER;
 		log_crit("stopping the cluster stack of this node: first Pacemaker, then corosync");
-	} else if (act == SELF_LEAVE && s->phase == SELF_FENCE_NONE) {
-		s->phase = SELF_FENCE_COROSYNC;
-		log_crit("stopping the cluster stack of this node: start it again when the cluster "
-			 "network is repaired");
-		self_fence_dismiss_pacemaker();
 	} else {
 		return;
 	}
@@ -189,6 +183,7 @@ uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t 
 	}
 	switch (s->phase) {
 	case SELF_FENCE_NONE:
+		return s->mark_until_ms != 0 ? s->mark_until_ms : UINT64_MAX;
 	case SELF_FENCE_STOPPED:
 		return UINT64_MAX;
 	case SELF_FENCE_PACEMAKER:

@@ -107,6 +107,7 @@ static void supervisor_feed_watchdog(struct supervisor *s, const struct config *
 static uint64_t supervisor_guard_node(struct supervisor *s)
 {
 	static struct config config;
+	enum self_act act = (enum self_act)atomic_load(&s->m->self_wanted);
 	uint64_t feed_ms = UINT64_MAX;
 
 	if (LATEST_GET(&s->m->config, &config) == 0)
@@ -115,7 +116,10 @@ static uint64_t supervisor_guard_node(struct supervisor *s)
 		supervisor_feed_watchdog(s, &config);
 		feed_ms = clock_now_ms() + SUPERVISOR_FEED_MS;
 	}
-	self_fence_begin(&s->self, (enum self_act)atomic_load(&s->m->self_wanted), clock_now_ms());
+	if (act == SELF_LEAVE)
+		act = self_fence_await_mark(&s->self, &config, atomic_load(&s->m->left_out_marked),
+					    clock_now_ms());
+	self_fence_begin(&s->self, act, clock_now_ms());
 	return min_u64(feed_ms, self_fence_step(&s->self, &config, clock_now_ms()));
 }
 

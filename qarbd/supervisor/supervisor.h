@@ -84,6 +84,7 @@ struct self_fence {
 	uint64_t since_ms;
 	uint64_t next_ms; /* when to send the next signal or try the next method */
 	uint32_t tried;
+	uint64_t mark_until_ms; /* the end of the wait for the mark; 0: there was none */
 };
 
 /* Does this process run in a container? There, /proc/sysrq-trigger would reboot the host with all
@@ -92,6 +93,10 @@ bool self_fence_contained(void);
 /* Open /proc/sysrq-trigger in advance, because open() may hang once the storage has failed.
  * in: sysrq, the path of the trigger; NULL in a container, where only reboot(2) may be used. */
 void self_fence_open(struct self_fence *s, const char *sysrq);
+/* For SELF_LEAVE: give the service some time to store the mark of sys/leftout.h.
+ * returns: the action to begin now. */
+enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c, bool marked,
+				    uint64_t now_ms);
 /* Begin self-fencing, or escalate a stop to a reboot. Any other call has no effect. */
 void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms);
 /* Do what is due. returns: when to call again; UINT64_MAX: nothing is in progress. */

@@ -7,7 +7,7 @@ struct loop {
 	uint32_t nodes, rings;
 	uint32_t gap_percent; /* of token + consensus */
 	bool others_in_standby, others_unfit, maintenance, no_fencing, no_bridge, cold;
-	bool no_pacemaker, running;
+	bool running;
 	uint32_t found_weight, agent_weight;
 	bool others_poll;  /* so they can give up their votes */
 	enum self_act act; /* of node 1, which forms a ring alone */
@@ -23,9 +23,7 @@ static void prepare(struct lab *l, const struct loop *c)
 	own.maintenance = c->maintenance;
 	own.fencing_enabled = !c->no_fencing;
 	own.connected = !c->no_bridge;
-	own.known = !c->no_pacemaker;
 	own.fences_first = !c->no_fencing;
-	own.node[0].shutting_down = c->cold;
 	own.running = c->running;
 	own.weight = c->found_weight;
 	feed_weight(&l->node[0].feed, c->agent_weight);
@@ -58,23 +56,18 @@ static void run_loop(struct lab *l, const struct loop *c, uint64_t ms)
 static void only_the_side_that_would_lose_leaves(void **state)
 {
 	static const struct loop cases[] = {
-		{ "a loop", 3, 3, 60, .act = SELF_REBOOT, .reported = true },
-		{ "after a boot", 3, 3, 60, .cold = true, .act = SELF_LEAVE, .reported = true },
-		{ "only corosync has started", 3, 3, 60, .cold = true, .no_pacemaker = true,
-		  .act = SELF_LEAVE, .reported = true },
-		{ "the same without fencing", 3, 3, 60, .cold = true, .no_pacemaker = true,
-		  .no_fencing = true, .reported = true },
+		{ "a loop", 3, 3, 60, .act = SELF_LEAVE, .reported = true },
+		{ "after a boot", 3, 3, 60, .cold = true, .reported = true },
 		{ "a weight that is not ranked", 3, 5, 60, .found_weight = 1, .reported = true },
 		{ "an agent's weight", 3, 5, 60, .agent_weight = 1, .reported = true },
 		{ "a service without a priority", 3, 5, 60, .running = true, .reported = true },
-		{ "long gaps after a boot", 3, 3, 250, .cold = true, .act = SELF_LEAVE },
 		{ "two rings", 3, 2, 120, .act = SELF_NOTHING },
 		{ "a short fault", 3, 3, 20, .act = SELF_NOTHING },
 		{ "separate faults", 3, 4, 250, .act = SELF_NOTHING },
 		{ "equal votes", 2, 5, 60, .reported = true },
 		/* The stronger side is awaited for as long as the ring keeps forming. */
-		{ "awaited", 3, 5, 60, .others_poll = true, .act = SELF_REBOOT, .reported = true },
-		{ "slow rings", 3, 5, 180, .others_poll = true, .act = SELF_REBOOT,
+		{ "awaited", 3, 5, 60, .others_poll = true, .act = SELF_LEAVE, .reported = true },
+		{ "slow rings", 3, 5, 180, .others_poll = true, .act = SELF_LEAVE,
 		  .reported = true },
 		{ "standby", 3, 5, 60, .others_in_standby = true, .reported = true },
 		{ "unfit", 3, 5, 60, .others_unfit = true, .reported = true },
@@ -102,6 +95,34 @@ static void only_the_side_that_would_lose_leaves(void **state)
 		lab_run(l, 2 * detection_ms);
 		arb_report(&l->node[1].arb, l->now_ms, &s);
 		assert_int_equal(s.evict.loop_node_id, 0);
+		free(l);
+	}
+}
+
+static void a_loop_is_remembered_if_its_node_is_lost_during_it(void **state)
+{
+	static const struct {
+		uint32_t rings, calm, remembered;
+	} cases[] = { { 3, 0, 3 }, { 2, 0, 2 }, { 1, 0, 0 }, { 3, 3, 0 } };
+	static const struct loop idle = { 0 };
+	static struct arb_status s;
+
+	(void)state;
+	for (size_t k = 0; k < ARRAY_SIZE(cases); k++) {
+		struct lab *l = lab_of(3);
+		uint64_t detection_ms = timing_detection_ms(&l->policy);
+
+		prepare(l, &idle);
+		for (uint32_t i = 0; i < cases[k].rings; i++) {
+			lab_view(l, 0, 9 + 4 * i, all, 1);
+			run_loop(l, &idle, detection_ms / 2);
+		}
+		run_loop(l, &idle, cases[k].calm * detection_ms);
+		l->node[0].up = false;
+		lab_run(l, 10 * detection_ms);
+		arb_report(&l->node[1].arb, l->now_ms, &s);
+		assert_int_equal(s.evict.loop_node_id, 0);
+		assert_int_equal(s.evict.loop_rings, cases[k].remembered);
 		free(l);
 	}
 }
@@ -146,6 +167,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_the_side_that_would_lose_leaves),
+		cmocka_unit_test(a_loop_is_remembered_if_its_node_is_lost_during_it),
 		cmocka_unit_test(a_node_that_serves_lets_corosync_wait_until_the_loop_ends),
 	};
 

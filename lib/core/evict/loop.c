@@ -23,8 +23,6 @@ static void watch_rings(struct arb *a, uint8_t i)
 	const struct slot *slot = &a->peer[i].slot;
 	struct ring_series *s = &a->peer[i].series;
 	uint64_t members = node_slots(a, &slot->view.members);
-	/* A node that boots into a loop learns of only some rings, so its gaps can be longer. */
-	bool newcomer = i == a->own_slot && !a->warm;
 
 	if (s->host_life != slot->host_life || s->members != members)
 		*s = (struct ring_series){ .host_life = slot->host_life, .members = members };
@@ -32,7 +30,7 @@ static void watch_rings(struct arb *a, uint8_t i)
 		s->had_vote = true;
 	if (s->count != 0 && s->seq == slot->view.ring.seq)
 		return;
-	if (s->count == 0 || (has_ended(a, s) && !newcomer)) {
+	if (s->count == 0 || has_ended(a, s)) {
 		s->count = 0;
 		s->first_ms = a->now_ms;
 		s->acted = false;
@@ -48,6 +46,14 @@ static bool is_looping(const struct arb *a, uint8_t i)
 
 	return peer_live(a, i) && s->count >= LOOP_RINGS && !has_ended(a, s) &&
 	       s->last_ms >= s->first_ms + timing_split_ms(&a->policy, a->nodes.count);
+}
+
+/* Does the ring of that node form again without this node? Two rings are enough, because the node
+ * may leave before this one has read of the third. */
+static bool is_left_out(const struct arb *a, uint8_t i)
+{
+	return a->nodes.count > 2 && a->now_ms < node_loops_until_ms(a, i) &&
+	       !members_contain(&a->peer[i].slot.view.members, a->node_id);
 }
 
 /* Could the other nodes serve, and would they win a clean split against this node's ring? They may
@@ -76,17 +82,6 @@ static bool must_yield(const struct arb *a)
 	return false;
 }
 
-/* Would Pacemaker fence this node after a clean split? After a boot it has not joined here, or does
- * not run at all, so the saved CIB counts. */
-static bool would_be_fenced(const struct arb *a)
-{
-	enum evict_gate gate = gate_check_pacemaker(a, a->node_id);
-
-	if (a->warm)
-		return gate == EVICT_GATE_OPEN;
-	return a->evictor.facts.fences_first && gate != EVICT_GATE_MAINTENANCE;
-}
-
 static bool may_leave(const struct arb *a)
 {
 	const struct ring_series *s = &a->peer[a->own_slot].series;
@@ -97,25 +92,29 @@ static bool may_leave(const struct arb *a)
 	/* A ring that has had the vote may be fencing the other nodes. */
 	if (s->acted || s->had_vote)
 		return false;
-	return !node_serves(a) && would_be_fenced(a);
+	/* A script may start corosync after each boot. That node must not reboot forever. */
+	if (!a->warm)
+		return false;
+	/* Leave only if Pacemaker would fence this node after a clean split. */
+	return !node_serves(a) && gate_check_pacemaker(a, a->node_id) == EVICT_GATE_OPEN;
 }
 
 void loop_round(struct step *st)
 {
 	struct arb *a = st->a;
-	/* A node that boots while the cut lasts must not reboot forever. */
-	enum self_act act = a->warm ? a->policy.on_poison : SELF_LEAVE;
 	struct ring_series *own;
 
-	FOR_EACH_SLOT (i, peers_that(a, peer_live))
+	FOR_EACH_SLOT (i, peers_that(a, peer_live)) {
 		watch_rings(a, i);
+		a->peer[i].series.left_out = is_left_out(a, i);
+	}
 	if (a->own_slot == SLOT_NONE || !is_looping(a, a->own_slot) || !may_leave(a) ||
 	    !must_yield(a) || !RULE(the_smaller_ring_ends_a_loop))
 		return;
 	own = &a->peer[a->own_slot].series;
 	own->acted = true;
-	step_log(st, LOG_RING_LOOP, own->count, (uint64_t)act);
-	step_action(st, NULL, ACTION_SELF)->u.self = act;
+	step_log(st, LOG_RING_LOOP, own->count, (uint64_t)a->policy.on_poison);
+	step_action(st, NULL, ACTION_SELF)->u.self = SELF_LEAVE;
 }
 
 void loop_status(const struct arb *a, struct evict_status *s)
@@ -125,5 +124,9 @@ void loop_status(const struct arb *a, struct evict_status *s)
 			continue;
 		s->loop_node_id = a->map.node_id[i];
 		s->loop_rings = a->peer[i].series.count;
+	}
+	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~peers_that(a, peer_live)) {
+		if (s->loop_node_id == 0 && a->peer[i].series.left_out)
+			s->loop_rings = a->peer[i].series.count;
 	}
 }

@@ -228,6 +228,7 @@ def prepare_machines(c: Cluster) -> None:
     (c.dir / "share/qarb").mkdir(parents=True)
     dropin = (TOP / "systemd/standin" / DROPIN).read_text()
     (c.dir / "share/qarb/corosync-qdevice.conf").write_text(dropin.replace("@sbindir@", "/usr/local/sbin"))
+    (c.dir / "corosync-dropin.conf").write_text((TOP / "systemd/corosync.service.d/qarbd.conf").read_text())
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
     if c.story.router:
