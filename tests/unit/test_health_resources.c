@@ -141,6 +141,7 @@ static struct lab *cluster_without_successor(void)
 
 	e.u.bridge.node[e.u.bridge.count++] = (struct node_facts){ .node_id = 2,
 								   .known = true,
+								   .lost = true,
 								   .no_successor = true };
 	lab_step(l, &l->node[0], &e);
 	lab_step(l, &l->node[1], &e);

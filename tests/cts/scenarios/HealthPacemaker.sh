@@ -17,6 +17,8 @@ settings()
 	fence_device --set-parameter pcmk_host_list --parameter-value other
 	scene_health 'UNPROTECTED.* problem: no fencing device can fence node1' node1
 	fence_device --set-parameter pcmk_host_list --parameter-value node1
+	# The device restarts, and would fail to with the wrong password that follows.
+	lab_in node2 crm_resource --wait
 	scene_health ': HEALTHY' node1 node2
 }
 
