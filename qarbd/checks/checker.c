@@ -86,6 +86,9 @@ static void checker_record(struct checker *c, uint32_t i, const struct check_out
 		r->contrary = r->contrary && contrary;
 		return;
 	}
+	/* An extra run does not count towards tko, but it can end a row. */
+	if (!contrary)
+		s->row = 0;
 	r->contrary = contrary;
 	r->count++;
 	r->open = contrary && r->count < min_u32(c->now.check[i].tko, CHECKER_RERUNS_MAX);

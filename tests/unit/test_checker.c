@@ -121,6 +121,28 @@ static struct fitness published(void)
 	return f;
 }
 
+static void finish_runs_at(uint64_t now_ms)
+{
+	do {
+		checker_round(&c, now_ms);
+		(void)usleep(200);
+	} while (c.run[0].pid != 0);
+}
+
+static void an_extra_run_that_passes_ends_a_row_of_failures(void **state)
+{
+	(void)state;
+	add("flaps", "echo x >>$M; [ $(($(wc -l <$M) % 2)) = 1 ]", PATIENCE_MS);
+	checker_take(&c, &h, 1000);
+	finish_runs_at(1000);
+	finish_runs_at(1100);
+	atomic_store(&m->recheck_asked_ms, 1150);
+	finish_runs_at(1150);
+	finish_runs_at(1200);
+	assert_int_equal(lines(), 4);
+	assert_true(published().fit);
+}
+
 static void checks_run_at_their_interval_and_publish_their_score(void **state)
 {
 	(void)state;
@@ -329,6 +351,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(
 			checks_run_at_their_interval_and_publish_their_score, start, end),
+		cmocka_unit_test_setup_teardown(an_extra_run_that_passes_ends_a_row_of_failures,
+						start, end),
 		cmocka_unit_test_setup_teardown(
 			a_check_that_is_late_is_killed_with_all_that_it_started, start, end),
 		cmocka_unit_test_setup_teardown(a_killed_run_that_has_not_ended_counts_as_a_failure,
