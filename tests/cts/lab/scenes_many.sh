@@ -153,6 +153,7 @@ scene_loop_without_node1()
 	lab_path_slow node2 100 100 node3
 }
 
+scene_last_ring_joins() { [[ $(grep 'A new membership' "$LAB_DIR/$1/log/corosync/corosync.log" | tail -n 1) == *"joined: $2" ]]; }
 scene_rings_formed() { grep -c 'A new membership' "$LAB_DIR/$1/log/corosync/corosync.log"; }
 
 # The service on node1 outlasts a loop that is longer than the long wait, and the repair.
@@ -165,8 +166,10 @@ scene_serves_through_loop()
 	sleep 45
 	(($(scene_rings_formed node1) >= before + 4)) || lab_blame voting "node1 has not kept forming rings"
 	grep -q 'Members left: 2 3' "$LAB_DIR/node1/log/corosync/corosync.log" || lab_fail "node1 was not left out"
-	lab_cable_slow 0 0
 	lab_heal
+	# Without the delays, the pair's ring could get through before the link is up again.
+	lab_require 60 "totem forms the ring of all" scene_last_ring_joins node1 '2 3'
+	lab_cable_slow 0 0
 	lab_require 60 "the nodes are one ring again" lab_ring_is_active node1 1,2,3
 	sleep 5
 	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
