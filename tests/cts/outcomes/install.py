@@ -27,7 +27,8 @@ HEURISTIC_COMMANDS = {
     "primary": f'/bin/sh -c "ip -o address | grep -qw {ADDRESS}"',
 }
 PROGRAMS = ("qarbd", "qarbctl", "qarb-check", "qarb-crm", "qarb-fence-bridge")
-DROPIN = "corosync-qdevice.service.d/qarbd.conf"
+STANDIN = "corosync-qdevice.service"
+DROPIN = f"{STANDIN}.d/qarbd.conf"
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups")
 POSTGRES_SETTINGS = """
 listen_addresses = '*'
@@ -226,8 +227,9 @@ def prepare_machines(c: Cluster) -> None:
     for name, target in links.items():
         (sbin / name).symlink_to(target)
     (c.dir / "share/qarb").mkdir(parents=True)
-    dropin = (TOP / "systemd/standin" / DROPIN).read_text()
-    (c.dir / "share/qarb/corosync-qdevice.conf").write_text(dropin.replace("@sbindir@", "/usr/local/sbin"))
+    for source, name in ((DROPIN, "corosync-qdevice.conf"), (STANDIN, STANDIN)):
+        text = (TOP / "systemd/standin" / source).read_text()
+        (c.dir / "share/qarb" / name).write_text(text.replace("@sbindir@", "/usr/local/sbin"))
     (c.dir / "corosync-dropin.conf").write_text((TOP / "systemd/corosync.service.d/qarbd.conf").read_text())
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
