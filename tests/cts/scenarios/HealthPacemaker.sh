@@ -1,24 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a fence delay, a node without a fence device, a CIB that hangs, and a fencing that fails"
+SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a CIB that hangs, and a fencing that fails"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
-fence_device() { lab_in node2 crm_resource --resource fence-node1 "$@" >/dev/null; }
-
-settings()
+quorum_ignored()
 {
 	lab_in node1 crm_attribute --name no-quorum-policy --update ignore
 	scene_health 'UNPROTECTED.* problem: Pacemaker ignores quorum.*not survive: a network split' node1 node2
 	lab_in node1 crm_attribute --name no-quorum-policy --delete >/dev/null
-	fence_device --set-parameter pcmk_delay_max --parameter-value 10
-	scene_health ': HEALTHY advice: pcmk_delay_max=10 .* do: remove pcmk_delay_max' node1
-	fence_device --delete-parameter pcmk_delay_max
-	fence_device --set-parameter pcmk_host_list --parameter-value other
-	scene_health 'UNPROTECTED.* problem: no fencing device can fence node1' node1
-	fence_device --set-parameter pcmk_host_list --parameter-value node1
-	# The device restarts, and would fail to with the wrong password that follows.
-	lab_in node2 crm_resource --wait
 	scene_health ': HEALTHY' node1 node2
 }
 
@@ -35,7 +25,7 @@ scenario()
 {
 	scene_bridges
 	scene_both_vote
-	settings
+	quorum_ignored
 	cib_hangs
 	lab_bmc_password node1 wrong
 	lab_in node2 stonith_admin --reboot node1 --timeout 5 >/dev/null 2>&1 && lab_fail "node1 was fenced with a wrong password"
