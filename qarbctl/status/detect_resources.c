@@ -10,7 +10,8 @@
 #include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
-#define NODES_ONLINE "/*/nodes/node[@online='true' and @shutdown='false']"
+/* A member of the ring whose Pacemaker is not started is online too, but pending. */
+#define NODES_JOINED "/*/nodes/node[@online='true' and @shutdown='false' and not(@pending='true')]"
 /* A fence device works without being managed, and an instance of a clone has nowhere to move. */
 #define SERVICES                                                                                   \
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
@@ -67,7 +68,7 @@ static void check_controllers(struct health *h, xmlXPathContext *x)
 
 	FOR_EACH_SLOT (i, h->members)
 		names[i] = text_of(x, root_of(x),
-				   status_text(NODES_ONLINE "[@id='%u']/@name",
+				   status_text(NODES_JOINED "[@id='%u']/@name",
 					       h->node[i].node_id));
 	detect_controllers(h, names);
 }
