@@ -85,6 +85,17 @@ static enum problem_id problem_of_outdated(const struct health_node *n, bool mem
 	return n->unretired ? PROBLEM_OLD_ARBITER_AT_LARGE : PROBLEM_ABSENT_OUTDATED;
 }
 
+/* `arbiter sync` succeeds only when all of them have booted. */
+static uint64_t outdated_and_absent(const struct health *h)
+{
+	uint64_t nodes = 0;
+
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (h->node[i].outdated)
+			nodes |= slot_bit(i);
+	return nodes & ~h->members;
+}
+
 void detect_absent(struct health *h)
 {
 	/* Other members may use an arbiter in whose place this node finds a wrong one. */
@@ -92,7 +103,8 @@ void detect_absent(struct health *h)
 		       !health_has(h, PROBLEM_ARBITER_RETIRED);
 
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
-		const struct problem_facts f = { .node = &h->node[i] };
+		const struct problem_facts f = { .node = &h->node[i],
+						 .nodes = outdated_and_absent(h) };
 		bool member = (h->members & slot_bit(i)) != 0;
 
 		if (!f.node->outdated)

@@ -60,7 +60,7 @@ class Admin:
             (r"repair the (network|storage) path", self.repair_path),
             (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
             (r"'qarbctl heuristics'", lambda h: self.repair("cable", "switch")),
-            (r"boot node\d, run .*, and then start the cluster", self.boot_type_and_start),
+            (r"boot node\d.*, run .*, and then start the cluster", self.boot_type_and_start),
             (r"^make sure that the power of node\d", self.power_off_and_type),
             (r"^on a node that took part in the change", self.type_elsewhere),
             (r"start qarbd on the nodes that 'qarbctl status' names", self.start_qarbd_without_slot),
@@ -300,13 +300,17 @@ class Admin:
         self.desk = node
         return False
 
-    def boot_type_and_start(self, health: Health) -> bool:
-        node = self.named_nodes(health.advice)[0]
+    def boot(self, node: int) -> None:
         self.c.lab("lab_power_on", node)
         wait(START_SECONDS, lambda: self.c.run(self.desk, "ssh", "-oConnectTimeout=8", f"node{node}", "true")[0] == 0)
+
+    def boot_type_and_start(self, health: Health) -> bool:
+        nodes = self.named_nodes(health.advice)
+        for node in nodes:
+            self.boot(node)
         self.type_on([self.desk], health)
         if not self.refusal:
-            self.world.start(node)
+            self.world.start(*nodes)
         return True
 
     def power_off_and_type(self, health: Health) -> bool:
