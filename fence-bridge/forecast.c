@@ -15,7 +15,12 @@
 /* How often the digest of an unchanged CIB is renewed, for rules with a date. */
 enum { FORECAST_DIGEST_MS = 10000 };
 
-_Static_assert(sizeof(struct cibloss) <= PIPE_BUF, "the child writes its answer at once");
+struct forecast_reply {
+	struct cibloss answer;
+	uint64_t drbd_digest;
+};
+
+_Static_assert(sizeof(struct forecast_reply) <= PIPE_BUF, "the child writes its answer at once");
 
 void forecast_set_cib(struct forecast *f, xmlNode *cib)
 {
@@ -30,12 +35,34 @@ void forecast_set_cib(struct forecast *f, xmlNode *cib)
 	f->quorate = cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 1;
 }
 
+static bool forecast_matches_cib(const struct forecast *f, const struct forecast_item *item)
+{
+	return item->digest == f->digest && item->answer.known;
+}
+
 /* ---- the child ---- */
+
+/* DRBD is not asked about a node that Pacemaker has lost, because a hang also breaks the link. */
+static struct forecast_reply forecast_loss(const struct forecast *f,
+					   const struct forecast_item *item,
+					   struct cibloss_cluster *cluster)
+{
+	struct forecast_reply reply = { .answer = item->answer };
+
+	if (item->question.copies == COPIES_CURRENT)
+		reply.drbd_digest = cibloss_ask_drbd(cluster, f->own_node_id);
+	if (!forecast_matches_cib(f, item) || reply.drbd_digest != item->drbd_digest)
+		reply.answer = cibloss_of(cluster, &item->question);
+	/* Only the loss of a DRBD primary has a lag, and depends on the other copies. */
+	if (reply.answer.lag_ms == 0)
+		reply.drbd_digest = 0;
+	return reply;
+}
 
 static _Noreturn void forecast_child(const struct forecast *f, const struct forecast_item *item,
 				     int fd)
 {
-	struct cibloss answer = { .known = true };
+	struct forecast_reply reply = { .answer.known = true };
 	struct cibloss_cluster cluster;
 
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -45,10 +72,10 @@ static _Noreturn void forecast_child(const struct forecast *f, const struct fore
 	child_close_from(STDERR_FILENO + 1);
 	cibloss_open(&cluster, f->cib, FORECAST_TIMEOUT_MS);
 	if (item == &f->own)
-		answer.total = cibloss_is_banned(&cluster, item->node_id);
+		reply.answer.total = cibloss_is_banned(&cluster, item->node_id);
 	else
-		answer = cibloss_of(&cluster, &item->question);
-	_exit(write(STDOUT_FILENO, &answer, sizeof(answer)) < 0);
+		reply = forecast_loss(f, item, &cluster);
+	_exit(write(STDOUT_FILENO, &reply, sizeof(reply)) < 0);
 }
 
 static void forecast_start(struct forecast *f, struct forecast_item *item, uint64_t now_ms)
@@ -112,19 +139,20 @@ static void forecast_collect(struct forecast *f, uint64_t now_ms)
 {
 	struct forecast_item *item = f->child.item;
 	struct rusage used = { 0 };
-	struct cibloss answer;
+	struct forecast_reply reply = { 0 };
 
 	if (f->child.pid == 0 || wait4(f->child.pid, NULL, WNOHANG, &used) == 0)
 		return;
-	if (read(f->child.fd, &answer, sizeof(answer)) != (ssize_t)sizeof(answer))
-		answer = (struct cibloss){ .failure = "the simulation was killed",
-					   .primary = true };
+	if (read(f->child.fd, &reply, sizeof(reply)) != (ssize_t)sizeof(reply))
+		reply.answer = (struct cibloss){ .failure = "the simulation was killed",
+						 .primary = true };
 	(void)close(f->child.fd);
 	f->child.pid = 0;
 	if (item == NULL)
 		return;
-	forecast_log(f, item, &answer);
-	item->answer = answer;
+	forecast_log(f, item, &reply.answer);
+	item->answer = reply.answer;
+	item->drbd_digest = reply.drbd_digest;
 	item->digest = f->child.digest;
 	item->current_ms = now_ms;
 	item->next_ms = now_ms + forecast_pause_ms(f, item, &used);
@@ -209,7 +237,7 @@ static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const str
 		if (!item->wanted)
 			item->wanted_ms = now_ms;
 		item->wanted = a->node[i].candidate || older;
-		if (item->digest == f->digest)
+		if (item->digest == f->digest && item->drbd_digest == 0)
 			item->current_ms = now_ms;
 		forecast_report(item, now_ms, n);
 		n->no_successor = n->no_successor || (older && n->successor_unknown);
@@ -236,7 +264,7 @@ static void forecast_update_own(struct forecast *f, const struct evict_answer *a
 static bool forecast_is_due(const struct forecast *f, const struct forecast_item *item,
 			    uint64_t now_ms)
 {
-	bool answered = item->digest == f->digest && item->answer.known;
+	bool answered = forecast_matches_cib(f, item) && item->drbd_digest == 0;
 
 	return item->wanted && !answered && now_ms >= item->next_ms;
 }
@@ -262,6 +290,7 @@ void forecast_update(struct forecast *f, uint64_t now_ms, const struct evict_ans
 		f->digest = cibsim_digest(f->cib);
 		f->digest_ms = now_ms;
 	}
+	f->own_node_id = a->own_node_id;
 	forecast_collect(f, now_ms);
 	forecast_update_nodes(f, now_ms, a, facts);
 	forecast_update_own(f, a, own, facts);

@@ -28,9 +28,10 @@ struct forecast_item {
 	uint64_t wanted_ms; /* since when, with this question */
 	struct cibloss_question question;
 	struct cibloss answer;
-	uint64_t digest;     /* of the CIB that the answer is for; 0: there is no answer */
-	uint64_t current_ms; /* when the answer arrived, or last matched the CIB */
-	uint64_t next_ms;    /* it is not asked again before then */
+	uint64_t digest;      /* of the CIB that the answer is for; 0: there is no answer */
+	uint64_t drbd_digest; /* of DRBD's state; 0: the answer depends only on the CIB */
+	uint64_t current_ms;  /* when the answer arrived, or last matched the CIB */
+	uint64_t next_ms;     /* it is not asked again before then */
 };
 
 /* Initialise it to zero, except for `log`. */
@@ -39,6 +40,7 @@ struct forecast {
 	char *cib; /* or NULL */
 	uint64_t digest, digest_ms;
 	bool quorate;
+	uint32_t own_node_id;
 	struct forecast_item node[NODES_MAX]; /* by index of evict_answer.node */
 	struct forecast_item own;	      /* only answer.total is used */
 	struct {

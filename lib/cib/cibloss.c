@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "cib/cibdrbd.h"
 #include "cib/cibsim.h"
 #include "sys/clock.h"
 
@@ -36,6 +37,15 @@ void cibloss_close(struct cibloss_cluster *l)
 {
 	cibactive_close(&l->live);
 	cibactive_close(&l->settled);
+}
+
+uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id)
+{
+	uint64_t start_ms = clock_now_ms();
+	uint64_t digest = cibdrbd_mark_stale(&l->live, own_node_id);
+
+	l->deadline_ms += clock_now_ms() - start_ms;
+	return digest;
 }
 
 /* Guest nodes die with their host. A remote node only loses its connection. */

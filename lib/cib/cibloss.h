@@ -47,6 +47,9 @@ struct cibloss {
 /* in: text, a CIB with its status; timeout_ms, for all questions together. */
 void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_ms);
 void cibloss_close(struct cibloss_cluster *l);
+/* Let all later questions heed this node's DRBD. That wait does not count against the timeout.
+ * returns: as cibdrbd_mark_stale(). */
+uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
 /* Would obstacles keep all services from this node if it were alone, even with current data?
  * returns: false if that is not known. */

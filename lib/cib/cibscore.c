@@ -104,6 +104,13 @@ void cibscore_correct(const struct cibactive *live, const struct cibusage_cluste
 		else if (i->role == ROLE_PROMOTED && cibscore_is_drbd(&live->c, i->rsc))
 			cibscore_correct_drbd(live, c, i, copies);
 	}
+	for (CIBACTIVE_EACH(i, live)) {
+		const char *node = cibxml_id(i->state);
+
+		if (i->stale)
+			cibscore_set(cibusage_child_with(c->status, "node_state", "id", node),
+				     i->rsc, "-INFINITY");
+	}
 }
 
 /* returns: the longest interval of an instance's operations, or 0. */

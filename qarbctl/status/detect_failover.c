@@ -12,9 +12,9 @@ enum {
 	FAILOVER_RETRY_MS = 60000, /* after a simulation has failed */
 };
 
-/* The answers for one CIB. `monitor` asks each second. */
+/* The answers for one CIB and one state of DRBD. `monitor` asks each second. */
 static struct answers {
-	uint64_t digest;
+	uint64_t digest, drbd_digest;
 	uint64_t until_ms;
 	struct members asked;
 	char down[CIBUSAGE_ID_SIZE]; /* a service that runs nowhere, or empty */
@@ -29,15 +29,21 @@ static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
 	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
 }
 
-static void renew_answers(const char *cib, const struct members *nodes)
+static void renew_answers(const char *cib, const struct members *nodes, uint32_t own_node_id)
 {
-	uint64_t digest = cibsim_digest(cib);
+	uint64_t digest = cibsim_digest(cib), drbd_digest;
+	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
+			     clock_now_ms() < answers.until_ms;
 	struct cibloss_cluster cluster;
 
-	if (digest == answers.digest && members_same(nodes, &answers.asked) &&
-	    clock_now_ms() < answers.until_ms)
+	if (same_question && answers.drbd_digest == 0)
 		return;
 	cibloss_open(&cluster, cib, FAILOVER_WAIT_MS);
+	drbd_digest = cibloss_ask_drbd(&cluster, own_node_id);
+	if (same_question && drbd_digest == answers.drbd_digest) {
+		cibloss_close(&cluster);
+		return;
+	}
 	for (uint32_t k = 0; k < nodes->count; k++) {
 		struct cibloss_question q = { .explain = true };
 
@@ -48,6 +54,7 @@ static void renew_answers(const char *cib, const struct members *nodes)
 	}
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
 	answers.digest = digest;
+	answers.drbd_digest = drbd_digest;
 	answers.asked = *nodes;
 	answers.until_ms = cluster.failure == NULL ? UINT64_MAX
 						   : clock_now_ms() + FAILOVER_RETRY_MS;
@@ -133,7 +140,7 @@ static struct members nodes_in_question(const struct health *h)
 
 static void check_cib(struct health *h, const char *cib, const struct members *nodes)
 {
-	renew_answers(cib, nodes);
+	renew_answers(cib, nodes, h->s->arb.node_id);
 	if (answers.down[0] != 0)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
 	for (uint32_t k = 0; k < nodes->count; k++)

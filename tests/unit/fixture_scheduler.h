@@ -33,6 +33,11 @@
 /* One more service on node1. */
 #define WEB RESOURCES(DUMMY("web")), CONSTRAINT(LOCATION("web-at", "web", "1", "score='9'"))
 #define IS_DRBD ID("db"), "type=drbd", SCORED("1", "10000")
+/* With equal scores, the scheduler would promote node2. */
+#define IS_DRBD_R0                                                                                 \
+	IS_DRBD, SCORED("2", "9999"), ID("db"),                                                    \
+		"<instance_attributes id='p'><nvpair id='r0' name='drbd_resource' "                \
+		"value='r0'/></instance_attributes>"
 /* The edits after this one are made when the services run. */
 #define THEN "", ""
 
@@ -86,8 +91,8 @@ static inline const char *scheduler_text(xmlNode *cib)
 	return (const char *)text;
 }
 
-/* Put a script in place of crm_simulate. NULL brings the real program back. */
-static inline void scheduler_replace(const char *script)
+/* Put a script in place of one program. NULL brings the real program back. */
+static inline void program_replace(const char *name, const char *script)
 {
 	static char directory[64], program[96], *path;
 	FILE *file;
@@ -100,12 +105,23 @@ static inline void scheduler_replace(const char *script)
 	path = strdup(getenv("PATH"));
 	(void)snprintf(directory, sizeof(directory), "/tmp/qarb-scheduler.XXXXXX");
 	assert_non_null(mkdtemp(directory));
-	(void)snprintf(program, sizeof(program), "%s/crm_simulate", directory);
+	(void)snprintf(program, sizeof(program), "%s/%s", directory, name);
 	file = fopen(program, "we");
 	assert_non_null(file);
 	(void)fprintf(file, "#!/bin/sh\n%s\n", script);
 	assert_int_equal(fclose(file), 0);
 	assert_int_equal(chmod(program, 0700) + setenv("PATH", directory, 1), 0);
 }
+
+static inline void scheduler_replace(const char *script)
+{
+	program_replace("crm_simulate", script);
+}
+
+/* A script for drbdsetup, which needs a kernel module. The format is that of drbd-utils. */
+#define DRBD_PRINTS(text) "printf '" text "\n'"
+#define DRBD_OWN(role, disk) "r0 role:" role "\n  disk:" disk "\n"
+#define DRBD_PEER(role, disk) "  peer role:" role "\n    peer-disk:" disk "\n"
+#define DRBD_NO_PEER "  peer connection:Connecting\n"
 
 #endif

@@ -14,6 +14,16 @@ static struct bridge_facts facts;
 static struct node_facts *const node1 = &facts.node[0];
 static uint64_t now_ms;
 static char logged[512];
+static uint64_t slowdown = 100;
+
+uint64_t __real_clock_now_ms(void);
+uint64_t __wrap_clock_now_ms(void);
+
+/* The child's clock is slow, so that no program times out on a busy machine. */
+uint64_t __wrap_clock_now_ms(void)
+{
+	return __real_clock_now_ms() / slowdown;
+}
 
 __attribute__((format(printf, 2, 3))) static void record(int level, const char *format, ...)
 {
@@ -214,6 +224,92 @@ static void a_working_drbd_primary_waits_for_the_monitor_of_its_copy(void **stat
 	assert_true(may_be_evicted());
 }
 
+#define PRIMARY DRBD_OWN("Primary", "UpToDate")
+#define SECONDARY DRBD_OWN("Secondary", "UpToDate")
+
+static bool may_be_evicted_with(const char *drbdsetup)
+{
+	program_replace("drbdsetup", drbdsetup);
+	(void)settle();
+	(void)settle();
+	program_replace("drbdsetup", NULL);
+	assert_false(node1->successor_unknown);
+	return may_be_evicted();
+}
+
+static void drbd_is_asked_although_the_cib_does_not_change(void **state)
+{
+	static const struct {
+		uint32_t asker;
+		bool evicted;
+		const char *drbdsetup;
+	} cases[] = {
+		{ 2, true, DRBD_PRINTS(SECONDARY DRBD_PEER("Primary", "UpToDate")) },
+		{ 2, false, DRBD_PRINTS(SECONDARY DRBD_NO_PEER) },
+		{ 2, false, DRBD_PRINTS(SECONDARY) },
+		{ 2, false, DRBD_PRINTS("r00 role:Primary\n  disk:UpToDate\n\n" SECONDARY) },
+		{ 2, false,
+		  DRBD_PRINTS(DRBD_OWN("Secondary", "Inconsistent")
+				      DRBD_PEER("Primary", "UpToDate")) },
+		{ 2, true, DRBD_PRINTS(SECONDARY DRBD_NO_PEER DRBD_PEER("Primary", "Diskless")) },
+		/* These answers are not clear. */
+		{ 2, true, DRBD_PRINTS(SECONDARY DRBD_PEER("Secondary", "UpToDate")) },
+		{ 2, true, DRBD_PRINTS(PRIMARY) },
+		{ 2, true, DRBD_PRINTS(SECONDARY) "; exit 20" },
+		{ 2, true, DRBD_PRINTS("r0 role:Secondary : disk\n") },
+		{ 2, true, "" },
+		/* on_loss of the primary */
+		{ 1, true, DRBD_PRINTS(PRIMARY DRBD_PEER("Secondary", "UpToDate") DRBD_NO_PEER) },
+		{ 1, false, DRBD_PRINTS(PRIMARY DRBD_NO_PEER DRBD_PEER("Secondary", "Diskless")) },
+		{ 1, false,
+		  DRBD_PRINTS("r0 role:Primary\n"
+			      "  volume:0 disk:UpToDate\n"
+			      "  volume:1 disk:UpToDate\n"
+			      "  peer role:Secondary\n"
+			      "    volume:0 replication:Established peer-disk:UpToDate\n"
+			      "    volume:1 replication:SyncSource peer-disk:Inconsistent\n") },
+		/* This node has no copy. */
+		{ 3, true, DRBD_PRINTS(SECONDARY) },
+	};
+
+	(void)state;
+	skip_without_scheduler();
+	USE(2, IS_DRBD_R0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		answer.own_node_id = cases[i].asker;
+		if (may_be_evicted_with(cases[i].drbdsetup) != cases[i].evicted)
+			fail_msg("case %zu", i);
+	}
+	assert_int_equal(settle(), 0);
+}
+
+static void a_broken_link_spares_only_a_primary_that_works(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, IS_DRBD_R0, UNSCORED("2"), ID("p"),
+	    "<nvpair id='late' name='remove_master_score_if_peer_primary' value='true'/>");
+	assert_false(may_be_evicted_with(DRBD_PRINTS(SECONDARY DRBD_NO_PEER)));
+	node1->lost = true;
+	assert_true(may_be_evicted_with(DRBD_PRINTS(SECONDARY DRBD_NO_PEER)));
+}
+
+static void an_old_answer_ends_while_drbd_hangs_and_then_the_cib_decides(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(2, IS_DRBD_R0);
+	assert_true(may_be_evicted_with(DRBD_PRINTS(SECONDARY DRBD_PEER("Primary", "UpToDate"))));
+	program_replace("drbdsetup", "exec /bin/sleep 600");
+	slowdown = 1;
+	update(FORECAST_STALE_MS + 1);
+	assert_true(node1->successor_unknown);
+	(void)settle();
+	slowdown = 100;
+	program_replace("drbdsetup", NULL);
+	assert_true(may_be_evicted());
+}
+
 static void an_idle_node_reports_that_it_is_banned(void **state)
 {
 	(void)state;
@@ -256,6 +352,10 @@ int main(void)
 		cmocka_unit_test_setup(an_unfit_node_is_no_successor, reset),
 		cmocka_unit_test_setup(a_silent_or_dead_node_is_no_successor, reset),
 		cmocka_unit_test_setup(a_working_drbd_primary_waits_for_the_monitor_of_its_copy,
+				       reset),
+		cmocka_unit_test_setup(drbd_is_asked_although_the_cib_does_not_change, reset),
+		cmocka_unit_test_setup(a_broken_link_spares_only_a_primary_that_works, reset),
+		cmocka_unit_test_setup(an_old_answer_ends_while_drbd_hangs_and_then_the_cib_decides,
 				       reset),
 		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
 		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),

@@ -133,11 +133,38 @@ static void the_scheduler_runs_again_only_after_a_change_or_a_failure(void **sta
 	free(l);
 }
 
+static void a_broken_drbd_link_shows_without_a_change_of_the_cib(void **state)
+{
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ IS_DRBD_R0, NULL }));
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	for (int i = 0; i < 3; i++) {
+		const char *good = DRBD_PRINTS(DRBD_OWN("Primary", "UpToDate")
+						       DRBD_PEER("Secondary", "UpToDate"));
+		const char *bad = DRBD_PRINTS(DRBD_OWN("Primary", "UpToDate") DRBD_NO_PEER);
+		bool broken = i == 1;
+		const struct health *h;
+
+		program_replace("drbdsetup", broken ? bad : good);
+		h = examine();
+		program_replace("drbdsetup", NULL);
+		assert_int_equal(h->verdict, broken ? HEALTH_UNPROTECTED : HEALTH_HEALTHY);
+		assert_int_equal(health_has(h, PROBLEM_REPLICA_OUTDATED), broken);
+		assert_int_equal(h->fatal_nodes, broken);
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover),
 		cmocka_unit_test(the_scheduler_runs_again_only_after_a_change_or_a_failure),
+		cmocka_unit_test(a_broken_drbd_link_shows_without_a_change_of_the_cib),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -16,6 +16,14 @@ is_fenced() { on "$1" cibadmin --query --scope constraints | grep drbd-fence; }
 # replication_cut add|del
 replication_cut() { on node1 sh -c "for port in dport sport; do ip rule $1 ipproto tcp \$port 7788 blackhole || exit; done"; }
 has_score() { on node1 crm_attribute --node "$1" --lifetime reboot --name master-data --query --quiet | grep -x "$2"; }
+# bridge_reads NODE PATTERN: the status of DRBD matches if it is read under the restrictions of the bridge's unit.
+bridge_reads() {
+	local limits
+	mapfile -t limits < <(on "$1" systemctl cat qarb-fence-bridge |
+		sed -nE 's/^(Capability|Lock|Memory|NoNew|Private|Protect|Restrict|SystemCall)/--property=&/p')
+	[ ${#limits[@]} -gt 0 ] &&
+		on "$1" systemd-run --quiet --wait --pipe "${limits[@]}" drbdsetup status | tr '\n' '~' | grep -E "$2"
+}
 
 # returns NODE SERVING-NODE
 returns() {
@@ -75,11 +83,13 @@ step "the administrator moves the service back" typed node2 '^qarb-crm failback 
 step "it runs when that command ends" serves node1
 undisturbed "app stops on node2" "app starts on node1"
 
-# `health` finds an outdated copy by the constraint or by the scores. Under emulation it is too slow to be tested.
+# `health` finds an outdated copy by the constraint, the scores or drbdsetup. Under emulation it is too slow to be tested.
 step "a new record of quorum begins" both forget_quorum
+step "the bridge can see a current copy" bridge_reads node1 '^r0 role:Primary.* disk:UpToDate.* role:Secondary.* peer-disk:UpToDate.*~~$'
 step "DRBD's link breaks" replication_cut add
 step "DRBD adds its constraint" within 90 is_fenced node1
 step "the service goes on" within 60 stores_more_than node1 "$(($(last_stored node1) + 2))"
+step "the bridge can see the broken link" within 60 bridge_reads node2 '^r0 role:Secondary.* disk:.* connection:[A-Za-z]+~~$'
 step "the link is repaired" replication_cut del
 step "DRBD removes its constraint" within 120 is_unfenced node1
 step "a current copy has the score of the primary" within 60 eval 'has_score node1 10000 && has_score node2 10000'

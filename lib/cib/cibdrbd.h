@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Asks this node's DRBD which copies are stale. The CIB shows that late, or never. */
+#ifndef QARB_CIB_CIBDRBD_H
+#define QARB_CIB_CIBDRBD_H
+
+#include "cib/cibactive.h"
+
+/* Set `stale` in each instance that is cut off from its primary or lacks current data. Without a
+ * clear answer, none is set. This waits for drbdsetup, but only if this node runs a copy.
+ * returns: a number that changes with the result for this CIB; 0 if there was nothing to ask. */
+uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id);
+
+#endif
