@@ -5,7 +5,7 @@
 static bool is_lasting(enum evict_gate gate)
 {
 	bool needless = gate == EVICT_GATE_MANAGED || gate == EVICT_GATE_ANSWERS;
-	/* A daemon that has started after the node fell silent never gets this proof. */
+	/* A silent node cannot give this proof. */
 	bool unproven = gate == EVICT_GATE_NOT_SHARED || gate == EVICT_GATE_NOT_SEEN;
 
 	return needless || unproven;

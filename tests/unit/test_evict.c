@@ -126,7 +126,7 @@ static void a_node_that_left_cleanly_or_is_starting_is_left_alone(void **state)
 	free(l);
 }
 
-static void a_node_that_this_daemon_never_saw_running_is_left_alone(void **state)
+static void a_managed_node_that_was_never_seen_running_is_left_alone(void **state)
 {
 	struct lab *l = lab_of(2);
 
@@ -135,7 +135,9 @@ static void a_node_that_this_daemon_never_saw_running_is_left_alone(void **state
 	lab_run(l, 200);
 	lab_start(l, 0, 101);
 	introduce(l, 0);
+	send_managed(l, 0);
 	lab_run(l, 30000);
+	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_NOT_SHARED);
 	assert_int_equal(l->node[0].orders, 0);
 	free(l);
 }
@@ -573,7 +575,7 @@ int main(void)
 		cmocka_unit_test(all_disks_lost_by_all_nodes_evicts_nobody),
 		cmocka_unit_test(a_path_that_is_back_in_time_saves_its_node),
 		cmocka_unit_test(a_node_that_left_cleanly_or_is_starting_is_left_alone),
-		cmocka_unit_test(a_node_that_this_daemon_never_saw_running_is_left_alone),
+		cmocka_unit_test(a_managed_node_that_was_never_seen_running_is_left_alone),
 		cmocka_unit_test(a_node_without_a_matched_hello_is_left_alone),
 		cmocka_unit_test(a_member_without_a_device_is_left_alone),
 		cmocka_unit_test(a_node_that_is_not_in_the_ring_is_pacemakers_business),

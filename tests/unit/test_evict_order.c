@@ -215,6 +215,71 @@ static void a_restarted_evictor_goes_on_only_if_the_target_still_hangs(void **st
 	free(l);
 }
 
+/* Node 2 falls silent, and the daemon of node 1 restarts before it has ordered anything. */
+static struct lab *lab_restarted_in_silence(void)
+{
+	struct lab *l = lab_of(2);
+
+	l->node[1].up = false;
+	lab_run(l, 200);
+	lab_start(l, 0, 101);
+	introduce(l, 0);
+	return l;
+}
+
+static void a_hang_from_before_the_start_is_evicted_in_any_ring(void **state)
+{
+	(void)state;
+	for (uint64_t ring = 5; ring <= 6; ring++) {
+		struct lab *l = lab_restarted_in_silence();
+
+		lab_view(l, 0, ring, all, 2);
+		lab_run(l, l->policy.evict_after_ms - 500);
+		assert_int_equal(l->node[0].orders, 0);
+		lab_run(l, 20000);
+		assert_int_equal(l->node[0].orders, 1);
+		free(l);
+	}
+}
+
+/* Its slot is from before the boot. Its qarbd starts late, and then cannot reach the disk. */
+static void a_restarted_evictor_spares_a_node_that_boots(void **state)
+{
+	struct event hello = { .type = EVENT_HELLO };
+	struct lab *l = lab_restarted_in_silence();
+
+	(void)state;
+	hello.u.hello.node_id = 2;
+	hello.u.hello.incarnation = l->node[1].arb.incarnation + 1;
+	hello.u.hello.sequence = HELLO_CUT_OFF;
+	send_device(l, 0, 2, false);
+	lab_run(l, 30000);
+	send_device(l, 0, 2, true);
+	lab_run(l, 3000);
+	for (int i = 0; i < 30; i++) {
+		lab_run(l, 1000);
+		send_event(l, 0, &hello);
+	}
+	assert_int_equal(l->node[0].orders, 0);
+	lab_run(l, 30000);
+	assert_int_equal(l->node[0].orders, 1);
+	free(l);
+}
+
+static void a_member_that_never_had_a_daemon_is_spared(void **state)
+{
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	l->policy.evict = true;
+	lab_start(l, 0, 101);
+	introduce(l, 0);
+	lab_run(l, 60000);
+	assert_int_equal(ask(l, 0, 2, EVICT_ASK_EVICT), EVICT_GATE_NOT_SHARED);
+	assert_int_equal(l->node[0].orders, 0);
+	free(l);
+}
+
 static void an_order_that_has_expired_is_repeated(void **state)
 {
 	struct lab *l = lab_evicting(2);
@@ -261,6 +326,9 @@ int main(void)
 		cmocka_unit_test(a_new_ring_takes_back_what_the_fencer_was_not_asked_yet),
 		cmocka_unit_test(poison_outlives_the_evictors_restart),
 		cmocka_unit_test(a_restarted_evictor_goes_on_only_if_the_target_still_hangs),
+		cmocka_unit_test(a_hang_from_before_the_start_is_evicted_in_any_ring),
+		cmocka_unit_test(a_restarted_evictor_spares_a_node_that_boots),
+		cmocka_unit_test(a_member_that_never_had_a_daemon_is_spared),
 		cmocka_unit_test(an_order_that_has_expired_is_repeated),
 		cmocka_unit_test(an_order_outlives_the_bridge),
 	};

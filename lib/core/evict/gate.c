@@ -218,6 +218,21 @@ static bool resumes_eviction(const struct arb *a, const struct peer *p, const st
 	return t->greets ? same_daemon_greets(a, p) : pacemaker_has_lost(a, t->node_id);
 }
 
+/* A member that hung before this daemon started can never prove that it runs on the same arbiters.
+ * Its hang shows without them: a daemon that starts, or lacks its arbiters, or uses others, sends
+ * hellos, and a controller that has not been started is not lost. */
+static bool hangs_without_a_sign(const struct arb *a, uint8_t i, const struct target *t)
+{
+	uint64_t sign_ms = max_u64(t->last_ms, a->peer[i].joined_ms);
+
+	if (t->state != SLOT_RUNNING || !pacemaker_has_lost(a, t->node_id))
+		return false;
+	for (uint32_t k = 0; k < a->policy.arbiter_count; k++)
+		sign_ms = max_u64(sign_ms, a->arbiter[k].shown[i].heard_ms);
+	/* A new daemon may wait one takeover time before it writes and sends a hello. */
+	return a->now_ms >= sign_ms + gate_takeover_ms(a, i) + HELLO_GAP_MS;
+}
+
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 {
 	uint8_t k = slot_map_find(&a->map, node_id);
@@ -239,7 +254,7 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t)
 	 * That daemon needs time to start. */
 	t->ran = t->incarnation != 0 && p->ran_incarnation == t->incarnation &&
 		 (written_ms(p) >= p->joined_ms || !RULE(members_have_time_to_start));
-	if (p->ran_incarnation == 0 && resumes_eviction(a, p, t))
+	if (p->ran_incarnation == 0 && (resumes_eviction(a, p, t) || hangs_without_a_sign(a, k, t)))
 		t->ran = t->matched = true;
 	t->other_evicts = other_evicts(a, node_id, t->incarnation);
 }
