@@ -146,6 +146,7 @@ struct bridge_action {
 	enum fence_action fence;
 	uint32_t timeout_s;
 	uint32_t tolerance_s; /* a fencing that ended this recently is good enough */
+	uint32_t expel_id;    /* take this node out of the ring before the request; or 0 */
 };
 
 /* Process a successful answer from qarbd. */

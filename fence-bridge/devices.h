@@ -6,11 +6,12 @@
  * if a device is verified on the answering node: its monitor, status or list has succeeded there.
  * Usually that is only the node where the device was started. If that node hangs, the fencer waits
  * for 1.2 times stonith-timeout. So each bridge verifies the devices of such a node on its own one.
+ * If that fails, as with fence_kdump, the node must leave the ring before the fencer asks.
  */
 #ifndef QARB_FENCE_BRIDGE_DEVICES_H
 #define QARB_FENCE_BRIDGE_DEVICES_H
 
-#include "cib/cibxml.h"
+#include "cib/cibdevice.h"
 #include "model/limits.h"
 
 enum {
@@ -26,6 +27,7 @@ struct devices {
 	struct started_device {
 		uint32_t node_id;
 		char id[DEVICES_ID_SIZE];
+		enum cibdevice_use need; /* to fence that node, unless others can do without it */
 	} started[DEVICES_MAX];
 };
 
@@ -33,6 +35,11 @@ struct devices {
 struct verification {
 	uint64_t begin_ms; /* 0: there was none */
 	uint32_t open;	   /* devices that have not answered */
+	/* By the index that the device had in `started` at begin_ms. */
+	struct verified_device {
+		enum cibdevice_use need; /* CIBDEVICE_UNUSED: the result does not matter */
+		bool ok;
+	} device[DEVICES_MAX];
 };
 
 /* in: cib, the root element, or NULL. */
@@ -41,5 +48,7 @@ void devices_read(const xmlNode *cib, struct devices *d);
 bool devices_begin(const struct devices *d, uint32_t node_id, struct verification *v,
 		   uint64_t now_ms);
 bool devices_are_awaited(const struct verification *v, uint64_t now_ms);
+/* Will the fencer wait for the node, because it lacks a verified device? */
+bool devices_are_missing(const struct verification *v);
 
 #endif

@@ -25,6 +25,7 @@
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/forecast.h"
+#include "fence-bridge/ring.h"
 #include "model/status.h"
 #include "sys/clock.h"
 #include "sys/notify.h"
@@ -331,6 +332,20 @@ static void main_log_entries(void)
 	}
 }
 
+/* corosync holds the fencer's query back until the ring has formed without the node. A query that
+ * was answered before would go on waiting, so this must come before the request. */
+static void main_expel(const struct bridge_action *a)
+{
+	const char *problem = ring_expel(&m.bridge, a->expel_id);
+
+	if (problem == NULL)
+		bridge_log(LOG_NOTICE,
+			   "ending corosync on %s, because the fencer would wait for it", a->name);
+	else
+		bridge_log(LOG_WARNING, "%s stays in the ring, so the fencer may wait for it: %s",
+			   a->name, problem);
+}
+
 static void main_run(void)
 {
 	struct bridge_action a;
@@ -338,6 +353,8 @@ static void main_run(void)
 	(void)main_sync();
 	while ((a = bridge_next(&m.bridge, clock_now_ms())).type != BRIDGE_NOTHING) {
 		if (a.type == BRIDGE_ASK_FENCE) {
+			if (a.expel_id != 0)
+				main_expel(&a);
 			bridge_log(LOG_NOTICE, "request %llu: %s %s", (unsigned long long)a.token,
 				   fence_action_text(a.fence), a.name);
 			fencer_fence(&a);

@@ -241,3 +241,24 @@ const char *cibdevice_find_failed(const struct cibusage_cluster *c, uint32_t nod
 	}
 	return NULL;
 }
+
+enum cibdevice_use cibdevice_use_for(xmlHashTable *ids, const xmlNode *configuration,
+				     const xmlNode *node, const char *id)
+{
+	const char *name = cibxml_attribute(node, "uname");
+	struct target t = {
+		.ids = ids, .configuration = configuration, .node = node, .name = name
+	};
+	enum cibdevice_use use = CIBDEVICE_ALTERNATIVE;
+
+	if (name == NULL || cibdevice_effect_of(&t, cibxml_find(ids, id)) == CIBDEVICE_FAILS)
+		return CIBDEVICE_UNUSED;
+	for (CIBXML_EACH(level, cibxml_child(configuration, "fencing-topology"), "fencing-level")) {
+		if (!cibdevice_level_applies(&t, level))
+			continue;
+		if (cibdevice_list_has(cibxml_attribute(level, "devices"), ", ", id))
+			return CIBDEVICE_IN_LEVEL;
+		use = CIBDEVICE_UNUSED;
+	}
+	return use;
+}

@@ -20,6 +20,16 @@ bool cibdevice_is(xmlHashTable *ids, const xmlNode *rsc);
 enum cibdevice_effect cibdevice_effect_on(xmlHashTable *ids, const xmlNode *configuration,
 					  const xmlNode *node);
 
+enum cibdevice_use {
+	CIBDEVICE_UNUSED = 0,
+	CIBDEVICE_ALTERNATIVE, /* the node has no levels, so any of its devices will do */
+	CIBDEVICE_IN_LEVEL,
+};
+
+/* How other nodes use the device with this id to fence the node.  in: node, as above. */
+enum cibdevice_use cibdevice_use_for(xmlHashTable *ids, const xmlNode *configuration,
+				     const xmlNode *node, const char *id);
+
 struct cibusage_cluster;
 
 /* returns: the id of a device that has failed to start, if no other member has a working device or

@@ -151,6 +151,61 @@ static void the_request_waits_a_while_for_the_devices_of_a_hung_node(void **stat
 	(void)asks("beta");
 }
 
+#define DEVICE(id) "<primitive id='" id "' class='stonith' type='fence_apc'/>"
+#define LEVEL(devices) "<fencing-level target='beta' devices='" devices "'/>"
+
+static void read_devices(const char *levels, const char *states)
+{
+	char text[2048];
+	xmlNode *cib;
+
+	(void)snprintf(text, sizeof(text),
+		       "<cib><configuration><nodes><node id='1' uname='alpha'/>"
+		       "<node id='2' uname='beta'/></nodes><resources>%s</resources>"
+		       "<fencing-topology>%s</fencing-topology></configuration>"
+		       "<status>%s</status></cib>",
+		       DEVICE("power") DEVICE("moved"), levels, states);
+	cib = parse(text);
+	devices_read(cib, &bridge.devices);
+	cibxml_free(cib);
+}
+
+static void only_a_lost_target_that_stalls_the_fencer_is_expelled(void **state)
+{
+	static const char both[] = STATE("2", STARTED MOVED);
+	static const char apart[] = STATE("2", STARTED STOPPED) STATE("1", MOVED);
+	static const char cloned[] = STATE("2", STARTED) STATE("1", STARTED);
+	static const struct {
+		const char *levels, *states;
+		uint32_t silent_s;
+		bool power_works, expelled;
+	} cases[] = {
+		{ "", both, 6, false, true },
+		{ "", both, 3, false, false },
+		{ "", both, 6, true, false },
+		{ "", apart, 6, false, false },
+		{ LEVEL("power") LEVEL("moved"), apart, 6, false, true },
+		{ LEVEL("power") LEVEL("moved"), apart, 6, true, false },
+		{ LEVEL("power,moved"), both, 6, true, true },
+		{ LEVEL("moved"), apart, 6, false, false },
+		{ LEVEL("power"), cloned, 6, false, false },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		(void)setup(state);
+		read_devices(cases[i].levels, cases[i].states);
+		answer.node[BETA].silent = true;
+		(void)watch(cases[i].silent_s, false, true);
+		assert_int_equal(next().type, BRIDGE_VERIFY);
+		bridge.verification[BETA].device[0].ok = cases[i].power_works;
+		bridge.verification[BETA].open = 0;
+		assert_nothing();
+		order(2, LIFE);
+		pass(1);
+		assert_int_equal(asks("beta").expel_id, cases[i].expelled ? 2 : 0);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -161,6 +216,8 @@ int main(void)
 		cmocka_unit_test_setup(a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs,
 				       setup),
 		cmocka_unit_test_setup(the_request_waits_a_while_for_the_devices_of_a_hung_node,
+				       setup),
+		cmocka_unit_test_setup(only_a_lost_target_that_stalls_the_fencer_is_expelled,
 				       setup),
 	};
 
