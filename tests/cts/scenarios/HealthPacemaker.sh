@@ -1,14 +1,22 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a CIB that hangs, and a fencing that fails"
+SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a fence delay, a node without a fence device, a CIB that hangs, and a fencing that fails"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
-quorum_ignored()
+fence_device() { lab_in node2 crm_resource --resource fence-node1 "$@" >/dev/null; }
+
+settings()
 {
 	lab_in node1 crm_attribute --name no-quorum-policy --update ignore
 	scene_health 'UNPROTECTED.* problem: Pacemaker ignores quorum.*not survive: a network split' node1 node2
 	lab_in node1 crm_attribute --name no-quorum-policy --delete >/dev/null
+	fence_device --set-parameter pcmk_delay_max --parameter-value 10
+	scene_health ': HEALTHY advice: pcmk_delay_max=10 .* do: remove pcmk_delay_max' node1
+	fence_device --delete-parameter pcmk_delay_max
+	fence_device --set-parameter pcmk_host_list --parameter-value other
+	scene_health 'UNPROTECTED.* problem: no fencing device can fence node1' node1
+	fence_device --set-parameter pcmk_host_list --parameter-value node1
 	scene_health ': HEALTHY' node1 node2
 }
 
@@ -25,13 +33,14 @@ scenario()
 {
 	scene_bridges
 	scene_both_vote
-	quorum_ignored
+	settings
 	cib_hangs
 	lab_bmc_password node1 wrong
 	lab_in node2 stonith_admin --reboot node1 --timeout 5 >/dev/null 2>&1 && lab_fail "node1 was fenced with a wrong password"
 	scene_health 'UNPROTECTED.* problem: the last fencing of node1 has failed.*not survive: the loss of node1 ' node1 node2
 	lab_in node2 stonith_admin --cleanup --history node1 >/dev/null
-	scene_health ': HEALTHY' node1 node2
+	# The new password has restarted the device.
+	scene_health 'UNPROTECTED.* problem: node1 has no working fence device' node1 node2
 	lab_expect service start:node2
 	lab_power_off node1
 	lab_demand 30 reported "health says that the recovery waits" lab_health_says node2 'Pacemaker (will|cannot) fence node1'
