@@ -7,7 +7,6 @@
 
 #include "cib/cibxml.h"
 #include "model/gateway.h"
-#include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 
@@ -105,12 +104,12 @@ static const struct conf *gateway_variant(const struct conf *f, const char *valu
 	return variant;
 }
 
-const struct conf *const *gateway_propose(struct conf *f)
+const struct conf *const *gateway_propose(struct conf *f, const char *unfinished)
 {
 	static struct conf with_links, without;
 	static const struct conf *others[3];
 	const struct conf **next = others;
-	const char *unfinished, *links;
+	const char *links;
 
 	if (config_find(&f->items, QARB "gateway") != NULL)
 		return NULL;
@@ -121,7 +120,6 @@ const struct conf *const *gateway_propose(struct conf *f)
 		return NULL;
 	}
 	/* An unfinished change goes on with its choice, whatever the routers do now. */
-	unfinished = change_unfinished_goal();
 	if (unfinished != NULL) {
 		gateway_choose(f, gateway_of(unfinished));
 		return NULL;

@@ -161,6 +161,6 @@ int setup_main(int argc, char **argv)
 	rest_follow_arbiters(&f);
 	store_fit(&f, &o, STORE_ALL_BUCKETS);
 	if (is_new)
-		o.other_gateways = gateway_propose(&f);
+		o.other_gateways = gateway_propose(&f, change_unfinished_goal());
 	return change_apply(&o, &f);
 }
