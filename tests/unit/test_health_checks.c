@@ -11,7 +11,8 @@ static const struct check_config role = { "exec_a", "/opt/is-primary shipping", 
 /* Node 1 serves. Node 2 fails the check with this exit status. */
 static void ask_with(struct lab *l, uint32_t asked, const struct check_config *c, int32_t code)
 {
-	const struct check_state result = { .passes = asked == 0, .last = { CHECK_FAILED, code } };
+	const struct check_state result = { .passes = asked == 0,
+					    .last = { .result = CHECK_FAILED, .code = code } };
 	struct ipc_status *s = &shown.status;
 
 	cluster_ask(l, asked, 0);
