@@ -46,7 +46,8 @@ struct run {
 
 /* ---- the program itself ---- */
 
-static void checkrun_limit(unsigned int resource, rlim_t wanted)
+/* in: resource, whose type is unsigned with glibc and signed with musl. This one fits both. */
+static void checkrun_limit(uint8_t resource, rlim_t wanted)
 {
 	struct rlimit l;
 

@@ -54,10 +54,10 @@ static void execenv_take_file(const char *path)
 static void execenv_take_edits(const char *setting, void (*take)(const char *value))
 {
 	char text[ENVFILE_SIZE];
-	glob_t files;
+	glob_t files = { 0 };
 
-	if (glob(EXECENV_UNIT "{,.d/*.conf}", GLOB_BRACE, NULL, &files) != 0)
-		return;
+	(void)glob(EXECENV_UNIT, 0, NULL, &files);
+	(void)glob(EXECENV_UNIT ".d/*.conf", GLOB_APPEND, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		char *rest = text;
 
