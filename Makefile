@@ -32,7 +32,7 @@ all:
 # Static libraries: one for each directory of lib/, and one for the sources of each program except main.c.
 # The pure libraries make no system calls (doc/architecture.md).
 SHARED := $(notdir $(wildcard lib/*))
-PURE   := $(filter-out cib cli client config disk sys,$(SHARED))
+PURE   := $(filter-out arbiter cib cli client config sys,$(SHARED))
 
 DIR.daemon  := qarbd
 DIR.tool    := qarbctl
@@ -55,7 +55,7 @@ LIBS.qarb-witness      := witness cli sys wire model base
 # The pkg-config packages that a directory and its subdirectories need.
 PKGS.lib/cib      := libxml-2.0
 PKGS.lib/client   := libqb libcmap
-PKGS.lib/disk     := libnbd gnutls
+PKGS.lib/arbiter  := libnbd gnutls
 PKGS.lib/sys      := gnutls
 PKGS.qarbd        := libqb libvotequorum libcmap libcpg libcorosync_common libnbd
 PKGS.qarbctl      := libqb libvotequorum libcmap libcpg blkid libnbd libxml-2.0
@@ -64,7 +64,7 @@ PKGS.fence-bridge := pacemaker-fencing pacemaker-cib pacemaker glib-2.0 libxml-2
 PKGS.crm-snippets := pacemaker glib-2.0 libxml-2.0
 
 # libcurl is loaded at run time, so only its headers are needed.
-HEADERS.lib/disk := libcurl
+HEADERS.lib/arbiter := libcurl
 
 CFLAGS.lib/core := -Wswitch-enum
 CFLAGS.lib/pair := -Wswitch-enum
@@ -101,7 +101,7 @@ witness: $(WITNESS)
 
 # Name all missing libraries at once, before anything is compiled.
 program-libraries:
-	@$(call require-pkgs,$(call pkgs-of-libraries,$(foreach p,$(PROGRAMS),$(LIBS.$p))) $(HEADERS.lib/disk))
+	@$(call require-pkgs,$(call pkgs-of-libraries,$(foreach p,$(PROGRAMS),$(LIBS.$p))) $(HEADERS.lib/arbiter))
 
 include mk/install.mk mk/tests.mk mk/lint.mk
 

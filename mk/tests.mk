@@ -15,7 +15,7 @@ tests-including = $(basename $(notdir $(shell grep -lE '^.include [<"]($1)' test
 AGENT_TESTS   := $(call tests-including,fence-bridge/agent/)
 CRM_TESTS     := $(call tests-including,crm-snippets/)
 BRIDGE_TESTS  := $(filter-out $(AGENT_TESTS),$(call tests-including,fence-bridge/|crm-snippets/))
-SYSTEM_TESTS  := $(call tests-including,(qarbd|qarbctl|crm-snippets|cib|cli|client|config|disk|sys)/)
+SYSTEM_TESTS  := $(call tests-including,(qarbd|qarbctl|crm-snippets|arbiter|cib|cli|client|config|sys)/)
 WITNESS_TESTS := $(call tests-including,fixture_witness|witness/)
 CHECK_TESTS   := $(call tests-including,qarb-check/)
 PURE_TESTS    := $(filter-out $(CHECK_TESTS) $(AGENT_TESTS) $(BRIDGE_TESTS) $(SYSTEM_TESTS) $(WITNESS_TESTS),$(UNIT_TESTS))
@@ -33,7 +33,7 @@ $(foreach v,$(FLAVORS),$(patsubst %,$(BUILD)/$v/obj/tests/unit/%.o,$(filter-out 
 	PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(if $(WITH_PACEMAKER),$(PKGS.fence-bridge))
 
 # test_bucket switches rules off, so in every flavor it takes the files with those rules from the mutants.
-BUCKET_RULES := lib/disk/bucket lib/disk/store lib/disk/trial qarbd/worker/cloud qarbd/worker/worker tests/hooks/mutant
+BUCKET_RULES := lib/arbiter/bucket/bucket lib/arbiter/bucket/store lib/arbiter/bucket/trial qarbd/worker/cloud qarbd/worker/worker tests/hooks/mutant
 $(foreach v,release debug asan,$(eval $(addprefix $(BUILD)/$v/unit/test_,bucket bucket_use): $(BUCKET_RULES:%=$(BUILD)/$v-mutants/obj/%.o)))
 
 # unit-tests VARIANT: all that can be built on this machine.

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "arbiter/disk/blkdev.h"
 #include "config/config_parser.h"
-#include "disk/blkdev.h"
 #include "sys/checkrun.h"
 #include "sys/smallfile.h"
 #include "wire/bucketaddr.h"

@@ -5,14 +5,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "disk/blknet.h"
-#include "disk/witness.h"
+#include "arbiter/bucket/storekey.h"
+#include "arbiter/witness/blknet.h"
+#include "arbiter/witness/witness.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/change/storefiles.h"
 #include "sys/child.h"
 #include "sys/keyfile.h"
-#include "sys/storekey.h"
 #include "wire/bucketaddr.h"
 
 #define KEYS_DIGITS "0123456789abcdefABCDEF"

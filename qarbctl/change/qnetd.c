@@ -8,7 +8,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-#include "disk/qnetd.h"
+#include "arbiter/qnetd/qnetd.h"
 
 /* returns: 0, or an errno. */
 static int qnetd_connect(const struct addrinfo *address)

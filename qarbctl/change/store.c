@@ -3,12 +3,12 @@
 
 #include <inttypes.h>
 
-#include "disk/trial.h"
+#include "arbiter/bucket/storekey.h"
+#include "arbiter/bucket/trial.h"
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/timing/timing.h"
-#include "sys/storekey.h"
 #include "wire/bucketaddr.h"
 
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "disk/blkbucket.h"
+#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/bucket/storekey.h"
 #include "qarbctl/change/local.h"
-#include "sys/storekey.h"
 #include "wire/bucketaddr.h"
 
 /* The directory of the borrowed files, or NULL. */

@@ -2,7 +2,8 @@
 /* The tasks that write files: the saved copies, the keys, and corosync.conf. */
 #include <unistd.h>
 
-#include "disk/witness.h"
+#include "arbiter/bucket/storekey.h"
+#include "arbiter/witness/witness.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/outdated.h"
@@ -11,7 +12,6 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "sys/clock.h"
-#include "sys/storekey.h"
 #include "wire/bucketaddr.h"
 
 #define TWO_NODE "quorum.two_node"

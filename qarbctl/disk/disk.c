@@ -6,8 +6,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "arbiter/witness/blknet.h"
 #include "config/confile.h"
-#include "disk/blknet.h"
 #include "wire/bucketaddr.h"
 #include "wire/witnessaddr.h"
 

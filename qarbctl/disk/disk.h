@@ -5,7 +5,7 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
-#include "disk/blkdev.h"
+#include "arbiter/disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/statustext.h"
 #include "wire/slotwire.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk test`: whether an object store can be an arbiter. */
-#include "disk/blkbucket.h"
+#include "arbiter/bucket/blkbucket.h"
 #include "qarbctl/disk/disk.h"
 #include "wire/bucketaddr.h"
 

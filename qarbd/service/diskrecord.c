@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "disk/blkdev.h"
+#include "arbiter/disk/blkdev.h"
 #include "qarbd/shared/log.h"
 #include "sys/clock.h"
 #include "sys/smallfile.h"

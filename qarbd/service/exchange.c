@@ -2,7 +2,7 @@
 /* Carries hellos and notes between the decider and corosync's process group. */
 #include "qarbd/service/service.h"
 
-#include "disk/blkdev.h"
+#include "arbiter/disk/blkdev.h"
 #include "sys/clock.h"
 
 /* A hello that was sent before that says nothing about the ring. */

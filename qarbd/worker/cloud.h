@@ -7,7 +7,7 @@
 #ifndef QARBD_WORKER_CLOUD_H
 #define QARBD_WORKER_CLOUD_H
 
-#include "disk/bucket.h"
+#include "arbiter/bucket/bucket.h"
 #include "qarbd/shared/latest.h"
 
 /* The result of reading the file of credentials. */

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "arbiter/qnetd/dial.h"
+#include "arbiter/qnetd/qnetd.h"
 #include "base/util.h"
-#include "disk/dial.h"
-#include "disk/qnetd.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "sys/clock.h"

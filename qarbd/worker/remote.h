@@ -10,7 +10,7 @@
 #include <semaphore.h>
 #include <stdatomic.h>
 
-#include "disk/witness.h"
+#include "arbiter/witness/witness.h"
 
 /* One look at the key file. It belongs to the thread while `busy` is set, else to the worker. */
 struct rekey_trial {

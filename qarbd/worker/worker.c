@@ -7,13 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/disk/blkdev.h"
 #include "base/mutant.h"
-#include "disk/blkbucket.h"
-#include "disk/blkdev.h"
-#include "sys/clock.h"
+#include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/worker_open.h"
-#include "qarbd/shared/log.h"
+#include "sys/clock.h"
 
 /* A reload cannot change the worker's arbiter, but it may change the priority, the lease and
  * the path of the key. */

@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "arbiter/disk/blkdev.h"
 #include "base/mutant.h"
-#include "disk/blkdev.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
 #include "sys/clock.h"

@@ -3,10 +3,10 @@
  */
 #include <stdlib.h>
 
+#include "arbiter/bucket/storekey.h"
+#include "arbiter/bucket/storereply.h"
 #include "base/bytes.h"
 #include "base/crc32c.h"
-#include "sys/storekey.h"
-#include "sys/storereply.h"
 #include "wire/bucketaddr.h"
 #include "wire/bucketwire.h"
 

@@ -13,9 +13,9 @@
 #include "fixture_tool.h"
 
 #include "fixture_store.h"
+#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/bucket/store.h"
 #include "base/mutant.h"
-#include "disk/blkbucket.h"
-#include "disk/store.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbd/shared/log.h"

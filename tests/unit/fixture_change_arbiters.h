@@ -4,8 +4,8 @@
 #define QARB_TESTS_FIXTURE_CHANGE_ARBITERS_H
 
 #include "fixture_change_state.h"
-#include "disk/blknet.h"
-#include "disk/witness.h"
+#include "arbiter/witness/blknet.h"
+#include "arbiter/witness/witness.h"
 #include "qarbctl/change/line.h"
 #include "qarbctl/change/qnetd.h"
 

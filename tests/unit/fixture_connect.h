@@ -6,7 +6,7 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "disk/blknet.h"
+#include "arbiter/witness/blknet.h"
 #include "qarbctl/disk/disk.h"
 
 #define KEY_A "a:00112233445566778899aabbccddeeff\n"

@@ -18,8 +18,8 @@
 #include <unistd.h>
 
 #include "fixture_skip.h"
+#include "arbiter/disk/blkdev.h"
 #include "base/util.h"
-#include "disk/blkdev.h"
 
 static char fixture_folder[200];
 

@@ -12,12 +12,12 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "disk/blknet.h"
-#include "disk/witness.h"
-#include "sys/clock.h"
+#include "arbiter/witness/blknet.h"
+#include "arbiter/witness/witness.h"
+#include "qarbctl/disk/disk.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
-#include "qarbctl/disk/disk.h"
+#include "sys/clock.h"
 
 enum { PATIENCE_MS = 60000 }; /* for what must happen; only a failing test waits this long */
 

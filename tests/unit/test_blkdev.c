@@ -11,8 +11,8 @@
 #include <sys/sysmacros.h>
 
 #include "fixture_sysfs.h"
+#include "arbiter/disk/blkdev.h"
 #include "base/util.h"
-#include "disk/blkdev.h"
 
 static char path[BLKDEV_PATH_SIZE];
 static const struct blkdev_known unknown;

@@ -9,8 +9,8 @@
 #include <sys/sysmacros.h>
 
 #include "fixture_sysfs.h"
+#include "arbiter/disk/blkdev.h"
 #include "base/util.h"
-#include "disk/blkdev.h"
 
 /*
  * A sysfs of our own, laid out as the kernel's: the directory of a device is below devices/, that

@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sys/sigv4.h"
-#include "sys/storekey.h"
-#include "sys/storereply.h"
+#include "arbiter/bucket/sigv4.h"
+#include "arbiter/bucket/storekey.h"
+#include "arbiter/bucket/storereply.h"
 #include "wire/bucketaddr.h"
 #include "wire/bucketwire.h"
 

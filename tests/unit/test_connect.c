@@ -8,7 +8,7 @@
 
 #include "fixture_certificate.h"
 #include "fixture_witness.h"
-#include "disk/blknet.h"
+#include "arbiter/witness/blknet.h"
 
 #define LOOPBACK "--listen=127.0.0.1"
 

@@ -5,7 +5,7 @@
 #include <netdb.h>
 
 #include "fixture_witness.h"
-#include "disk/blknet.h"
+#include "arbiter/witness/blknet.h"
 #include "qarbctl/disk/disk.h"
 
 static char keys[BLKDEV_PATH_SIZE + 8];

@@ -11,8 +11,8 @@
 #include <sys/resource.h>
 
 #include "fixture_witness.h"
+#include "arbiter/witness/witness.h"
 #include "sys/clock.h"
-#include "disk/witness.h"
 
 static uint32_t port;
 static pid_t silent;

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "disk/http.h"
+#include "arbiter/bucket/http.h"
 
 enum { TIMEOUT_MS = 1000, PAUSE_MS = 10, PATIENCE = 6000 };
 

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
+#include "arbiter/qnetd/qdevice_options.h"
 #include "base/util.h"
-#include "disk/qdevice_options.h"
 
 #define SET "COROSYNC_QDEVICE_OPTIONS="
 #define USUAL "/etc/corosync/qdevice/net/nssdb"

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "disk/qnetd.h"
+#include "arbiter/qnetd/qnetd.h"
 
 static void what_was_read_is_acknowledged_at_once(void **state)
 {

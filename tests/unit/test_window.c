@@ -10,8 +10,8 @@
 
 #include <cmocka.h>
 
+#include "arbiter/net/mirror.h"
 #include "base/bytes.h"
-#include "disk/mirror.h"
 #include "wire/slotwire.h"
 #include "witness/clusters.h"
 #include "witness/session.h"

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Records which disk had a label when this node last used it. See blkdev.h. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "arbiter/disk/blkdev.h"
+#include "sys/smallfile.h"
+
+enum { RECORD_SIZE = HEADWIRE_UUID_TEXT_SIZE + 1 + NAME_SIZE };
+
+uint64_t blkdev_short_uuid(const uint8_t uuid[UUID_SIZE])
+{
+	uint64_t number;
+
+	memcpy(&number, uuid, sizeof(number));
+	return number | 1;
+}
+
+/* Every valid label is safe in a file name (headwire_label_allowed()). */
+static const char *record_name(const char *kind, const char *label, char name[NAME_SIZE + 8])
+{
+	(void)snprintf(name, NAME_SIZE + 8, "%s-%s", kind, label);
+	return name;
+}
+
+static void record_line(const uint8_t *uuid, const char *cluster_name, char line[RECORD_SIZE])
+{
+	headwire_uuid_text(uuid, line);
+	(void)snprintf(strchr(line, 0), NAME_SIZE + 1, " %s", cluster_name);
+}
+
+struct blkdev_known blkdev_recall(const char *dir, const char *label, const char *cluster_name)
+{
+	char name[NAME_SIZE + 8], expected[RECORD_SIZE], line[RECORD_SIZE] = "";
+	struct blkdev_known known = { 0 };
+	const char *at = line;
+
+	dir = dir != NULL ? dir : STATE_DIR;
+	if (statefile_read(dir, record_name("disk", label, name), line, sizeof(line)) != RC_OK)
+		return known;
+	for (uint32_t i = 0; i < UUID_SIZE; i++, at += 2) {
+		at += *at == '-';
+		known.uuid[i] = (uint8_t)strtoul((const char[]){ at[0], at[1], 0 }, NULL, 16);
+	}
+	/* Ignore a damaged record, and one from when this node belonged to another cluster. */
+	record_line(known.uuid, cluster_name, expected);
+	known.used = strcmp(line, expected) == 0;
+	if (!known.used || statefile_read(dir, record_name("device", label, name), known.device,
+					  sizeof(known.device)) != RC_OK)
+		known.device[0] = 0;
+	return known;
+}
+
+enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
+			const uint8_t uuid[UUID_SIZE], const char *device)
+{
+	char name[NAME_SIZE + 8], line[RECORD_SIZE];
+
+	dir = dir != NULL ? dir : STATE_DIR;
+	/* The device is only a hint. It has its own file, so that release 0.2.0 reads the other. */
+	(void)!statefile_write(dir, record_name("device", label, name), device);
+	record_line(uuid, cluster_name, line);
+	return statefile_write(dir, record_name("disk", label, name), line);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Why a witness cannot be used, as a code and in words that tell the administrator what to check.
+ * A `why` has WITNESS_WHY_SIZE bytes.
+ */
+#ifndef QARB_ARBITER_NET_DIAGNOSE_H
+#define QARB_ARBITER_NET_DIAGNOSE_H
+
+#include "arbiter/witness/witness.h"
+
+struct diagnosis {
+	enum arbiter_failure failure;
+	const char *text;
+};
+
+/* in: error, of getaddrinfo(3). */
+struct diagnosis diagnose_lookup(const char *host, int error);
+/* in: error, of connect(2). */
+struct diagnosis diagnose_connect(const char *address, int error);
+/* returns: whether anything has arrived on this TCP connection. */
+bool diagnose_heard(int fd);
+/* in: fd, an established TCP connection on which an answer is overdue. */
+struct diagnosis diagnose_silence(int fd);
+
+/* in: error, libnbd's text; fault, of the witness's certificate, or NULL; c, NULL without TLS.
+ * out: why; rejected, set if other credentials might have been accepted. */
+enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
+					const struct credentials *c, char *why, bool *rejected);
+
+/* The witness turns a client away with an export whose description gives the reason.
+ * out: why and banned, if it has.  returns: whether it has. */
+bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned);
+
+#endif
