@@ -4,8 +4,8 @@
 #define QARBD_WORKER_WORKER_OPEN_H
 
 #include "qarbd/shared/shm.h"
-#include "qarbd/worker/cloud.h"
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/bucket.h"
+#include "qarbd/worker/witness.h"
 
 enum {
 	WORKER_RETRY_MS = 1000, /* between attempts to open a device that is not there */

@@ -28,7 +28,7 @@
 #include "base/number.h"
 #include "base/util.h"
 #include "qarbd/shared/proc.h"
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/witness.h"
 #include "sys/clock.h"
 #include "wire/slotwire.h"
 

@@ -4,7 +4,7 @@
 
 #include "fixture_witness.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/witness.h"
 #include "qarbd/worker/worker.h"
 
 static struct remote remote;

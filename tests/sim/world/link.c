@@ -8,7 +8,7 @@
 #include "base/check.h"
 #include "tests/sim/world/world.h"
 
-/* As in qarbd/worker/remote.c. */
+/* As in qarbd/worker/witness.c. */
 enum {
 	REPLY_MS = 50,
 	REPLY_MAX_MS = 2000,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: witnesses. link.c is the side of the node, with the rules of qarbd/worker/remote.c: it
+ * sim: witnesses. link.c is the side of the node, with the rules of qarbd/worker/witness.c: it
  * repeats a request over new connections until it gets an answer. witness.c is the other side,
  * with the rules of witness/, and storage.c is its storage. A request on its way may outlive the
  * connection that sent it.
@@ -22,7 +22,7 @@ struct wr;
 
 enum { REQUESTS_EACH = 16 }; /* of a node, on their way at the same time */
 
-/* As in qarbd/worker/remote.c.  After a long absence of a witness, a node tries again to reach it
+/* As in qarbd/worker/witness.c.  After a long absence of a witness, a node tries again to reach it
  * within RECONNECT_MS. */
 enum { CONNECT_MAX_MS = 3000, PAUSE_MAX_MS = 1000, RECONNECT_MS = CONNECT_MAX_MS + PAUSE_MAX_MS };
 

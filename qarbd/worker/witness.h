@@ -4,8 +4,8 @@
  * witness answers it. The witness rejects any block that is older than the one it has, so a late
  * write is harmless. To the decider, an unreachable witness looks like a disk that hangs.
  */
-#ifndef QARBD_WORKER_REMOTE_H
-#define QARBD_WORKER_REMOTE_H
+#ifndef QARBD_WORKER_WITNESS_H
+#define QARBD_WORKER_WITNESS_H
 
 #include <semaphore.h>
 #include <stdatomic.h>

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "qarbd/shared/log.h"
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/witness.h"
 #include "sys/clock.h"
 
 enum {

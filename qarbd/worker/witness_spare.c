@@ -10,7 +10,7 @@
 
 #include "base/util.h"
 #include "qarbd/shared/log.h"
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/witness.h"
 #include "sys/clock.h"
 
 enum {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/worker/cloud.h"
+#include "qarbd/worker/bucket.h"
 
 #include <sched.h>
 #include <stdio.h>

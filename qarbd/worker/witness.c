@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbd/worker/remote.h"
+#include "qarbd/worker/witness.h"
 
 #include <sched.h>
 #include <string.h>

@@ -4,8 +4,8 @@
  * doc/protocol.md#buckets), so to the decider an unreachable store looks like a disk that hangs.
  * Two threads read the credentials and look up the name, because both may block.
  */
-#ifndef QARBD_WORKER_CLOUD_H
-#define QARBD_WORKER_CLOUD_H
+#ifndef QARBD_WORKER_BUCKET_H
+#define QARBD_WORKER_BUCKET_H
 
 #include "arbiter/bucket/bucket.h"
 #include "qarbd/shared/latest.h"
