@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
 #include "witness/options.h"

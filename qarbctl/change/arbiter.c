@@ -8,7 +8,7 @@
 #include "qarbctl/change/store.h"
 #include "qarbctl/change/sync.h"
 #include "qarbctl/change/votes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const char arbiter_help[] =
 	"Usage: qarbctl arbiter list\n"

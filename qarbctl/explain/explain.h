@@ -6,7 +6,7 @@
 #ifndef QARBCTL_EXPLAIN_EXPLAIN_H
 #define QARBCTL_EXPLAIN_EXPLAIN_H
 
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 struct explain_split {
 	uint32_t count;

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "model/timing.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/health.h"
 
 static const char status_help[] =
 	"Usage: qarbctl status [--quick] [--output-as=text|xml|json|env|prometheus]\n"

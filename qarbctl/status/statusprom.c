@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "cli/utf8.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static void print_header(const char *name, const char *help)
 {

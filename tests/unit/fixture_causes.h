@@ -4,7 +4,7 @@
 #define QARB_TESTS_FIXTURE_CAUSES_H
 
 #include "fixture_cluster.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const struct shape pair = { .nodes = 2, .arbiters = 1 };
 

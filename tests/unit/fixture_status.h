@@ -8,7 +8,7 @@
 
 #include "fixture_arb.h"
 #include "fixture_tool.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static struct ipc_response shown;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What an idle cluster sends: rounds during a rest, and hellos without one. */
 #include "fixture_cluster.h"
-#include "qarbctl/status/health.h" /* for the fixture */
+#include "qarbctl/health/health.h" /* for the fixture */
 
 /* A whole number of hellos, because a round begins with the last one before it is due. */
 enum { REST_MS = 9000, WATCH_MS = 7 * REST_MS };

@@ -2,16 +2,16 @@
 #include <pty.h>
 
 #include "fixture_tool.h"
-#include "tests/unit/fixture_firstd.h"
 #include "base/util.h"
 #include "client/ipc.h"
 #include "config/confile.h"
 #include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
-#include "qarbctl/status/health.h"
 #include "sys/clock.h"
+#include "tests/unit/fixture_firstd.h"
 
 enum { VERSION_OFFSET = 4 }; /* in a message, after its magic number */
 

@@ -2,7 +2,7 @@
 /* `qarbctl health` names the cause: of a lost arbiter, of a wait, and of what Pacemaker would do.
  */
 #include "fixture_causes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const struct health *assert_first(const char *code, const char *remedy)
 {

@@ -2,7 +2,7 @@
 /* `qarbctl health` distinguishes a heuristic that follows the primary from one that shows a fault.
  */
 #include "fixture_causes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "qarbd/service/ipc_server.h"
 
 static struct peer_status *const peer = shown.status.arb.disk[0].peer;

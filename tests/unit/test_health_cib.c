@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` and the findings of qarb-crm, which is a mock here. */
 #include "fixture_causes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "sys/child.h"
 
 static struct {

@@ -2,7 +2,7 @@
 /* `qarbctl health` with the real crm_simulate. */
 #include "fixture_cluster.h"
 #include "fixture_scheduler.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 #define FAILED_START(node, rsc)                                                                    \
 	ON(node, "fail-count-" rsc "#start_0", "INFINITY"),                                        \

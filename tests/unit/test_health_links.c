@@ -6,7 +6,7 @@
 #include "client/peer.h"
 #include "config/confile.h"
 #include "fixture_cluster.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 #define ONE_LINK "nodelist {\n node {\n  ring0_addr: a\n }\n}\n"
 #define TWO_LINKS "nodelist {\n node {\n  ring0_addr: a\n  ring3_addr: b\n }\n}\n"

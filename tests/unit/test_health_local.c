@@ -3,7 +3,7 @@
 #include "client/peer.h"
 #include "fixture_clock.h"
 #include "fixture_health.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "sys/child.h"
 
 #define WITH(line)                                                                                 \

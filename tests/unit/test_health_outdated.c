@@ -2,7 +2,7 @@
 /* `qarbctl health` on both sides, when node3 was off while a dead witness was replaced. */
 #include "fixture_health.h"
 #include "qarbctl/change/outdated.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 #define SYNC_FIRST                                                                                 \
 	"\ndo:      if the arbiters were changed while this node was off, keep the old ones off, " \

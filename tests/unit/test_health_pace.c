@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What `qarbctl health` and `status` say of a rest, a slow line, a shared lease and a hand-over. */
 #include "fixture_health.h"
+#include "qarbctl/health/health.h"
 #include "wire/qnetlink.h"
-#include "qarbctl/status/health.h"
 
 static const struct shape resting = { .nodes = 2, .arbiters = 1, .line = true, .rest_ms = 10000 };
 

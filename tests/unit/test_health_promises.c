@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What `qarbctl health` says about the next failure comes true. */
 #include "fixture_health.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 /* Give two nodes random weights, paths and states, ask either of them, and split them. */
 static void the_winner_that_it_names_wins(void **state)

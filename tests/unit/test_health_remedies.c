@@ -2,7 +2,7 @@
 /* `qarbctl health` puts the right problem first, and advises only commands that would be accepted.
  */
 #include "fixture_health.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "sys/child.h"
 
 static void assert_first(const char *code, const char *command)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What `qarbctl health`, `status` and `why` report on a node with tenure, and on its peer. */
 #include "fixture_health.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const struct shape pair = { .nodes = 2, .arbiters = 1 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The tables of problems and remedies: their rows and their texts. */
 #include "fixture_cluster.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static struct health *healthy_pair(void)
 {

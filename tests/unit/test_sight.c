@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Whether a node counts as having seen a member fall silent on the arbiters. */
 #include "fixture_cluster.h"
-#include "qarbctl/status/health.h" /* for the fixture */
+#include "qarbctl/health/health.h" /* for the fixture */
 
 /* Node 2 dies at the end of a pause of node 1's disk. */
 static enum sighting seen_after_pause(uint64_t pause_ms)

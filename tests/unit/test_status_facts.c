@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The errors, warnings and notices of `qarbctl status`. */
 #include "fixture_status.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const uint32_t first[] = { 1 };
 static const uint32_t both[] = { 1, 2 };

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "model/log_event.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static char page[1 << 18];
 

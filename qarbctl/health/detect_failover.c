@@ -4,7 +4,7 @@
 #include "cib/cibdevice.h"
 #include "cib/cibloss.h"
 #include "cib/cibsim.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "sys/clock.h"
 
 enum {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The problems of problems.def with their remedies, and how a detector raises one. */
-#ifndef QARBCTL_STATUS_PROBLEM_H
-#define QARBCTL_STATUS_PROBLEM_H
+#ifndef QARBCTL_HEALTH_PROBLEM_H
+#define QARBCTL_HEALTH_PROBLEM_H
 
 #include "qarbctl/status/statustext.h"
 
@@ -38,14 +38,14 @@ enum remedy_needs {
 
 enum remedy_id {
 #define REMEDY(name, ...) REMEDY_##name,
-#include "qarbctl/status/remedies.def"
+#include "qarbctl/health/remedies.def"
 #undef REMEDY
 	REMEDY_COUNT
 };
 
 enum problem_id {
 #define PROBLEM(name, ...) PROBLEM_##name,
-#include "qarbctl/status/problems.def"
+#include "qarbctl/health/problems.def"
 #undef PROBLEM
 	PROBLEM_COUNT,
 	PROBLEM_NONE = PROBLEM_COUNT

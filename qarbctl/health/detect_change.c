@@ -7,8 +7,8 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/healthfile.h"
+#include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "sys/child.h"
 
 enum { TAKER_WAIT_MS = 1000 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds a member whose qarbd works while its Pacemaker hangs. No eviction recovers from that. */
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
-#include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
 /* A controller that works can sleep for two seconds. */

@@ -2,7 +2,7 @@
 /* Finds the nodes that are missing, do not run qarbd, have no vote, or cannot run resources. */
 #include <string.h>
 
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 /* The last column of the table of nodes. */
 static const char *const notes[PROBLEM_COUNT + 1] = {

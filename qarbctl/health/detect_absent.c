@@ -4,7 +4,7 @@
 #include "config/confile.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 /* A listed node may have been brought up to date by hand. Then it uses the arbiters as we do. */
 static bool seems_outdated(const struct health *h, const struct health_node *n, bool member)

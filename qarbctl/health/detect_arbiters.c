@@ -3,7 +3,7 @@
  * dead addresses. A node knows only the cause of its own loss. */
 #include <inttypes.h>
 
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/timing/timing.h"
 #include "wire/bucketaddr.h"
 #include "wire/qnetlink.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what qarbd waits for before it grants the vote, and for how long at most. Only the leader
  * knows the waits of a decision. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "wire/bucketaddr.h"
 #include "wire/witnessaddr.h"
 

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
-#include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
 /* A member of the ring whose Pacemaker is not started is online too, but pending. */

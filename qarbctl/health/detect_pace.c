@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what a slow line costs, and what keeps a cluster from its rest. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/timing/timing.h"
 #include "wire/bucketaddr.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* This node's corosync.conf. It is read at most once for a verdict, so all detectors see the same
  * file. */
-#ifndef QARBCTL_STATUS_HEALTHFILE_H
-#define QARBCTL_STATUS_HEALTHFILE_H
+#ifndef QARBCTL_HEALTH_HEALTHFILE_H
+#define QARBCTL_HEALTH_HEALTHFILE_H
 
 #include "config/confile.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Judges a cluster: who reaches which arbiter, what it would survive, and what to do first. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 #include "model/timing.h"
-#include "qarbctl/status/healthfile.h"
+#include "qarbctl/health/healthfile.h"
 
 const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-quorum" };
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };

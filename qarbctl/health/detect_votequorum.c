@@ -2,9 +2,9 @@
 /* Finds an option that corosync.conf no longer has, but that votequorum keeps until it restarts. */
 #include <string.h>
 
+#include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "qarbctl/shared/quorumstate.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/healthfile.h"
 
 static bool file_lacks_wait_for_all(void)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The line `next:` of `qarbctl health`: what is about to happen, and when. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static bool is_lasting(enum evict_gate gate)
 {

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "client/peer.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/healthfile.h"
+#include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "sys/child.h"
 #include "sys/clock.h"
 

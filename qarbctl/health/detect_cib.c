@@ -4,9 +4,9 @@
 #include <sys/stat.h>
 
 #include "cib/cibsim.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/health.h"
 #include "sys/clock.h"
 
 /* Any other error is PROBLEM_CIB_ERROR, and any other warning is left out. */

@@ -9,19 +9,19 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "sys/leftout.h"
 
 const struct remedy_type remedy_types[] = {
 #define REMEDY(name, code, place, needs, command, sentence)                                        \
 	{ code, place, needs, command, sentence },
-#include "qarbctl/status/remedies.def"
+#include "qarbctl/health/remedies.def"
 };
 
 const struct problem_type problem_types[] = {
 #define PROBLEM(name, code, severity, voids, remedy, sentence)                                     \
 	{ code, severity, voids, REMEDY_##remedy, sentence },
-#include "qarbctl/status/problems.def"
+#include "qarbctl/health/problems.def"
 };
 
 struct placeholder {

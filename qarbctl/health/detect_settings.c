@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds settings of qarb that do not suit this cluster. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/timing/patient.h"
 
 /* A node keeps its weight when its cable is pulled. Only a check can show that it is useless. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the links of corosync from this node to other members that are down. */
+#include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "qarbctl/shared/links.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/healthfile.h"
 
 /* With only one link, the membership shows that it is down. But in a ring of four or more, the
  * token need not pass between each two members. */

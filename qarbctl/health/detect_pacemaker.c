@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds, in the report of the fence bridge, that Pacemaker ignores quorum or cannot fence. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 uint64_t health_unfenced(const struct health *h)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reads and judges this node's corosync.conf for the detectors. */
-#include "qarbctl/status/healthfile.h"
+#include "qarbctl/health/healthfile.h"
 
 #include "qarbctl/shared/ctl.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The health of the whole cluster, as the status of one node shows it. */
-#ifndef QARBCTL_STATUS_HEALTH_H
-#define QARBCTL_STATUS_HEALTH_H
+#ifndef QARBCTL_HEALTH_HEALTH_H
+#define QARBCTL_HEALTH_HEALTH_H
 
-#include "qarbctl/status/problem.h"
+#include "qarbctl/health/problem.h"
 
 enum {
 	PROBLEMS_MAX = 2 * NODES_MAX,

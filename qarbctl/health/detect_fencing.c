@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the properties of Pacemaker with which no safe failover happens. */
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 void detect_fencing(struct health *h)
 {

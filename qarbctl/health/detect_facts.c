@@ -3,7 +3,7 @@
  * cluster with such a line is HEALTHY. */
 #include <string.h>
 
-#include "qarbctl/status/health.h"
+#include "qarbctl/health/health.h"
 
 static const enum problem_id problem_of[] = {
 #define FACT(name, id, level, problem, text) [KIND_##name] = PROBLEM_##problem,

@@ -8,10 +8,10 @@
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/unit.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
-#include "qarbctl/status/health.h"
-#include "qarbctl/status/healthfile.h"
 
 #define PACEMAKER_PROGRAM "/usr/sbin/pacemakerd"
 
