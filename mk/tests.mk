@@ -48,9 +48,10 @@ $(foreach v,$(FLAVORS) $(SIM_VARIANTS),$(call link,$v,sim,$(SIM_SOURCES),$(PURE)
 PAIRSIM := $(BUILD)/$(FLAVOR)-mutants/pairsim
 $(foreach v,$(FLAVORS),$(call link,$v,pairsim,$(wildcard tests/pairsim/*.c) tests/sim/world/random.c,$(PURE)))
 
-# Fuzzers. FUZZ_EXTRA.NAME lists the sources that a fuzzer needs from outside lib/.
+# Fuzzers. FUZZ_EXTRA.NAME lists the sources that a fuzzer needs besides lib/config, lib/sys and the pure libraries.
 FUZZERS := $(basename $(notdir $(wildcard tests/fuzz/fuzz_*.c)))
 FUZZ_HELPERS := $(filter-out tests/fuzz/fuzz_% tests/fuzz/replay.c,$(wildcard tests/fuzz/*.c))
+FUZZ_EXTRA.fuzz_bucket := $(addprefix lib/arbiter/bucket/,storekey.c storereply.c)
 FUZZ_EXTRA.fuzz_hello := qarbd/service/hellocpg.c
 FUZZ_EXTRA.fuzz_nbd   := witness/nbd/dialogue.c
 # fuzzer VARIANT,NAME,MORE SOURCES[,FLAGS]

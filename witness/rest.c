@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/mutant.h"
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "wire/slotwire.h"
 
 enum { SETTLE_INTERVALS = 4, SETTLE_MS_MIN = 1000 };

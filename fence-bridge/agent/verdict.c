@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* A daemon with a corosync shows its corosync instance in its slot within two heartbeats. After
  * this time we assume that the daemon has no corosync, and we may poison it. */

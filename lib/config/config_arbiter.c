@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "config/config_parser.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "wire/bucketaddr.h"
 #include "wire/exportname.h"
 #include "wire/headwire.h"

@@ -5,7 +5,7 @@
 #include "base/check.h"
 #include "base/number.h"
 #include "config/config_parser.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 void config_check_times(const struct policy *y, struct config_problems *problems)
 {

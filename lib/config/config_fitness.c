@@ -6,7 +6,7 @@
 #include "base/util.h"
 #include "config/config_parser.h"
 #include "model/gateway.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* A run of `qarb-check gateway` that gets no answer, with time for its start. */
 enum { CONFIG_GATEWAY_RUN_MS = GATEWAY_WAIT_MS + 150 };

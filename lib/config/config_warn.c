@@ -6,9 +6,9 @@
 
 #include "base/number.h"
 #include "config/config_parser.h"
-#include "model/timing.h"
-#include "wire/logline.h"
+#include "rules/timing.h"
 #include "wire/bucketaddr.h"
+#include "wire/logline.h"
 #include "wire/witnessaddr.h"
 
 static void warn_of_votes(struct config_parser *p, const struct config *c)

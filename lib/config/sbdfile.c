@@ -13,7 +13,7 @@
 #include "base/util.h"
 #include "config/config_parser.h"
 #include "config/duration.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "sys/child.h"
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */

@@ -49,7 +49,7 @@ bool arb_is_outdated(const struct arb *a);
  * just come back, and report the result in the policy. */
 struct extras arb_extras(const struct arb *a);
 
-/* The last request to run all checks again (model/recheck.h), or 0. */
+/* The last request to run all checks again (rules/recheck.h), or 0. */
 uint64_t arb_recheck_asked_ms(const struct arb *a);
 
 /* May this node's slot show the mark of tenure? */

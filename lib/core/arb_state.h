@@ -11,8 +11,8 @@
 
 #include "model/action.h"
 #include "model/config.h"
-#include "model/recheck.h"
 #include "model/status.h"
+#include "rules/recheck.h"
 
 /* ---- io/arbiter.c: one arbiter, which is a disk or a witness ---- */
 

@@ -10,6 +10,16 @@
 #include "model/fitness.h"
 #include "model/slot.h"
 
+/* Limits and defaults of times in the table of keys. */
+enum {
+	DEAD_MS_MIN = 250,
+	DEAD_MS_MAX = 120000,
+	/* A multipath device needs 5 to 30 s to switch to another path. */
+	OUTAGE_MS_DEFAULT = 30000,
+	OUTAGE_MS_MAX = 600000,
+	REST_MS_MAX = 600000,
+};
+
 enum {
 	CONFIG_MS_MAX = 3600000, /* the maximum of any configured time */
 	CONFIG_VOTES_MAX = 1000000,

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/util.h"
-#include "model/timing.h"
 
 _Static_assert(offsetof(struct config, policy) == 0, "one offset serves both structs");
 _Static_assert(sizeof(enum algorithm) == sizeof(uint32_t), "enums are copied as uint32_t");

@@ -7,8 +7,8 @@
 #define QARB_MODEL_EVENT_H
 
 #include "model/config.h"
+#include "model/publication.h"
 #include "model/tenure.h"
-#include "model/vote.h"
 
 /* Each type with its word in the trace. */
 /* clang-format off */

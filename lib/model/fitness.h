@@ -24,7 +24,7 @@ struct check_config {
 	uint32_t score;
 	uint32_t interval_ms; /* from the start of one run to the start of the next */
 	uint32_t timeout_ms;
-	uint32_t split_timeout_ms; /* the timeout in a recheck (model/recheck.h) */
+	uint32_t split_timeout_ms; /* the timeout in a recheck (rules/recheck.h) */
 	uint32_t tko; /* how many consecutive results it takes to change the check's state */
 };
 
@@ -76,7 +76,7 @@ struct fitness {
 	bool known; /* each check has finished at least once */
 	bool fit;
 	uint32_t spread_ms; /* how much later other nodes may notice the same failure */
-	/* Rechecks (model/recheck.h). */
+	/* Rechecks (rules/recheck.h). */
 	uint32_t run_ms;      /* fitness_run_ms() */
 	uint64_t answered_ms; /* the request whose runs have all ended */
 	bool reversed;	      /* by the runs of the last request, the opposite of `fit` is true */

@@ -5,8 +5,8 @@
 
 #include "base/mutant.h"
 #include "base/util.h"
-#include "model/timing.h"
 #include "pair/pair.h"
+#include "rules/timing.h"
 
 enum {
 	PAIR_POLL_MS = 1000, /* between two polls of the same answer */

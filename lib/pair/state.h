@@ -3,9 +3,9 @@
 #ifndef QARB_PAIR_STATE_H
 #define QARB_PAIR_STATE_H
 
-#include "model/recheck.h"
 #include "model/status.h"
 #include "pair/hello.h"
+#include "rules/recheck.h"
 #include "wire/qnetlink.h"
 
 struct pair_peer {

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "model/config_key.h"
-#include "model/timing.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/votes.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 static const char alone_help[] =

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "model/timing.h"
+#include "rules/timing.h"
 
 static void cost_print_arbiters(const struct job *job)
 {

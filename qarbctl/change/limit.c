@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* Longer than votequorum's default wait for a silent device, which is 30 s. */
 enum { LIMIT_SPARE_S = 40, LIMIT_DEFAULT_S = 60, LIMIT_LINE_SIZE = 256 };

@@ -5,16 +5,16 @@
 #include <string.h>
 
 #include "config/confile.h"
-#include "model/timing.h"
+#include "qarbctl/change/absent.h"
 #include "qarbctl/change/cost.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/history.h"
-#include "qarbctl/change/absent.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/operations.h"
 #include "qarbctl/change/steps.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/change/survey.h"
+#include "qarbctl/change/votes.h"
+#include "rules/timing.h"
 
 static bool plan_needs_initialise(const struct change *change)
 {

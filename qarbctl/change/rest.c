@@ -2,9 +2,9 @@
 #include "qarbctl/change/rest.h"
 
 #include "model/config_key.h"
-#include "model/timing.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/store.h"
+#include "rules/timing.h"
 
 #define REST_KEY QARB "rest_ms"
 #define REST_MS_OF_WITNESS "12000"

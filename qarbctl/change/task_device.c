@@ -4,12 +4,12 @@
 #include <unistd.h>
 
 #include "model/config_key.h"
-#include "model/timing.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/unit.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 #define PLEDGE "/var/lib/qarb/pledge"

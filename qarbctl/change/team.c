@@ -4,9 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "model/timing.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/transport.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 enum { TEAM_MOMENT_MS = 3000 };

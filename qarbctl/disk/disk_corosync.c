@@ -5,8 +5,8 @@
 
 #include "base/number.h"
 #include "client/peer.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "rules/timing.h"
 
 /* corosync has no key for a node that it has never seen. A missing key only means "not a member" if
  * this corosync has itself joined a membership. */

@@ -6,8 +6,8 @@
 
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
-#include "model/timing.h"
 #include "qarbctl/timing/timing.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 enum {

@@ -2,8 +2,8 @@
 /* What a change must know about an arbiter that may be dead. Nothing here ends the program. */
 #include <string.h>
 
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 enum { LOOK_INTERVALS = 3, LOOK_SPARE_MS = 150 };

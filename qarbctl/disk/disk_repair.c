@@ -5,8 +5,8 @@
 #include <time.h>
 
 #include "base/bytes.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 #include "wire/bucketaddr.h"
 

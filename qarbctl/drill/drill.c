@@ -7,12 +7,12 @@
 #include <unistd.h>
 
 #include "client/ipc.h"
-#include "model/timing.h"
-#include "sys/clock.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
 #include "qarbctl/explain/explain.h"
+#include "rules/timing.h"
+#include "sys/clock.h"
 
 static const char drill_help[] =
 	"Usage: qarbctl drill split|arbiter|hang [OPTION]... [NODE]\n"

@@ -2,9 +2,9 @@
 #include <string.h>
 
 #include "core/arb.h"
-#include "model/feed.h"
-#include "model/timing.h"
 #include "qarbctl/explain/explain.h"
+#include "rules/feed.h"
+#include "rules/timing.h"
 
 enum {
 	START_MS = 1000,

@@ -2,8 +2,8 @@
 /* Judges a cluster: who reaches which arbiter, what it would survive, and what to do first. */
 #include "qarbctl/health/health.h"
 
-#include "model/timing.h"
 #include "qarbctl/health/healthfile.h"
+#include "rules/timing.h"
 
 const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-quorum" };
 const char *const health_titles[] = { "HEALTHY", "AT RISK", "UNPROTECTED", "NO QUORUM" };

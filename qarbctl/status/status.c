@@ -3,9 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "model/timing.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
+#include "rules/timing.h"
 
 static const char status_help[] =
 	"Usage: qarbctl status [--quick] [--output-as=text|xml|json|env|prometheus]\n"

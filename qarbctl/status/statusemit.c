@@ -2,8 +2,8 @@
 /* `qarbctl status` and `qarbctl why` as JSON or XML. This file nests the objects; most of their
  * fields are rows of model/status_fields.h. */
 #include "model/config_key.h"
-#include "model/timing.h"
 #include "qarbctl/health/health.h"
+#include "rules/timing.h"
 
 #define EMIT_FIELD(key, value, about) FIELD(e, key, value, about);
 #define EMIT_ROW(kind, ...) STATUS_ROW_##kind(STATUS_SKIP, EMIT_FIELD, STATUS_SKIP, __VA_ARGS__)

@@ -5,7 +5,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* A slow arbiter counts as silent after so many missed answers, or after that time. A new
  * connection alone takes six round trips. */

@@ -3,10 +3,10 @@
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
-#include "model/timing.h"
 #include "qarbctl/change/conf.h"
 #include "qarbctl/status/statustext.h"
 #include "qarbctl/timing/patient.h"
+#include "rules/timing.h"
 
 enum {
 	/* If corosync waits for the vote, Pacemaker may sleep for a second or two. On average a

@@ -9,7 +9,7 @@
 #include "sys/checkrun.h"
 #include "qarbd/shared/shm.h"
 
-/* The part of one check in a recheck (model/recheck.h). Its runs decide only who wins a split. What
+/* The part of one check in a recheck (rules/recheck.h). Its runs decide only who wins a split. What
  * else follows from a failure still takes `tko` regular runs. */
 struct rerun {
 	bool open;	     /* a further result is needed */

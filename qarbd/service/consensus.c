@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Watches totem's wait for consensus. The checks run again when it begins, and model/gather.c may
+/* Watches totem's wait for consensus. The checks run again when it begins, and rules/gather.c may
  * end it. The voter must not do this, because a request to cmap may block until a synchronisation
  * is over, which waits for the voter. */
 #include "qarbd/service/service.h"
 
-#include "model/recheck.h"
 #include "qarbd/shared/log.h"
+#include "rules/recheck.h"
 #include "sys/clock.h"
 
 enum { CONSENSUS_RETRY_MS = 200 };

@@ -10,9 +10,9 @@
 
 #include "base/util.h"
 #include "model/config_key.h"
-#include "model/timing.h"
 #include "pair/pair.h"
 #include "qarbd/shared/log.h"
+#include "rules/timing.h"
 #include "sys/smallfile.h"
 
 /* A file in the state directory, and its two contents. */

@@ -7,8 +7,8 @@
 #ifndef QARBD_SERVICE_SERVICE_H
 #define QARBD_SERVICE_SERVICE_H
 
-#include "model/gather.h"
 #include "qarbd/shared/shm.h"
+#include "rules/gather.h"
 
 /* The main function of the process. It returns when the process must exit. */
 void service_run(struct shm *m);

@@ -13,7 +13,7 @@
 
 #include "base/util.h"
 #include "model/config_key.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 struct sum {
 	enum config_key_id id;

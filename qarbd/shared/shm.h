@@ -12,19 +12,19 @@
 
 #include <poll.h>
 
+#include "cib/cibfence.h"
+#include "config/config.h"
 #include "model/config.h"
-#include "model/feed.h"
-#include "model/weight.h"
 #include "model/log_event.h"
 #include "model/sight.h"
 #include "model/status.h"
-#include "cib/cibfence.h"
-#include "config/config.h"
+#include "model/weight.h"
 #include "pair/hello.h"
-#include "qarbd/worker/latency.h"
+#include "qarbd/service/throttle.h"
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/queue.h"
-#include "qarbd/service/throttle.h"
+#include "qarbd/worker/latency.h"
+#include "rules/feed.h"
 #include "wire/ipcwire.h"
 #include "wire/qnetlink.h"
 #include "wire/slotwire.h"
@@ -207,7 +207,7 @@ struct shm {
 	_Atomic int32_t deciding_pid; /* its pid during a round, and 0 while it waits */
 	LATEST_OF(struct publication, publication);
 	LATEST_OF(struct sight, sight);	   /* with end_consensus, to the service's cluster thread */
-	_Atomic uint64_t recheck_asked_ms; /* to the checks (model/recheck.h) */
+	_Atomic uint64_t recheck_asked_ms; /* to the checks (rules/recheck.h) */
 	LATEST_OF(struct arb_status, report);
 	_Atomic uint64_t report_done; /* the value of report_wanted that `report` answers */
 	_Atomic uint32_t left;	      /* the clean shutdown is complete */

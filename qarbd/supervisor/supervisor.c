@@ -10,11 +10,11 @@
 
 #include "base/mutant.h"
 #include "base/util.h"
-#include "model/timing.h"
-#include "sys/clock.h"
-#include "sys/notify.h"
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
+#include "rules/timing.h"
+#include "sys/clock.h"
+#include "sys/notify.h"
 
 /* The systemd unit creates these files before a stop, to show its reason. */
 #define SUPERVISOR_RESTARTING "/run/qarb/restarting"

@@ -8,7 +8,7 @@
 #include "qarbd/voter/voter.h"
 
 #include "base/mutant.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* A "no" for any other reason is awaited by another node, and comes before the lease ends. */
 static bool putoff_lease_has_expired(const struct voter *v, uint64_t now_ms)

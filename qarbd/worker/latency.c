@@ -2,7 +2,7 @@
 #include "qarbd/worker/latency.h"
 
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* Each value below 4 has its own bucket. For larger values, the two bits after the highest set bit
  * choose one of four buckets. */

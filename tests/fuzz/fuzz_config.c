@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "model/timing.h"
-#include "config/confile.h"
 #include "config/config.h"
+#include "config/confile.h"
+#include "rules/timing.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

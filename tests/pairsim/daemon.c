@@ -2,7 +2,7 @@
 /* pairsim: the processes of qarbd, around the real lib/pair, feed and rules of the voter. */
 #include <string.h>
 
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/pairsim/world.h"
 
 enum { BOOTED_MS = 100000, CHECK_TIMEOUT_MS = 15000 };

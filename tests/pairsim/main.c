@@ -64,7 +64,7 @@ static void report(struct tally *t, bool passed, const char *what, const char *f
 }
 
 #ifdef MUTANT_ENABLE
-/* The core's simulator answers for the rules of lib/model/vote.c. */
+/* The core's simulator answers for the rules of lib/rules/vote.c. */
 static bool is_voters_rule(const char *name)
 {
 	static const char *const names[] = { "a_missed_no_is_polled", "an_unguided_voter_says_no",

@@ -8,8 +8,8 @@
 
 #include "base/check.h"
 #include "base/util.h"
-#include "model/feed.h"
 #include "pair/pair.h"
+#include "rules/feed.h"
 #include "tests/sim/world/random.h"
 
 #define NEVER UINT64_MAX

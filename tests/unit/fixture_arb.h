@@ -17,8 +17,8 @@
 #include <cmocka.h>
 
 #include "core/arb.h"
-#include "model/feed.h"
-#include "model/timing.h"
+#include "rules/feed.h"
+#include "rules/timing.h"
 
 enum { ARBS_MAX = 4 };
 

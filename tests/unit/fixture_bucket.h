@@ -16,10 +16,10 @@
 #include "arbiter/bucket/blkbucket.h"
 #include "arbiter/bucket/store.h"
 #include "base/mutant.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/worker/worker.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 enum { PATIENCE_MS = 60000, IN_VAIN_MS = 2000 };

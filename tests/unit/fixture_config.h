@@ -13,8 +13,8 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "model/timing.h"
 #include "config/config_parser.h"
+#include "rules/timing.h"
 
 static struct config_items items;
 static struct config_problems problems;

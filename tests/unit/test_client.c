@@ -5,11 +5,11 @@
 #include "base/util.h"
 #include "client/ipc.h"
 #include "config/confile.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 #include "tests/unit/fixture_firstd.h"
 

@@ -11,10 +11,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "model/timing.h"
 #include "qarbd/decider/decider.h"
-#include "sys/clock.h"
 #include "qarbd/shared/log.h"
+#include "rules/timing.h"
+#include "sys/clock.h"
 
 static struct shm *shm;
 static pid_t decider_pid;

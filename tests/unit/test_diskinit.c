@@ -6,8 +6,8 @@
 #include "fixture_disk.h"
 #include "fixture_tool.h"
 #include "base/util.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "rules/timing.h"
 
 static char path[BLKDEV_PATH_SIZE];
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "model/feed.h"
+#include "rules/feed.h"
 
 static enum event_type seen[16];
 static size_t seen_count;

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "model/gather.h"
+#include "rules/gather.h"
 
 /* Three nodes with fast-patient. With corosync's default times a death takes DEFAULT_MS. */
 enum { TOKEN_MS = 1650, INTERVAL_MS = 200, ANSWER_MS = 250, LOOK_MS = 100, LONG_MS = 30000 };

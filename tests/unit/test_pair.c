@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "model/timing.h"
 #include "pair/pair.h"
+#include "rules/timing.h"
 #include "wire/ipcwire.h"
 
 static struct pair pair;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When the checks run again, and how long corosync waits for them (model/recheck.h). */
+/* When the checks run again, and how long corosync waits for them (rules/recheck.h). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "model/recheck.h"
+#include "rules/recheck.h"
 
 static const struct policy usual = { .token_ms = 3000, .consensus_ms = 3600, .timeout_ms = 1125 };
 static const struct fitness slow = { .run_ms = 15000 };

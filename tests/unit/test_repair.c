@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk repair`: what it refuses, and what it writes. */
 #include "fixture_repair.h"
-#include "model/timing.h"
 #include "qarbctl/disk/disk.h"
+#include "rules/timing.h"
 
 /* Refused, though the slot was shown before; and no byte differs from `image`. */
 static void shown_and_refused(int got, const char *phrase)

@@ -11,9 +11,9 @@
 
 #include <cmocka.h>
 
-#include "model/timing.h"
 #include "qarbd/service/service.h"
 #include "qarbd/shared/log.h"
+#include "rules/timing.h"
 #include "sys/clock.h"
 
 enum { CONFIGURED_MS = 2000, TIMEOUT_MS = 1000, QUIET_MS = 500, ANSWER_MS = 10000 };

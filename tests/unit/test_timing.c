@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* token 1000 with two nodes, as in doc/protocol.md#timing. */
 static void two_nodes(struct policy *p)

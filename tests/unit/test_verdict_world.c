@@ -15,7 +15,7 @@
 #include <cmocka.h>
 
 #include "fence-bridge/agent/agent.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 enum {
 	TARGET = 2,

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "model/vote.h"
+#include "rules/vote.h"
 
 enum { NOW = 10000, UNTIL = 10400, REPEAT = 150 };
 

@@ -13,7 +13,7 @@
 #include "base/util.h"
 #include "core/arb.h"
 #include "core/without.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 /* One call of arb_step(). */
 struct step {

@@ -5,7 +5,7 @@
  * own random numbers, so schedules without them stay the same.
  */
 #include "base/check.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 /* Of 10,000 wild and directed schedules, so many have nodes with a longer lease or counted time;

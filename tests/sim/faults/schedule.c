@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/runner/tape.h"
 
 /* returns: how long the cluster may start without faults. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: what leads to a tenure, and what happens during one. This has its own random numbers. */
 #include "base/check.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 /* ---- the operations ---- */

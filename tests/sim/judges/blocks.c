@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: which blocks a node may write (S4, S5).  Each arbiter is judged separately. */
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 static void check_copy(struct world *w, const struct node *n, const struct action *a)

@@ -3,7 +3,7 @@
  * sim: G1. By ending totem's wait, a node drops no member that corosync's default times would keep,
  * unless that member could not be told from a dead one. Pacemaker fences a node that is dropped.
  */
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 /* Has the ring already lost a member that still runs? */

@@ -3,7 +3,7 @@
  * sim: which counted votes S1 leaves to fencing and watchdogs (doc/safety.md, Limits), judged from
  * what happened to nodes, clocks and disks.
  */
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 const char *const outside_text[OUTSIDE_COUNT] = {

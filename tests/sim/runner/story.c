@@ -48,9 +48,9 @@
 
 #include "base/number.h"
 #include "base/util.h"
-#include "model/timing.h"
-#include "tests/sim/runner/runs.h"
 #include "model/config_key.h"
+#include "rules/timing.h"
+#include "tests/sim/runner/runs.h"
 
 const struct story_op story_op[OP_COUNT] = {
 	[OP_SPLIT] = { .word = "split" },

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 enum { CHECKS_STEP_MS = 20 };

@@ -4,7 +4,7 @@
 
 #include "base/check.h"
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 struct set {

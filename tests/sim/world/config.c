@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* sim: the corosync.conf of each node.  The file is reloaded node by node. */
 #include "base/check.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 
 /* ---- times ---- */

@@ -8,7 +8,7 @@
 #define QARB_SIM_DAEMON_H
 
 #include "core/arb.h"
-#include "model/feed.h"
+#include "rules/feed.h"
 #include "tests/sim/world/clock.h"
 
 struct ev;

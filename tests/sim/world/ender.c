@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the service's part in end_consensus. It runs the production rules of model/gather.c. */
+/* sim: the service's part in end_consensus. It runs the production rules of rules/gather.c. */
 #include "tests/sim/world/world.h"
 
 void ender_start(struct world *w, struct node *n)

@@ -7,7 +7,7 @@
 #define QARB_SIM_FENCING_H
 
 #include "core/arb.h"
-#include "model/feed.h"
+#include "rules/feed.h"
 #include "tests/sim/world/random.h"
 
 struct ev;

@@ -3,7 +3,7 @@
 #ifndef QARB_SIM_GATHER_H
 #define QARB_SIM_GATHER_H
 
-#include "model/gather.h"
+#include "rules/gather.h"
 
 struct ev;
 struct node;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: the voter process. What it polls is decided by the production code in model/vote.c. */
+/* sim: the voter process. What it polls is decided by the production code in rules/vote.c. */
 #include <string.h>
 
 #include "base/check.h"

@@ -9,7 +9,7 @@
 
 #include "base/check.h"
 #include "base/mutant.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 #include "tests/sim/world/world.h"
 #include "witness/write_check.h"
 

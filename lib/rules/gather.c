@@ -4,11 +4,11 @@
  * every other case it lasts as long as with corosync's default times, so a second fault costs
  * nothing more than it does there.
  */
-#include "model/gather.h"
+#include "rules/gather.h"
 
 #include "base/mutant.h"
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 enum {
 	GATHER_LOOK_MS = 250,	      /* between two steps while the ring works */

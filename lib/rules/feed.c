@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "model/feed.h"
+#include "rules/feed.h"
 
 #include <string.h>
 
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 #define EMIT(f, ...) (f)->emit((f)->user, &(struct event){ .type = __VA_ARGS__ })
 

@@ -1,22 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The derived times and their reasons (doc/protocol.md#timing), in milliseconds. */
-#ifndef QARB_MODEL_TIMING_H
-#define QARB_MODEL_TIMING_H
+#ifndef QARB_RULES_TIMING_H
+#define QARB_RULES_TIMING_H
 
 #include "model/config.h"
 
 enum {
-	DEAD_MS_MIN = 250,
-	DEAD_MS_MAX = 120000,
 	/* No shorter value is suggested, or used by default. Below it an interval is shorter than
 	 * 40 ms and a poll may take less than 32 ms. The vote would then be lost more often through
 	 * high load than through a dead node. */
 	DEAD_MS_LEAST = 320,
 	UP_BEATS_DEFAULT = 3,
-	/* A multipath device needs 5 to 30 s to switch to another path. */
-	OUTAGE_MS_DEFAULT = 30000,
-	OUTAGE_MS_MAX = 600000,
-	REST_MS_MAX = 600000,
 	REST_MS_WITH_BUCKET = 30000, /* the default; each request costs money */
 	RARE_HELLO_MS = 30000,
 	SLOW_ROUND_MS_MAX = 5000,

@@ -6,11 +6,12 @@
  * everything again. A feed remembers what it has passed to the core, and emits one event for each
  * difference. qarbd, the simulator and `qarbctl explain` all use it.
  */
-#ifndef QARB_MODEL_FEED_H
-#define QARB_MODEL_FEED_H
+#ifndef QARB_RULES_FEED_H
+#define QARB_RULES_FEED_H
 
 #include "model/event.h"
 #include "model/fitness.h"
+#include "rules/vote.h"
 
 /* What the voter knows about corosync. */
 struct voter_report {

@@ -4,8 +4,8 @@
  * the fault that splits a cluster often cuts a node off from its clients too. Both deciders ask for
  * that with these rules. A request is named by its time.
  */
-#ifndef QARB_MODEL_RECHECK_H
-#define QARB_MODEL_RECHECK_H
+#ifndef QARB_RULES_RECHECK_H
+#define QARB_RULES_RECHECK_H
 
 #include "model/config.h"
 

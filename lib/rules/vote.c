@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "model/vote.h"
+#include "rules/vote.h"
 
 #include "base/mutant.h"
 #include "base/util.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "model/recheck.h"
+#include "rules/recheck.h"
 
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 enum {
 	RECHECK_TIME_MS_MAX = 25000, /* with the decision, this is as long as the long wait */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "base/util.h"
-#include "model/timing.h"
+#include "rules/timing.h"
 
 uint32_t timing_dead_ms(uint32_t token_ms)
 {

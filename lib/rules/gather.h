@@ -4,11 +4,11 @@
  * of the vote depends on this. But ending the wait drops the nodes that this node does not hear,
  * and Pacemaker then fences them.
  */
-#ifndef QARB_MODEL_GATHER_H
-#define QARB_MODEL_GATHER_H
+#ifndef QARB_RULES_GATHER_H
+#define QARB_RULES_GATHER_H
 
-#include "model/feed.h"
 #include "model/sight.h"
+#include "rules/feed.h"
 
 /* Totem's counters. Read them in this order. */
 struct gather_counts {
