@@ -55,6 +55,8 @@ void conf_fit_votes(struct conf *f, enum algorithm algorithm);
 bool conf_read_algorithm(const char *word, enum algorithm *algorithm);
 /* Set the algorithm and its votes. */
 void conf_set_algorithm(struct conf *f, enum algorithm algorithm);
+/* Choose ffsplit if a majority of the nodes then needs no arbiter, but would with lms. */
+void conf_choose_algorithm(struct conf *f);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
 /* returns: the path of `word` in the section of this node, as status_text(). */

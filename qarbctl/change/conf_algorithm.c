@@ -50,3 +50,21 @@ void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
 			memmove(notes->line[kept++], notes->line[i], sizeof(notes->line[i]));
 	notes->count = kept;
 }
+
+void conf_choose_algorithm(struct conf *f)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	uint32_t count;
+
+	config_totem(&f->items, &c, &ignored);
+	count = c.nodes.count;
+	if (count < 4 || count % 2 != 0 || config_total_votes(&c) != count)
+		return;
+	conf_set_algorithm(f, ALGORITHM_FFSPLIT);
+	config_problem(&f->notes,
+		       CONVERT_ALGORITHM_NOTE
+		       "ffsplit is chosen: %u of %u nodes keep quorum without the arbiter, as now. "
+		       "With --algorithm=lms, a last node could go on alone instead.",
+		       count / 2 + 1, count);
+}

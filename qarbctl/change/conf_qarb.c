@@ -66,6 +66,8 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	bool waits = conf_has(f, "quorum.wait_for_all", "1");
 	/* With two_node, only an administrator who wants a lone node to start writes this. */
 	bool starts = conf_has(f, "quorum.wait_for_all", "0");
+	/* With ffsplit, a majority would not wait for all nodes, and a last node could not stay. */
+	bool needs_lms = waits || conf_has(f, "quorum.last_man_standing", "1");
 	bool is_proxmox = access(NODE_PVE_CONFIG, F_OK) == 0;
 
 	if (config_has_device(&f->items) && !conf_has(f, DEVICE "model", "net"))
@@ -80,6 +82,8 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	conf_remove(f, "quorum.wait_for_all");
 	convert_corosync(&old, &c);
 	convert_finish(&c);
+	if (!config_has_device(&old) && !needs_lms)
+		conf_choose_algorithm(f);
 	model_choose(f, &old);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
 		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL && is_proxmox)

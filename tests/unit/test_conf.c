@@ -184,6 +184,35 @@ static void without_pacemaker_no_workload_is_chosen(void **state)
 	assert_int_equal(f.notes.count, 1);
 }
 
+static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **state)
+{
+#define NODE(id) " node {\n  nodeid: " #id "\n }\n"
+#define THREE_AND(node, quorum)                                                                    \
+	"nodelist {\n" NODE(1) NODE(2) NODE(3) node "}\nquorum {\n" quorum "}\n"
+	static const struct {
+		const char *file;
+		bool is_ffsplit;
+	} t[] = {
+		{ THREE_AND(NODE(4), ""), true },
+		{ THREE_AND(NODE(4) NODE(5) NODE(6), ""), true },
+		{ THREE_AND("", ""), false },
+		{ THREE_AND(NODE(4) NODE(5), ""), false },
+		{ THREE_AND(" node {\n  nodeid: 4\n  quorum_votes: 3\n }\n", ""), false },
+		{ THREE_AND(NODE(4), " last_man_standing: 1\n"), false },
+		{ THREE_AND(NODE(4), " wait_for_all: 1\n"), false },
+		{ THREE_AND(NODE(4), " device {\n  model: net\n  net.algorithm: lms\n }\n"),
+		  false },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(t); i++) {
+		conf_begin(&f, t[i].file);
+		conf_use_qarb(&f, false);
+		assert_int_equal(conf_has(&f, QARB "algorithm", "ffsplit"), t[i].is_ffsplit);
+		assert_int_equal(conf_has(&f, DEVICE "votes", "1"), t[i].is_ffsplit);
+	}
+}
+
 static void wait_for_all_becomes_cold_start(void **state)
 {
 	(void)state;
@@ -346,6 +375,7 @@ int main(void)
 		cmocka_unit_test(a_random_edit_changes_nothing_else),
 		cmocka_unit_test(a_cluster_of_two_nodes_gets_the_device),
 		cmocka_unit_test(without_pacemaker_no_workload_is_chosen),
+		cmocka_unit_test(a_first_device_leaves_three_of_four_nodes_their_quorum),
 		cmocka_unit_test(wait_for_all_becomes_cold_start),
 		cmocka_unit_test(every_file_of_qdevice_is_converted_once),
 		cmocka_unit_test(the_keys_that_qarbd_writes_are_no_strays),

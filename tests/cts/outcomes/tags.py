@@ -61,7 +61,7 @@ def witness_tags(story: Story) -> set[str]:
         return set()
     # A shutdown has been decided when it ends.
     undecided = first.kind != "stop" and last.after < decision_seconds(story)
-    return {"state-lost-before-decision" if undecided else "state-lost-after-decision"}
+    return {"state-lost-before-decision"} if undecided else set()
 
 
 def sequence_tags(story: Story) -> set[str]:
@@ -79,8 +79,6 @@ def sequence_tags(story: Story) -> set[str]:
     found = {
         "primary-dies-in-outage": outage_then_death or ((first.kind, first.nodes) == ("power", primary)
                                                         and outage_follows),
-        "one-is-split-off-in-outage": (first.kind == "arbiter-off" and not first.seconds
-                                       and last.kind == "split" and len(last.nodes) == 1),
         "device-hangs-after-split": first.kind in SPLITS and (last.kind, last.what) == ("hang", "the quorum device"),
         "power-fails-after-split": first.kind in SPLITS and last.kind == "power-all",
         "primary-loses-arbiter-and-peer": pair and loses_arbiter and first_lasts and loses_peer,
