@@ -278,6 +278,14 @@ static void proxy_variables_are_ignored(void **state)
 	assert_memory_equal(mock->last.head, "GET /votes/", 11);
 }
 
+static void the_content_type_is_signed(void **state)
+{
+	(void)state;
+	make_disk();
+	start_and_read();
+	assert_non_null(strstr(mock->last_put.head, "SignedHeaders=content-type;host;if-match;"));
+}
+
 /* ---- what a release has stored: see tests/golden/stored/README.md ---- */
 
 static void load_object(const char *name)
@@ -362,6 +370,7 @@ int main(void)
 		with_store(new_credentials_are_used_and_a_broken_file_is_not),
 		with_store(azure_gets_the_sas_and_its_expiry_is_named),
 		with_store(proxy_variables_are_ignored),
+		with_store(the_content_type_is_signed),
 		with_store(a_bucket_of_release_0_4_0_is_read_and_written),
 	};
 

@@ -163,6 +163,8 @@ static bool add_signature(const struct store *s, const char *path, const struct 
 static bool make_headers(const struct store *s, const char *path, const struct store_put *put,
 			 struct headers *h)
 {
+	if (put != NULL)
+		add_header(h, "content-type", "application/octet-stream");
 	add_header(h, "host", s->place.authority);
 	if (put != NULL)
 		add_condition(s, put, h);
@@ -173,9 +175,7 @@ static bool make_headers(const struct store *s, const char *path, const struct s
 		add_header(h, "x-ms-version", "2020-12-06");
 	if (s->address.api == BUCKET_AZURE && put != NULL)
 		add_header(h, "x-ms-blob-type", "BlockBlob");
-	if (put != NULL)
-		add_header(h, "content-type", "application/octet-stream");
-	else
+	if (put == NULL)
 		add_header(h, "cache-control", "no-cache");
 	return true;
 }
