@@ -30,6 +30,7 @@ static void the_trial_names_the_fault_of_a_store(void **state)
 		{ offsetof(struct mock_store, throttles_writes), NULL, "rounds", "429" },
 		{ offsetof(struct mock_store, loses_writes), NULL, "conditions", "ETag" },
 		{ 0, "x-amz-version-id: 3sL4kq\r\n", "history", "announces versions" },
+		{ 0, "x-amz-version-id: 7e5f\r\n", "history", "If the provider has no such" },
 		{ 0, "x-ms-version-id: 2026-01-01T00:00:00Z\r\n", "history", "announces versions" },
 		{ 0, "x-amz-replication-status: PENDING\r\n", "history", "announces replication" },
 		{ 0, "x-ms-or-1_2: complete\r\n", "history", "announces replication" },
@@ -286,6 +287,28 @@ static void the_content_type_is_signed(void **state)
 	assert_non_null(strstr(mock->last_put.head, "SignedHeaders=content-type;host;if-match;"));
 }
 
+static void a_store_out_of_reach_names_the_ignored_proxy(void **state)
+{
+	(void)state;
+	mock_stop();
+	assert_int_equal(setenv("https_proxy", status_text("http://127.0.0.1:%u", mock_port), 1),
+			 0);
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_non_null(strstr(err, "a proxy is set"));
+	world->no_names = true;
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_non_null(strstr(err, "a proxy is set"));
+	assert_int_equal(unsetenv("https_proxy"), 0);
+}
+
+static void a_denial_names_the_rights_for_encryption(void **state)
+{
+	(void)state;
+	mock_fail(INT_MAX, 403, "AccessDenied");
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_non_null(strstr(err, "kms:Decrypt and kms:GenerateDataKey"));
+}
+
 /* ---- what a release has stored: see tests/golden/stored/README.md ---- */
 
 static void load_object(const char *name)
@@ -371,6 +394,8 @@ int main(void)
 		with_store(azure_gets_the_sas_and_its_expiry_is_named),
 		with_store(proxy_variables_are_ignored),
 		with_store(the_content_type_is_signed),
+		with_store(a_store_out_of_reach_names_the_ignored_proxy),
+		with_store(a_denial_names_the_rights_for_encryption),
 		with_store(a_bucket_of_release_0_4_0_is_read_and_written),
 	};
 

@@ -4,6 +4,7 @@
 #include <netdb.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -38,6 +39,21 @@ bool store_fail(struct store *s, enum arbiter_failure failure, const char *forma
 	return false;
 }
 
+/* Other programs on this machine reach the store, so the cause is easily overlooked. */
+static const char *note_on_proxy(void)
+{
+	static const char *const names[] = { "https_proxy", "HTTPS_PROXY", "http_proxy",
+					     "all_proxy", "ALL_PROXY" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		const char *value = getenv(names[i]);
+
+		if (value != NULL && value[0] != 0)
+			return "; a proxy is set, but qarb needs a direct way to the store";
+	}
+	return "";
+}
+
 bool store_open(struct store *s, const char *address)
 {
 	const char *why = bucketaddr_parse(address, &s->address);
@@ -60,7 +76,8 @@ bool store_open_here(struct store *s, const char *address, const char *dir)
 		return false;
 	}
 	store_resolve(s, &s->hosts);
-	return s->hosts.count != 0 || store_fail(s, FAILURE_NO_NAME, "%s", s->hosts.why);
+	return s->hosts.count != 0 ||
+	       store_fail(s, FAILURE_NO_NAME, "%s%s", s->hosts.why, note_on_proxy());
 }
 
 void store_close(struct store *s)
@@ -274,7 +291,8 @@ static const char *advice_for(const struct store *s, enum arbiter_failure failur
 	if (failure == FAILURE_ACCESS_DENIED && s->address.api == BUCKET_AZURE)
 		return ": the SAS must be valid here, and allow read, create and write";
 	if (failure == FAILURE_ACCESS_DENIED)
-		return ": the key needs s3:GetObject, s3:PutObject and s3:ListBucket";
+		return ": the key needs s3:GetObject, s3:PutObject and s3:ListBucket, and with "
+		       "SSE-KMS also kms:Decrypt and kms:GenerateDataKey";
 	return advice[failure] != NULL ? advice[failure] : "";
 }
 
@@ -288,7 +306,8 @@ bool store_blame(struct store *s, const struct http_call *c)
 	struct tm tm;
 
 	if (a->status == 0)
-		return store_fail(s, c->failure, "%s: %s", s->place.authority, c->why);
+		return store_fail(s, c->failure, "%s: %s%s", s->place.authority, c->why,
+				  note_on_proxy());
 	/* Azure has no code of its own for this. */
 	if (a->status == 403 && expiry != 0 && store_now_s(s) >= expiry &&
 	    gmtime_r(&expiry, &tm) != NULL && strftime(date, sizeof(date), "%F %R", &tm) != 0)

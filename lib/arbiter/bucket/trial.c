@@ -138,7 +138,8 @@ static bool try_history(struct session *s)
 	return s->history == NULL ||
 	       store_fail(&s->store, FAILURE_UNSUITABLE,
 			  "the store announces %s for these objects, which can bring back an old "
-			  "vote or delete the present one: use a bucket without that",
+			  "vote or delete the present one: turn that off. If the provider has no "
+			  "such setting, choose another one",
 			  s->history);
 }
 
