@@ -55,6 +55,10 @@ static void store_try(struct conf *f, const char *device, struct times_rounds *s
 	config_problem(&f->notes,
 		       "the store has passed its trial. A round takes %u ms, at worst %u.",
 		       t.median_round_ms, t.worst_round_ms);
+	if (t.expiry[0] != 0)
+		config_problem(&f->notes,
+			       "the SAS is valid until %s: renew it on all nodes before then.",
+			       t.expiry);
 	slowest->median_ms = max_u32(slowest->median_ms, t.median_round_ms);
 	slowest->worst_ms = max_u32(slowest->worst_ms, t.worst_round_ms);
 }

@@ -21,6 +21,8 @@ static void show_text(const char *path, const struct trial *t)
 		(void)printf("  %-8s %s\n", outcome_of(t, step), step_texts[step]);
 	if (t->passed != TRIAL_STEP_COUNT)
 		return;
+	if (t->expiry[0] != 0)
+		(void)printf("the SAS is valid until %s\n", t->expiry);
 	if (t->bare_etags)
 		(void)puts("the store needs ETags without their quotes");
 	(void)printf("%d rounds of a write and two reads: best %u ms, median %u ms, worst %u ms\n"

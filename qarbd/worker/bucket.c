@@ -4,7 +4,6 @@
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "base/mutant.h"
 #include "qarbd/shared/log.h"
@@ -25,7 +24,6 @@ enum {
 	CLOUD_CHECK_MS = 24 * 3600 * 1000,
 	CLOUD_CHECK_AGAIN_MS = 60 * 1000,
 	CLOUD_HEADER_MS = 15 * 60 * 1000,
-	CLOUD_EXPIRY_WARNING_S = 14 * 24 * 3600,
 	CLOUD_STACK_SIZE = 512 * 1024, /* all of it is locked in memory */
 };
 
@@ -77,15 +75,13 @@ static void *run_key_reader(void *cloud)
 
 static void warn_of_key(struct cloud *c)
 {
-	time_t expiry = (time_t)c->key.key.expiry_s;
-	struct tm tm;
+	char date[STOREKEY_DATE_SIZE];
 
 	(void)snprintf(c->warning, sizeof(c->warning), "%s", c->key.valid ? c->key.why : "");
-	if (c->warning[0] == 0 && expiry != 0 &&
-	    expiry < store_now_s(&c->bucket.store) + CLOUD_EXPIRY_WARNING_S &&
-	    gmtime_r(&expiry, &tm) != NULL)
-		(void)strftime(c->warning, sizeof(c->warning),
-			       "the SAS is valid only until %F %R UTC", &tm);
+	if (c->warning[0] == 0 && store_now_s(&c->bucket.store) >= c->key.key.renew_s &&
+	    storekey_expiry_date(&c->key.key, date))
+		(void)snprintf(c->warning, sizeof(c->warning), "the SAS is valid only until %s",
+			       date);
 }
 
 /* Take what the threads have found. This never waits. */

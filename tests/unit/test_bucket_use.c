@@ -309,6 +309,15 @@ static void a_denial_names_the_rights_for_encryption(void **state)
 	assert_non_null(strstr(err, "kms:Decrypt and kms:GenerateDataKey"));
 }
 
+static void the_trial_names_the_end_of_a_sas(void **state)
+{
+	(void)state;
+	use_address("azure://acct/votes");
+	save_credentials("se=2036-01-31&ske=2035-01-31&sig=SECRET\n");
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), 0);
+	assert_non_null(strstr(out, "the SAS is valid until 2035-01-31 00:00 UTC"));
+}
+
 /* ---- what a release has stored: see tests/golden/stored/README.md ---- */
 
 static void load_object(const char *name)
@@ -396,6 +405,7 @@ int main(void)
 		with_store(the_content_type_is_signed),
 		with_store(a_store_out_of_reach_names_the_ignored_proxy),
 		with_store(a_denial_names_the_rights_for_encryption),
+		with_store(the_trial_names_the_end_of_a_sas),
 		with_store(a_bucket_of_release_0_4_0_is_read_and_written),
 	};
 

@@ -148,6 +148,30 @@ static void a_sas_is_found_wherever_azure_prints_it(void **state)
 	}
 }
 
+static void a_sas_is_due_in_the_last_third_of_its_life(void **state)
+{
+	static const struct {
+		const char *sas, *end;
+		int warning_h;
+	} cases[] = {
+		{ "se=2027-01-31&sig=x", "2027-01-31 00:00 UTC", 14 * 24 },
+		{ "st=2026-01-31&se=2027-01-31&sig=x", "2027-01-31 00:00 UTC", 14 * 24 },
+		{ "st=2027-01-01&se=2027-01-01T09:00Z&sig=x", "2027-01-01 09:00 UTC", 3 },
+		{ "se=2027-01-08&skt=2027-01-01&ske=2027-01-08&sig=x", "2027-01-08 00:00 UTC", 56 },
+		{ "skt=2027-01-01&ske=2027-01-07&st=2027-01-06&se=2028-01-01&sig=x",
+		  "2027-01-07 00:00 UTC", 48 },
+	};
+	char date[STOREKEY_DATE_SIZE];
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		assert_null(parse(cases[i].sas, true));
+		assert_true(storekey_expiry_date(&key, date));
+		assert_string_equal(date, cases[i].end);
+		assert_int_equal((key.expiry_s - key.renew_s) / 3600, cases[i].warning_h);
+	}
+}
+
 static void unclear_credentials_are_refused(void **state)
 {
 	(void)state;
@@ -211,6 +235,7 @@ int main(void)
 		cmocka_unit_test(an_address_gives_the_host_and_the_path),
 		cmocka_unit_test(credentials_are_read_as_tools_save_them),
 		cmocka_unit_test(a_sas_is_found_wherever_azure_prints_it),
+		cmocka_unit_test(a_sas_is_due_in_the_last_third_of_its_life),
 		cmocka_unit_test(unclear_credentials_are_refused),
 		cmocka_unit_test(an_object_keeps_its_bytes),
 		cmocka_unit_test(a_store_cannot_put_odd_text_into_a_log_or_a_request),

@@ -301,18 +301,16 @@ bool store_blame(struct store *s, const struct http_call *c)
 	const struct storereply *a = &c->answer;
 	enum arbiter_failure failure = storereply_failure(a);
 	bool moved = failure == FAILURE_WRONG_REGION && a->region[0] != 0;
-	time_t expiry = (time_t)s->key.expiry_s;
-	char date[32];
-	struct tm tm;
+	char date[STOREKEY_DATE_SIZE];
 
 	if (a->status == 0)
 		return store_fail(s, c->failure, "%s: %s%s", s->place.authority, c->why,
 				  note_on_proxy());
 	/* Azure has no code of its own for this. */
-	if (a->status == 403 && expiry != 0 && store_now_s(s) >= expiry &&
-	    gmtime_r(&expiry, &tm) != NULL && strftime(date, sizeof(date), "%F %R", &tm) != 0)
+	if (a->status == 403 && store_now_s(s) >= s->key.expiry_s &&
+	    storekey_expiry_date(&s->key, date))
 		return store_fail(s, FAILURE_EXPIRED_CREDENTIALS,
-				  "%s answers 403: the SAS expired on %s UTC", s->place.authority,
+				  "%s answers 403: the SAS expired on %s", s->place.authority,
 				  date);
 	return store_fail(s, failure, "%s answers %u%s%s%s%s%s", s->place.authority, a->status,
 			  a->code[0] != 0 ? " " : "", a->code, advice_for(s, failure),

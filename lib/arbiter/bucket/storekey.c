@@ -13,7 +13,7 @@
 #include "sys/keyfile.h"
 #include "sys/smallfile.h"
 
-enum { NAME_SIZE = 64, COLUMNS_MAX = 8 };
+enum { NAME_SIZE = 64, COLUMNS_MAX = 8, WARNING_MAX_S = 14 * 24 * 3600 };
 enum field { FIELD_NONE = 0, FIELD_ID, FIELD_SECRET, FIELD_TOKEN };
 /* Of several profiles, the one with the highest rank is used. */
 enum rank { RANK_NONE = 0, RANK_OTHER, RANK_DEFAULT, RANK_QARB, RANK_HOST };
@@ -195,10 +195,12 @@ static void unescape_slashes(char *text)
 	*to = 0;
 }
 
-/* The time is 2027-01-31 or 2027-01-31T12:00:00Z, perhaps with escaped colons. */
-static int64_t sas_expiry_s(const char *sas)
+/* The time is 2027-01-31 or 2027-01-31T12:00:00Z, perhaps with escaped colons.
+ * in: field, such as "&se=".  returns: 0 if there is none. */
+static int64_t sas_time_s(const char *sas, const char *field)
 {
-	const char *at = strncmp(sas, "se=", 3) == 0 ? sas : strstr(sas, "&se=");
+	bool is_first = strncmp(sas, field + 1, strlen(field + 1)) == 0;
+	const char *at = is_first ? sas : strstr(sas, field);
 	struct tm tm = { 0 };
 
 	at = at != NULL ? strptime(strchr(at, '=') + 1, "%Y-%m-%d", &tm) : NULL;
@@ -209,6 +211,42 @@ static int64_t sas_expiry_s(const char *sas)
 	return timegm(&tm);
 }
 
+/* Renewal is due in the last third of a lifetime.  in: either time may be 0. */
+static void take_lifetime(struct storekey *key, int64_t start_s, int64_t end_s)
+{
+	int64_t warning_s = WARNING_MAX_S;
+
+	if (end_s == 0)
+		return;
+	if (start_s < end_s && (end_s - start_s) / 3 < warning_s)
+		warning_s = (end_s - start_s) / 3;
+	if (key->expiry_s == 0 || end_s - warning_s < key->renew_s)
+		key->renew_s = end_s - warning_s;
+	if (key->expiry_s == 0 || end_s < key->expiry_s)
+		key->expiry_s = end_s;
+}
+
+/* A user delegation SAS also ends with the key that has signed it. */
+static void take_lifetimes(struct storekey *key)
+{
+	int64_t key_start_s = sas_time_s(key->token, "&skt=");
+	int64_t start_s = sas_time_s(key->token, "&st=");
+
+	take_lifetime(key, start_s != 0 ? start_s : key_start_s, sas_time_s(key->token, "&se="));
+	take_lifetime(key, key_start_s != 0 ? key_start_s : start_s,
+		      sas_time_s(key->token, "&ske="));
+}
+
+bool storekey_expiry_date(const struct storekey *key, char date[STOREKEY_DATE_SIZE])
+{
+	time_t expiry = (time_t)key->expiry_s;
+	struct tm tm;
+
+	date[0] = 0;
+	return expiry != 0 && gmtime_r(&expiry, &tm) != NULL &&
+	       strftime(date, STOREKEY_DATE_SIZE, "%F %R UTC", &tm) != 0;
+}
+
 static const char *check_sas(struct storekey *key)
 {
 	if (key->token[0] == 0)
@@ -216,7 +254,7 @@ static const char *check_sas(struct storekey *key)
 		       "accepted";
 	if (key->token[strspn(key->token, LETTERS_AND_DIGITS "%&=._~:/,-")] != 0)
 		return "the signature is not escaped as in a URL: copy it as Azure prints it";
-	key->expiry_s = sas_expiry_s(key->token);
+	take_lifetimes(key);
 	return NULL;
 }
 

@@ -20,6 +20,7 @@ enum {
 	STOREKEY_FILE_MAX = 65536,
 	STOREKEY_PATH_SIZE = 256,
 	STOREKEY_WHY_SIZE = 400,
+	STOREKEY_DATE_SIZE = 32,
 };
 
 struct storekey {
@@ -27,6 +28,7 @@ struct storekey {
 	char secret[STOREKEY_TEXT_SIZE]; /* likewise */
 	char token[STOREKEY_TOKEN_SIZE]; /* S3's session token, or empty; Azure's SAS */
 	int64_t expiry_s;		 /* of a SAS, since 1970; 0: not known */
+	int64_t renew_s;		 /* from then on, that expiry deserves a warning */
 	char ca[STOREKEY_PATH_SIZE];	 /* the file of a private CA, or empty */
 };
 
@@ -47,6 +49,9 @@ bool storekey_find(const char *dir, const char *bucket, const char *ending,
  * returns: NULL, or what is wrong. */
 const char *storekey_parse(char *text, size_t size, const struct storekey_use *use,
 			   struct storekey *key);
+
+/* out: date, or empty.  returns: whether the expiry is known. */
+bool storekey_expiry_date(const struct storekey *key, char date[STOREKEY_DATE_SIZE]);
 
 /* Find, read and parse the file.  out: key; why, if it fails. */
 bool storekey_load(const char *dir, const struct storekey_use *use, struct storekey *key,

@@ -286,6 +286,7 @@ bool trial_run(const char *address, const char *dir, struct trial *t)
 	if (store_open_here(&s->store, address, dir))
 		while (t->passed < TRIAL_STEP_COUNT && steps[t->passed](s))
 			t->passed++;
+	(void)storekey_expiry_date(&s->store.key, t->expiry);
 	store_close(&s->store);
 	if (t->passed == TRIAL_STEP_COUNT || !RULE(a_store_must_pass_its_trial))
 		return true;

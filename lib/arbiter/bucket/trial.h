@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "arbiter/bucket/storekey.h"
 #include "model/failure.h"
 
 /* Each step with its word in JSON, and what it shows. They run in this order. */
@@ -29,7 +30,8 @@ struct trial {
 	enum trial_step passed; /* how many have; so also the step that failed */
 	enum arbiter_failure failure;
 	char why[TRIAL_WHY_SIZE];
-	bool bare_etags; /* the store needs ETags without their quotes */
+	bool bare_etags;		 /* the store needs ETags without their quotes */
+	char expiry[STOREKEY_DATE_SIZE]; /* of a SAS, or empty */
 	/* A round is a write, and then two reads side by side, on open connections. */
 	uint32_t best_round_ms, median_round_ms, worst_round_ms;
 };
