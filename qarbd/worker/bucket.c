@@ -75,13 +75,18 @@ static void *run_key_reader(void *cloud)
 
 static void warn_of_key(struct cloud *c)
 {
-	char date[STOREKEY_DATE_SIZE];
+	const struct store *s = &c->bucket.store;
+	char date[STOREKEY_DATE_SIZE], text[STORE_WHY_SIZE] = "";
 
-	(void)snprintf(c->warning, sizeof(c->warning), "%s", c->key.valid ? c->key.why : "");
-	if (c->warning[0] == 0 && store_now_s(&c->bucket.store) >= c->key.key.renew_s &&
-	    storekey_expiry_date(&c->key.key, date))
-		(void)snprintf(c->warning, sizeof(c->warning), "the SAS is valid only until %s",
-			       date);
+	if (c->key.valid && c->key.why[0] != 0)
+		memcpy(text, c->key.why, sizeof(text));
+	else if (c->choice.refusal[0] != 0)
+		memcpy(text, c->choice.refusal, sizeof(text));
+	else if (store_now_s(s) >= s->key.renew_s && storekey_expiry_date(&s->key, date))
+		(void)snprintf(text, sizeof(text), "the SAS is valid only until %s", date);
+	if (text[0] != 0 && strcmp(text, c->warning) != 0)
+		log_warning("device=%s: %s", c->device, text);
+	memcpy(c->warning, text, sizeof(text));
 }
 
 /* Take what the threads have found. This never waits. */
@@ -90,9 +95,8 @@ static void renew(struct cloud *c)
 	struct store *s = &c->bucket.store;
 
 	(void)LATEST_TAKE(&c->hosts, c->hosts_count, &s->hosts);
-	if (!LATEST_TAKE(&c->keys, c->key_count, &c->key))
-		return;
-	s->key = c->key.key;
+	(void)LATEST_TAKE(&c->keys, c->key_count, &c->key);
+	bucket_keys_choose(&c->choice, &c->key.key, s);
 	warn_of_key(c);
 }
 
@@ -177,10 +181,32 @@ static void report_failure(struct cloud *c)
 	log_warning("device=%s: cannot be used: %s", c->device, s->why);
 }
 
+/* A malformed key can also get an answer of 400, with a code that seems to be about something else.
+ */
+static bool may_concern_key(enum arbiter_failure f)
+{
+	if (f == FAILURE_OTHER || f == FAILURE_WRONG_REGION || f == FAILURE_NO_BUCKET)
+		return true;
+	return failure_concerns_login(f) && f != FAILURE_WRONG_CLOCK;
+}
+
+/* returns: whether the previous credentials are to be tried now. */
+static bool change_key(struct cloud *c)
+{
+	const struct store *s = &c->bucket.store;
+
+	if (!may_concern_key(s->failure) || !bucket_keys_refused(&c->choice, s->why))
+		return false;
+	renew(c);
+	return c->choice.uses_previous;
+}
+
 static bool try_again(void *cloud)
 {
 	struct cloud *c = cloud;
 
+	if (change_key(c))
+		return true;
 	c->failures++;
 	c->reached = false;
 	if (c->brief)
@@ -246,6 +272,8 @@ enum rc cloud_open(struct cloud *c, struct disk_header *h)
 	rc = bucket_read_header(&c->bucket, h);
 	if ((rc != RC_OK && rc != RC_PARTIAL) || check_conditions(c) != RC_OK)
 		return RC_NOTFOUND;
+	bucket_keys_worked(&c->choice, false);
+	bucket_keys_worked(&c->choice, true);
 	c->reached = true;
 	c->opened = true;
 	c->header_lost = false;
@@ -290,6 +318,10 @@ enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing)
 		return rc;
 	c->reached = true;
 	c->failed_ms = rc == RC_OK ? 0 : clock_now_ms();
+	/* After a failure, a mere read may have shown that the write has landed. */
+	if (rc == RC_OK && c->failures == 0)
+		bucket_keys_worked(&c->choice, writing);
+	warn_of_key(c);
 	if (rc == RC_OK)
 		c->report(c->context, c->header_lost ? FAILURE_HEADER_LOST : FAILURE_NONE, "");
 	else

@@ -9,6 +9,7 @@
 
 #include "arbiter/bucket/bucket.h"
 #include "qarbd/shared/latest.h"
+#include "qarbd/worker/bucket_keys.h"
 
 /* The result of reading the file of credentials. */
 struct cloud_key {
@@ -42,6 +43,7 @@ struct cloud {
 	uint64_t check_ms;  /* when to check the store's conditions again */
 	uint64_t header_ms; /* when to check the header again */
 	char logged[STORE_WHY_SIZE];
+	struct bucket_keys choice;
 
 	/* From the threads. */
 	LATEST_OF(struct cloud_key, keys);

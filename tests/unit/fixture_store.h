@@ -37,6 +37,7 @@ static struct mock_store {
 	int64_t clock_ahead_s; /* if not 0, it refuses a date that is 15 minutes off */
 	const char *header;    /* one more for each answer, with its line end */
 	const char *key_id;    /* the only one that it accepts, or NULL */
+	const char *reader_id; /* a key that may not write, or NULL */
 	/* The next `errors` requests get this answer. */
 	atomic_int errors;
 	int status;
@@ -160,6 +161,8 @@ static inline bool mock_answer(int fd, const struct mock_request *r)
 	} else if (!put) {
 		mock_send(fd, o->name[0] != 0 ? 200 : 404, o->name[0] != 0 ? NULL : "NoSuchKey", o,
 			  o->name[0] != 0);
+	} else if (mock->reader_id != NULL && strstr(r->head, mock->reader_id) != NULL) {
+		mock_send(fd, 403, "AccessDenied", NULL, false);
 	} else if (mock->holds_put) {
 		mock->held = *r;
 		mock->holds_put = false;

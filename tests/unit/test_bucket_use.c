@@ -318,6 +318,50 @@ static void the_trial_names_the_end_of_a_sas(void **state)
 	assert_non_null(strstr(out, "the SAS is valid until 2035-01-31 00:00 UTC"));
 }
 
+/* Make a round, which must succeed.  returns: whether the warning about the key has this text. */
+static bool round_warns_of(const char *text)
+{
+	static uint64_t sequence;
+
+	must_write(++sequence);
+	must_read();
+	return strstr(trouble()->key_warning, text) != NULL;
+}
+
+static void refused_credentials_do_not_replace_those_that_work(void **state)
+{
+	(void)state;
+	make_disk();
+	start_and_read();
+	mock->reader_id = "=READER/";
+	save_credentials("aws_access_key_id=READER\naws_secret_access_key=S\n");
+	AWAIT(round_warns_of("403 AccessDenied"));
+	mock->key_id = "=FIRST/";
+	save_credentials("aws_access_key_id=SECOND\naws_secret_access_key=S\n");
+	AWAIT(round_warns_of("403 InvalidAccessKeyId"));
+	assert_int_equal(trouble()->code, FAILURE_NONE);
+
+	/* The provider has learnt the new key meanwhile. */
+	mock->key_id = NULL;
+	world->later_ms = 60 * 1000;
+	AWAIT(!round_warns_of("refused"));
+	assert_non_null(strstr(mock->last_put.head, "=SECOND/"));
+}
+
+static void refused_credentials_are_tried_at_once_when_the_previous_ones_end(void **state)
+{
+	(void)state;
+	make_disk();
+	start_and_read();
+	mock->key_id = "=FIRST/";
+	save_credentials("aws_access_key_id=SECOND\naws_secret_access_key=S\n");
+	AWAIT(round_warns_of("refused"));
+	mock->key_id = "=SECOND/";
+	mock->puts = 0;
+	(void)round_warns_of("");
+	assert_in_range(mock->puts, 1, 5);
+}
+
 /* ---- what a release has stored: see tests/golden/stored/README.md ---- */
 
 static void load_object(const char *name)
@@ -406,6 +450,8 @@ int main(void)
 		with_store(a_store_out_of_reach_names_the_ignored_proxy),
 		with_store(a_denial_names_the_rights_for_encryption),
 		with_store(the_trial_names_the_end_of_a_sas),
+		with_store(refused_credentials_do_not_replace_those_that_work),
+		with_store(refused_credentials_are_tried_at_once_when_the_previous_ones_end),
 		with_store(a_bucket_of_release_0_4_0_is_read_and_written),
 	};
 

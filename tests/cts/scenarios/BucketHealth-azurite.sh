@@ -11,6 +11,9 @@ scenario()
 	scene_both_vote
 	lab_expect steady node1 node2
 	lab_bucket_credentials node2 "$LAB_BUCKET_SECRET" 2020-01-01T00:00:00Z
+	scene_store_problem bucket-credentials-at-risk correct-credentials node2
+	lab_device_stop node2
+	lab_device_start node2
 	scene_store_problem bucket-credentials-expired renew-credentials node2
 	lab_bucket_credentials node2 another-secret-for-test-clusters
 	# Azurite gives the same answer to a wrong signature as to a missing right.

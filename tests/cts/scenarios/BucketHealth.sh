@@ -30,7 +30,8 @@ starts_after()
 faults_of_a_node()
 {
 	lab_bucket_credentials node2 another-secret-for-test-clusters
-	scene_store_problem bucket-wrong-credentials correct-credentials node2
+	scene_store_problem bucket-credentials-at-risk correct-credentials node2
+	starts_after bucket-wrong-credentials correct-credentials true
 	starts_after bucket-no-credentials copy-credentials rm "$LAB_BUCKET_FILE"
 	lab_bucket_credentials node2
 	scene_store_is_back
