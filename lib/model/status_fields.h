@@ -259,7 +259,8 @@
 	X(MEMBER, 14, 10, uint64_t, write_failed_ms) /* when a write last failed; 0: none has */ \
 	X(TEXT, 15, 10, address, NAME_SIZE) /* of a witness: the one that answered last */ \
 	X(TEXT, 16, 10, dead_host, WITNESSADDR_HOST_SIZE) /* another one that fails, or empty */ \
-	X(TEXT, 17, 10, dead_host_why, IPCWIRE_WHY_SIZE)
+	X(TEXT, 17, 10, dead_host_why, IPCWIRE_WHY_SIZE) \
+	X(TEXT, 18, 11, history, NAME_SIZE) /* what a bucket announces, such as "versions" */
 
 /* struct peer_status: one node, as its slot on one arbiter shows it. An arbiter that does not
  * answer has old data, so its metrics show no node as live or available. */

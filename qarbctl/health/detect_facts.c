@@ -57,6 +57,8 @@ static void add_particulars(const struct health *h, const struct fact *fact, enu
 		f->detail = s->watchdog_failure;
 	if (id == PROBLEM_KEY_UNUSABLE || id == PROBLEM_BUCKET_CREDENTIALS_AT_RISK)
 		f->detail = s->disk[slot_first(f->arbiters)].key_warning;
+	if (id == PROBLEM_BUCKET_HISTORY)
+		f->what = s->disk[slot_first(f->arbiters)].history;
 	if ((id == PROBLEM_NOT_FIT || id == PROBLEM_CHECK_FAILS) && f->node == h->this_node)
 		f->detail = s->failing;
 }

@@ -294,6 +294,8 @@ static void check_arbiter(const struct scope *w)
 							       : "";
 
 	check_next_start(w);
+	if (w->device->history[0] != 0)
+		ADD(w, BUCKET_HISTORY, 0, w->device->history);
 	if (d->idle)
 		return;
 	if (w->device->storage != STORAGE_WORKS)

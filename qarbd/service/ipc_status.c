@@ -71,6 +71,7 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 		memcpy(d->address, trouble.address, sizeof(d->address));
 		memcpy(d->dead_host, trouble.dead_host, sizeof(d->dead_host));
 		memcpy(d->dead_host_why, trouble.dead_host_why, sizeof(d->dead_host_why));
+		memcpy(d->history, trouble.history, sizeof(d->history));
 		d->failure_code = trouble.code;
 		d->storage = trouble.storage;
 	}

@@ -99,6 +99,7 @@ struct shm_trouble {
 	char address[NAME_SIZE];
 	char dead_host[WITNESSADDR_HOST_SIZE];
 	char dead_host_why[IPCWIRE_WHY_SIZE];
+	char history[NAME_SIZE]; /* of a bucket */
 };
 
 struct shm_diskio {

@@ -69,8 +69,11 @@ void worker_report(void *context, enum arbiter_failure failure, const char *why)
 		if (now.storage != w->trouble.storage)
 			worker_log_storage(w, now.storage);
 	}
-	if (w->cloud != NULL)
+	if (w->cloud != NULL) {
 		(void)snprintf(now.key_warning, sizeof(now.key_warning), "%s", w->cloud->warning);
+		(void)snprintf(now.history, sizeof(now.history), "%s",
+			       bucket_history(&w->cloud->bucket));
+	}
 	if (memcmp(&now, &w->trouble, sizeof(now)) == 0)
 		return;
 	w->trouble = now;

@@ -362,6 +362,24 @@ static void refused_credentials_are_tried_at_once_when_the_previous_ones_end(voi
 	assert_in_range(mock->puts, 1, 5);
 }
 
+static void a_later_setting_of_the_bucket_is_reported_and_costs_no_vote(void **state)
+{
+	(void)state;
+	make_disk();
+	start_and_read();
+	mock->header = "x-amz-expiration: rule-id=\"all\"\r\n";
+	must_write(1);
+	must_read();
+	assert_string_equal(trouble()->history, "expiry");
+	mock->header = NULL;
+	must_write(2);
+	must_read();
+	assert_string_equal(trouble()->history, "");
+	mock->header = "x-ms-or-1_2: complete\r\n";
+	must_read();
+	assert_string_equal(trouble()->history, "replication");
+}
+
 /* ---- what a release has stored: see tests/golden/stored/README.md ---- */
 
 static void load_object(const char *name)
@@ -452,6 +470,7 @@ int main(void)
 		with_store(the_trial_names_the_end_of_a_sas),
 		with_store(refused_credentials_do_not_replace_those_that_work),
 		with_store(refused_credentials_are_tried_at_once_when_the_previous_ones_end),
+		with_store(a_later_setting_of_the_bucket_is_reported_and_costs_no_vote),
 		with_store(a_bucket_of_release_0_4_0_is_read_and_written),
 	};
 

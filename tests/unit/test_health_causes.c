@@ -127,6 +127,10 @@ static void a_bucket_that_works_only_until_a_restart_is_a_risk(void **state)
 					    "on node1, correct the credentials")
 				       ->problem,
 			       "the SAS ends soon"));
+	ask_about_bucket(l);
+	(void)snprintf(shown.status.disk[0].history, NAME_SIZE, "expiry");
+	assert_non_null(strstr(assert_first("bucket-history", "turn that off")->problem,
+			       "announces expiry"));
 	free(l);
 }
 

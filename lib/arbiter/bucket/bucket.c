@@ -42,6 +42,8 @@ static bool take_answer(struct bucket *b, struct bucket_entry *e, const struct h
 	if (a->etag[0] == 0)
 		return store_fail(&b->store, FAILURE_NOT_A_STORE, "%s answers without an ETag",
 				  b->store.place.authority);
+	if (e->sealed)
+		b->get_history = a->history;
 	memcpy(e->etag, a->etag, sizeof(e->etag));
 	e->state = BUCKET_VALID;
 	if (bucketwire_decode(a->body, a->size, &e->object) != RC_OK) {
@@ -181,6 +183,7 @@ static bool put_once(struct bucket *b, uint32_t index, size_t size)
 		return store_blame(&b->store, c);
 	e->state = BUCKET_VALID;
 	e->object = b->next;
+	b->put_history = c->answer.history;
 	memcpy(e->etag, c->answer.etag, sizeof(e->etag));
 	return true;
 }
@@ -331,6 +334,13 @@ enum rc bucket_write(struct bucket *b, struct transfer t)
 	for (uint32_t i = first_of(t); rc == RC_OK && i <= last_of(t); i++)
 		rc = write_object(b, i, part_of(t, i));
 	return rc;
+}
+
+const char *bucket_history(const struct bucket *b)
+{
+	if (b->put_history != NULL)
+		return b->put_history;
+	return b->get_history != NULL ? b->get_history : "";
 }
 
 /* MinIO creates a missing object in spite of If-Match, so only a second success is proof. */

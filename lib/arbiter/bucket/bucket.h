@@ -43,6 +43,7 @@ struct bucket {
 	uint8_t uuid[UUID_SIZE]; /* the caller sets these two */
 	bool suspect;		 /* the header must be checked before the next transfer */
 	char header_etag[STOREREPLY_ETAG_SIZE]; /* the last one, even if the header is lost */
+	const char *put_history, *get_history;	/* see bucket_history() */
 	struct bucket_entry entry[BUCKET_OBJECTS];
 	struct bucket_object next;
 	uint8_t body[BUCKETWIRE_SIZE_MAX];
@@ -64,6 +65,10 @@ RC_MUST_CHECK enum rc bucket_read(struct bucket *b, struct transfer t);
 RC_MUST_CHECK enum rc bucket_look(struct bucket *b, struct transfer t);
 /* Write only if each object is as it was last read. */
 RC_MUST_CHECK enum rc bucket_write(struct bucket *b, struct transfer t);
+
+/* B10. Older objects keep their versions, so only those count that this process has written.
+ * returns: what the last answers about them announce, such as "versions", or an empty text. */
+const char *bucket_history(const struct bucket *b);
 
 /* B9. The header must have been read.  returns: RC_IO if the store ignores conditions. */
 RC_MUST_CHECK enum rc bucket_check_conditions(struct bucket *b);
