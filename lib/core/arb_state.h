@@ -78,6 +78,7 @@ struct arbiter {
 	uint64_t cycle_verified; /* `verified` of the last complete cycle */
 	uint64_t due_ms;	 /* when the next I/O is due */
 	uint64_t write_ms;	 /* when the last write was requested */
+	uint64_t reconnect_ms;	 /* of that write; see struct event_io */
 	uint64_t ready_ms;	 /* when this node took over its slot */
 	uint64_t cycle_begin_ms; /* write_ms of the last complete cycle */
 	uint64_t read_ms;	 /* when the read of that cycle was submitted */

@@ -69,7 +69,8 @@ enum io_outcome {
 struct event_io {
 	uint64_t token; /* the token of the action that requested the I/O */
 	enum io_outcome outcome;
-	uint64_t start_ms; /* when it was submitted to the device */
+	uint32_t reconnect_ms; /* spent on replacing connections that were closed during a rest */
+	uint64_t start_ms;     /* when it was submitted to the device */
 	uint64_t end_ms;
 	uint64_t mask; /* for a read: the slots that were read */
 	/* For a successful read: NODES_MAX entries by slot index, of which those in `mask` are

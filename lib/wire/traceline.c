@@ -310,6 +310,8 @@ static void walk_io(struct traceline *t, struct line_codec *l, struct event *e)
 	io->outcome = walk_enum(l, "outcome", NAMES(tracename_outcome), io->outcome);
 	line_codec_u64(l, "start", &io->start_ms);
 	line_codec_u64(l, "end", &io->end_ms);
+	if (line_codec_option(l, " reconnect=", io->reconnect_ms != 0))
+		io->reconnect_ms = line_codec_small(l, io->reconnect_ms, UINT32_MAX);
 	if (read)
 		line_codec_hex(l, "mask", &io->mask);
 	if (!read || io->outcome != IO_DONE || l->failed)

@@ -151,6 +151,7 @@ static void diskio_io_event(const struct diskio *p, struct event *e, enum event_
 	e->u.io.outcome = io->rc == RC_OK ? IO_DONE : IO_FAILED;
 	e->u.io.start_ms = io->start_ms;
 	e->u.io.end_ms = io->end_ms;
+	e->u.io.reconnect_ms = io->reconnect_ms;
 }
 
 /* The buffer begins with the lowest of the slots that still had to be read. */

@@ -66,6 +66,7 @@ struct shm_io {
 	enum rc rc;
 	uint64_t start_ms;
 	uint64_t end_ms;
+	uint32_t reconnect_ms; /* see struct event_io */
 };
 
 static inline bool shm_io_pending(const struct shm_io *io)

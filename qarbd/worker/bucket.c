@@ -312,11 +312,14 @@ enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing)
 		return RC_GONE;
 	renew(c);
 	begin(c, false);
+	if (writing)
+		c->after_rest = c->since_ms > c->idle_ms + c->hold_ms;
 	if (!c->banned)
 		rc = writing ? bucket_write(&c->bucket, t) : bucket_read(&c->bucket, t);
 	if (rc == RC_GONE)
 		return rc;
 	c->reached = true;
+	c->idle_ms = clock_now_ms();
 	c->failed_ms = rc == RC_OK ? 0 : clock_now_ms();
 	/* After a failure, a mere read may have shown that the write has landed. */
 	if (rc == RC_OK && c->failures == 0)
@@ -330,6 +333,13 @@ enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing)
 		log_info("device=%s: answers again after %llu ms", c->device,
 			 (unsigned long long)(clock_now_ms() - c->since_ms));
 	return rc;
+}
+
+uint32_t cloud_reconnect_ms(const struct cloud *c)
+{
+	bool counts = c->after_rest && c->failures == 0 && c->failed_ms == 0;
+
+	return counts ? c->bucket.store.connect_ms : 0;
 }
 
 /* Only a start needs the header, so no round would notice that it is gone. */

@@ -44,6 +44,8 @@ struct cloud {
 	uint64_t header_ms; /* when to check the header again */
 	char logged[STORE_WHY_SIZE];
 	struct bucket_keys choice;
+	uint64_t idle_ms; /* when the last transfer ended */
+	bool after_rest;  /* the present round has begun after a long pause */
 
 	/* From the threads. */
 	LATEST_OF(struct cloud_key, keys);
@@ -61,6 +63,9 @@ void cloud_use(struct cloud *c, const uint8_t uuid[UUID_SIZE]);
 
 /* returns: RC_OK | RC_IO | RC_GONE: this process must end. */
 RC_MUST_CHECK enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing);
+/* A store closes idle connections. New ones after a rest do not show that the line is slow.
+ * returns: how much of the last transfer went into their handshakes. */
+uint32_t cloud_reconnect_ms(const struct cloud *c);
 /* Call this between rounds. Now and then it takes a round trip (B7, B9). */
 void cloud_watch(struct cloud *c);
 

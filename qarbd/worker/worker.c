@@ -141,6 +141,8 @@ static void worker_do_bucket(struct worker *w, struct shm_io *io)
 				    writing);
 	if (rc == RC_GONE)
 		return; /* This process is exiting, and nobody waits for the result. */
+	io->reconnect_ms = cloud_reconnect_ms(w->cloud);
+	start_us = min_u64(start_us + (uint64_t)io->reconnect_ms * 1000, clock_now_us());
 	latency_add(writing ? &w->diskio->write_latency : &w->diskio->read_latency,
 		    clock_now_us() - start_us);
 	worker_end(w, io, rc == RC_OK, w->cloud->bucket.store.why);

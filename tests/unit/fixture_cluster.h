@@ -32,6 +32,7 @@ static struct path {
 	enum storage_state storage;
 	uint32_t leads_further; /* to the arbiter whose index is higher by this much */
 	uint32_t delay_ms;	/* of each request */
+	uint32_t reconnect_ms;	/* the part of that delay that went into handshakes */
 	uint64_t since_ms;
 	struct action request;
 	struct slot block;
@@ -61,6 +62,7 @@ static inline void cluster_io(struct lab *l, struct one *n, uint32_t k)
 	e.u.io.token = p->request.token;
 	e.u.io.start_ms = p->since_ms;
 	e.u.io.end_ms = l->now_ms;
+	e.u.io.reconnect_ms = p->reconnect_ms;
 	if (p->request.type == ACTION_WRITE_SLOT) {
 		arbiters[k].slot[p->request.u.write.slot_index] = (struct slot_read){
 			RC_OK, p->request.u.write.copy, p->block

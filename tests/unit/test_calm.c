@@ -227,6 +227,20 @@ static void frequent_hellos_are_answered(void **state)
 	free(l);
 }
 
+static void new_connections_after_a_rest_are_no_slow_line(void **state)
+{
+	struct lab *l = idle_cluster(2, 1, REST_MS);
+
+	(void)state;
+	paths[0][0].delay_ms = l->policy.interval_ms;
+	paths[0][0].reconnect_ms = 2 * l->policy.interval_ms / 3;
+	assert_in_range(rounds_within(l, 0, 3 * (uint64_t)REST_MS), 2, 4);
+	paths[0][0].reconnect_ms = l->policy.interval_ms / 3;
+	lab_run(l, REST_MS + 3000);
+	assert_int_equal(status_of(l, 0)->rest, REST_SLOW);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -241,6 +255,7 @@ int main(void)
 		cmocka_unit_test(a_rest_adds_no_silence_to_a_dead_node),
 		cmocka_unit_test(hellos_are_rare_until_a_slot_stands_still),
 		cmocka_unit_test(frequent_hellos_are_answered),
+		cmocka_unit_test(new_connections_after_a_rest_are_no_slow_line),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -178,6 +178,26 @@ static enum arbiter_failure failure_of_connect(long error)
 	return FAILURE_NO_ANSWER;
 }
 
+static bool has_new_connection(const struct http_call *c)
+{
+	long connections = 0;
+
+	(void)curl.easy_getinfo(c->easy, CURLINFO_NUM_CONNECTS, &connections);
+	return connections != 0;
+}
+
+/* Both times count from the start of the call. */
+static uint32_t connect_ms(const struct http_call *c)
+{
+	curl_off_t tcp_us = 0, tls_us = 0;
+
+	if (!has_new_connection(c))
+		return 0;
+	(void)curl.easy_getinfo(c->easy, CURLINFO_CONNECT_TIME_T, &tcp_us);
+	(void)curl.easy_getinfo(c->easy, CURLINFO_APPCONNECT_TIME_T, &tls_us);
+	return (uint32_t)(max_u64((uint64_t)tcp_us, (uint64_t)tls_us) / 1000);
+}
+
 /* Only libcurl's texts about TLS are passed on. Others might repeat a URL with a SAS in it. */
 static void take_result(struct http *h, struct http_call *c, CURLcode result)
 {
@@ -190,6 +210,7 @@ static void take_result(struct http *h, struct http_call *c, CURLcode result)
 	(void)snprintf(details, sizeof(details), "%s", c->why[0] != 0 ? c->why : text);
 	details[strcspn(details, "\r\n")] = 0;
 	if (result == CURLE_OK && status > 0) {
+		c->connect_ms = connect_ms(c);
 		end_call(h, c);
 		storereply_end(&c->answer, (uint32_t)status);
 	} else if (result == CURLE_PEER_FAILED_VERIFICATION || result == CURLE_SSL_CACERT_BADFILE) {
@@ -209,11 +230,8 @@ static void take_result(struct http *h, struct http_call *c, CURLcode result)
 
 static bool is_overdue(const struct http_call *c)
 {
-	long connections = 0;
-
-	(void)curl.easy_getinfo(c->easy, CURLINFO_NUM_CONNECTS, &connections);
 	return clock_now_ms() - c->begin_ms >=
-	       (uint64_t)c->timeout_ms * (connections != 0 ? HTTP_NEW_CONNECTION_TIMES : 1);
+	       (uint64_t)c->timeout_ms * (has_new_connection(c) ? HTTP_NEW_CONNECTION_TIMES : 1);
 }
 
 static bool advance(struct http *h)

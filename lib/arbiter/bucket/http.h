@@ -26,6 +26,7 @@ struct http_call {
 	bool running;
 	bool stalled;
 	struct storereply answer;
+	uint32_t connect_ms; /* how long the handshakes took, if the connection was new */
 	/* Why there is no answer. */
 	enum arbiter_failure failure;
 	char why[HTTP_WHY_SIZE];

@@ -253,10 +253,12 @@ void store_finish(struct store *s, bool (*must_end)(void *context), void *contex
 	while (http_work(&s->http, STORE_POLL_MS))
 		if (must_end != NULL && must_end(context))
 			http_close(&s->http);
+	s->connect_ms = 0;
 	for (struct http_call *c = s->http.call; c < s->http.call + HTTP_CALLS_MAX; c++) {
 		if (c->begin_ms == 0)
 			continue;
 		c->begin_ms = 0;
+		s->connect_ms = max_u32(s->connect_ms, c->connect_ms);
 		silent = silent || c->answer.status == 0;
 		if (c->answer.date_s != 0) {
 			s->date_s = c->answer.date_s;

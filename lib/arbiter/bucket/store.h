@@ -33,6 +33,7 @@ struct store {
 	char why[STORE_WHY_SIZE];
 
 	uint32_t answer_ms;  /* how long the last calls took that were all answered */
+	uint32_t connect_ms; /* how much of the last calls went into handshakes */
 	uint32_t first_host; /* the next connection tries this address first */
 	int64_t date_s;	     /* the store's last Date, or 0 */
 	uint64_t date_ms;    /* when it came */

@@ -175,6 +175,7 @@ void arbiter_write_done(struct step *st, struct arbiter *s, const struct event_i
 		s->due_ms = st->a->now_ms + st->a->policy.late_ms;
 		break;
 	case IO_DONE:
+		s->reconnect_ms = io->reconnect_ms;
 		s->landed = true;
 		s->landed_sequence = s->sequence;
 		s->copy_complete = (uint8_t)(1 - s->copy_complete);

@@ -149,12 +149,14 @@ static void measure_pause(struct arb *a)
 	r->complete_end_ms = a->now_ms;
 }
 
-static void count_round(struct arb *a)
+/* in: reconnect_ms, of the cycle that has completed the round. */
+static void count_round(struct arb *a, uint64_t reconnect_ms)
 {
 	struct round *r = &a->round;
 	/* Exclude the time before an ownership check: it does not show the arbiters' speed. */
 	uint64_t took_ms = a->now_ms - max_u64(r->begin_ms, r->check_begin_ms);
 
+	took_ms -= min_u64(took_ms, reconnect_ms);
 	r->open = false;
 	measure_pause(a);
 	r->owned_ms = round_read_date_ms(a, r->read_ms);
@@ -223,7 +225,7 @@ bool round_cycle_done(struct arb *a, struct arbiter *s, struct read *read)
 	blocks_summarize_round(a, io, read->used);
 	if (a->scan.bal_slot != SLOT_NONE)
 		read->used |= slot_bit(a->scan.bal_slot);
-	count_round(a);
+	count_round(a, s->reconnect_ms + io->reconnect_ms);
 	return true;
 }
 

@@ -160,6 +160,7 @@ static void rd_report(struct world *w, struct rd *rd, enum io_outcome outcome)
 		e.arbiter_index = rd->worker->arbiter;
 		e.u.io.token = rd->token;
 		e.u.io.outcome = outcome;
+		e.u.io.reconnect_ms = 0;
 		e.u.io.start_ms = rd->start_ms;
 		e.u.io.end_ms = clock_local_ms(w, n);
 		e.u.io.mask = rd->mask;
