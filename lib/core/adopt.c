@@ -103,6 +103,18 @@ static uint64_t watch_ms(const struct arb *a, const struct arbiter *s, const str
 	return min_u64(published_ms, shows_ms);
 }
 
+/* The twin of a shared lease may rest for longer than watch_ms(). A node that has only booted must
+ * not wait for that, so only one that may be a clone does. */
+static uint64_t clone_watch_ms(const struct arb *a, const struct arbiter *s,
+			       const struct slot *block)
+{
+	bool is_shared = block->timings.normal_ms != 0;
+
+	if (!a->given.other_machine || !is_shared || arbiter_refuses_twins(a, s))
+		return 0;
+	return slot_rest_ms(block);
+}
+
 /* Watch the slot for new blocks before taking it over. A new block with this node's id means that
  * another daemon runs under the same id. A new block of the slot's former owner only restarts the
  * watch, and so does a block that a witness has raised. `newest` is the slot's newest block on any
@@ -136,7 +148,8 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	if (newest->state == SLOT_NEVER || newest->host_life == a->host_life ||
 	    (newest->state == SLOT_LEAVING && newest->cast == CAST_NONE))
 		return false;
-	s->watch_end_ms = s->watched_since_ms + watch_ms(a, s, newest);
+	s->watch_end_ms = s->watched_since_ms + watch_ms(a, s, newest) +
+			  clone_watch_ms(a, s, newest);
 	return round_read_date_ms(a, io->start_ms) < s->watch_end_ms;
 }
 

@@ -11,6 +11,7 @@
 #include "sys/leftout.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
+#include "qarbd/service/machine.h"
 #include "qarbd/service/qdevice_socket.h"
 #include "qarbd/service/throttle.h"
 #include "client/qdevice.h"
@@ -132,6 +133,8 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 				   : THROTTLE_OF_NONE;
 	char line[LOGLINE_SIZE];
 
+	if (r->log.id == LOG_DISK_READY)
+		machine_remember();
 	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
 	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
 			   r->now_ms)) {
