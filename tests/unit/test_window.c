@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "arbiter/net/mirror.h"
+#include "arbiter/witness/mirror.h"
 #include "base/bytes.h"
 #include "wire/slotwire.h"
 #include "witness/clusters.h"

@@ -142,7 +142,7 @@ bool channel_cut(const struct channel *c)
 }
 
 /* After a failed login no alert is sent. Nodes tell its cause from the step at which the witness
- * hangs up (lib/arbiter/net/diagnose.c). */
+ * hangs up (lib/arbiter/witness/diagnose_login.c). */
 void channel_finish(struct channel *c)
 {
 	if (c->secure)

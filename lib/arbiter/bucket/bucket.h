@@ -7,7 +7,7 @@
 #define QARB_ARBITER_BUCKET_BUCKET_H
 
 #include "arbiter/bucket/store.h"
-#include "arbiter/net/mirror.h"
+#include "arbiter/transfer.h"
 #include "wire/bucketwire.h"
 #include "wire/headwire.h"
 

@@ -22,13 +22,4 @@ bool diagnose_heard(int fd);
 /* in: fd, an established TCP connection on which an answer is overdue. */
 struct diagnosis diagnose_silence(int fd);
 
-/* in: error, libnbd's text; fault, of the witness's certificate, or NULL; c, NULL without TLS.
- * out: why; rejected, set if other credentials might have been accepted. */
-enum arbiter_failure diagnose_handshake(const char *error, const char *fault,
-					const struct credentials *c, char *why, bool *rejected);
-
-/* The witness turns a client away with an export whose description gives the reason.
- * out: why and banned, if it has.  returns: whether it has. */
-bool diagnose_refusal(struct nbd_handle *h, char *why, bool *banned);
-
 #endif

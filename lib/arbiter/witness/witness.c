@@ -20,6 +20,7 @@
 #include <unistd.h>
 
 #include "arbiter/net/diagnose.h"
+#include "arbiter/witness/diagnose_login.h"
 #include "base/util.h"
 #include "sys/certificate.h"
 #include "sys/clock.h"

@@ -6,7 +6,7 @@
 #ifndef QARB_ARBITER_WITNESS_WITNESS_H
 #define QARB_ARBITER_WITNESS_WITNESS_H
 
-#include "arbiter/net/mirror.h"
+#include "arbiter/witness/mirror.h"
 #include "model/failure.h"
 #include "model/storage_state.h"
 #include "sys/keyfile.h"

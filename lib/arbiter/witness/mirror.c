@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "arbiter/net/mirror.h"
+#include "arbiter/witness/mirror.h"
 
 #include "base/bytes.h"
 #include "base/util.h"
