@@ -34,13 +34,13 @@ enum {
 
 /* ---- name resolution, in a separate thread ---- */
 
-static LATEST_OF(struct witness_hosts, resolved);
+static LATEST_OF(struct net_hosts, resolved);
 static atomic_bool reached; /* false from the start of an attempt to connect until one succeeds */
 static sem_t connecting;    /* wakes the resolver when such an attempt starts */
 
 static void *run_resolver(void *address)
 {
-	struct witness_hosts hosts = { 0 };
+	struct net_hosts hosts = { 0 };
 
 	/* This thread must not compete with the worker, whose priority it has inherited. */
 	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
@@ -247,7 +247,7 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 	return rc;
 }
 
-bool remote_peek(const struct remote *r, struct witness *w, const struct witness_hosts *hosts,
+bool remote_peek(const struct remote *r, struct witness *w, const struct net_hosts *hosts,
 		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET])
 {
 	struct export_name reader = { .role = EXPORT_READ };

@@ -17,7 +17,7 @@ struct rekey_trial {
 	atomic_bool busy;
 	bool wanted; /* the worker has not connected again since it asked */
 	char key_file[CREDENTIALS_PATH_SIZE];
-	struct witness_hosts hosts;
+	struct net_hosts hosts;
 	struct credentials credentials; /* in: those in use; out: those to use */
 	struct witness w;		/* out: a connection with a new key, if any */
 	char warning[WITNESS_WHY_SIZE]; /* out: why the key file is not used, or empty */
@@ -38,7 +38,7 @@ struct rekey {
 struct spare_trial {
 	atomic_bool busy;
 	bool wanted; /* the worker has not connected again since it asked */
-	char in_use[WITNESS_ADDRESS_SIZE];
+	char in_use[NET_ADDRESS_SIZE];
 	struct credentials credentials;
 	enum arbiter_failure failure[WITNESSADDR_HOSTS_MAX]; /* out */
 	char why[WITNESSADDR_HOSTS_MAX][WITNESS_WHY_SIZE];   /* out */
@@ -72,7 +72,7 @@ struct remote {
 	/* the previous connection, while a request still waits for its reply there */
 	struct witness late;
 	bool answered; /* the reply on `late` has arrived */
-	struct witness_hosts hosts;
+	struct net_hosts hosts;
 	uint32_t failures; /* consecutive failures to connect */
 	uint64_t lost_ms;  /* when the first failed attempt began */
 	uint32_t timeouts; /* consecutive requests that timed out */
@@ -98,7 +98,7 @@ RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *reques
 /* For the threads: read the header on a new connection that only reads, and close it.
  * in: head, a buffer.  out: w, with the reason for a failure.
  * returns: whether these addresses and credentials lead to the disk r->uuid. */
-bool remote_peek(const struct remote *r, struct witness *w, const struct witness_hosts *hosts,
+bool remote_peek(const struct remote *r, struct witness *w, const struct net_hosts *hosts,
 		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET]);
 
 /* What is wrong with a header that shows another disk, or none. Local disks use the same words. */

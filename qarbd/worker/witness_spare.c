@@ -22,7 +22,7 @@ enum {
 
 /* ---- the thread ---- */
 
-static bool has_address(const struct witness_hosts *hosts, const char *address)
+static bool has_address(const struct net_hosts *hosts, const char *address)
 {
 	for (uint32_t i = 0; i < hosts->count; i++)
 		if (strcmp(hosts->address[i], address) == 0)
@@ -32,7 +32,7 @@ static bool has_address(const struct witness_hosts *hosts, const char *address)
 
 /* in and out: addresses, those of this host alone. */
 static void try_host(const struct remote *r, struct spare_trial *t, uint32_t host,
-		     struct witness_hosts *addresses)
+		     struct net_hosts *addresses)
 {
 	struct witness_address one = { .host_count = 1 };
 	struct witness w = { 0 };
@@ -50,7 +50,7 @@ static void try_host(const struct remote *r, struct spare_trial *t, uint32_t hos
 
 void *spare_watch(void *remote)
 {
-	struct witness_hosts addresses[WITNESSADDR_HOSTS_MAX] = { 0 };
+	struct net_hosts addresses[WITNESSADDR_HOSTS_MAX] = { 0 };
 	struct remote *r = remote;
 	struct spare_trial *t = &r->spare.trial;
 

@@ -244,7 +244,7 @@ static void three_witnesses_have_three_keys(void **state)
 
 static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
 {
-	struct witness_hosts hosts = { 0 };
+	struct net_hosts hosts = { 0 };
 	struct witness_address a;
 
 	(void)state;
@@ -252,9 +252,9 @@ static void a_name_keeps_its_addresses_while_its_lookup_fails(void **state)
 	for (int i = 0; i < 2; i++) {
 		names_fail = i == 1;
 		witness_resolve(&a, &hosts);
-		assert_int_equal(hosts.count, WITNESS_ADDRESSES_MAX);
+		assert_int_equal(hosts.count, NET_ADDRESSES_MAX);
 		assert_string_equal(hosts.address[0], "127.0.1.3");
-		assert_string_equal(hosts.address[WITNESS_ADDRESSES_MAX - 1], "127.0.0.3");
+		assert_string_equal(hosts.address[NET_ADDRESSES_MAX - 1], "127.0.0.3");
 	}
 	fails("third.test", 1, FAILURE_NO_NAME,
 	      "host third.test: the name service does not answer");
@@ -277,7 +277,7 @@ static void the_address_that_got_furthest_gives_the_cause(void **state)
 static enum rc dial(struct witness *w, uint32_t port, uint32_t timeout_ms, bool (*tick)(void *))
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
-	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
+	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
 	const struct witness_address address = { .port = port, .tls = true };
 	struct credentials c;
 	int ticks = 0;

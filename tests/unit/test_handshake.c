@@ -118,7 +118,7 @@ static uint64_t used_ms(void)
 }
 
 /* in: hosts; ms, that it may take. */
-static enum rc try_to_connect(struct witness *w, const struct witness_hosts *hosts, uint32_t ms)
+static enum rc try_to_connect(struct witness *w, const struct net_hosts *hosts, uint32_t ms)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
 	const struct witness_address address = { .port = port, .tls = true };
@@ -141,7 +141,7 @@ static enum rc try_to_connect(struct witness *w, const struct witness_hosts *hos
 
 static void silence_costs_no_time_of_the_cpu_and_ends(void **state)
 {
-	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.2" } };
+	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.2" } };
 	uint64_t start_ms = clock_now_ms();
 	uint64_t before_ms = used_ms();
 	struct witness w = { 0 };
@@ -155,8 +155,8 @@ static void silence_costs_no_time_of_the_cpu_and_ends(void **state)
 
 static void another_address_is_taken_meanwhile(void **state)
 {
-	static const struct witness_hosts hosts = { .count = 2,
-						    .address = { "127.0.0.2", "127.0.0.1" } };
+	static const struct net_hosts hosts = { .count = 2,
+						.address = { "127.0.0.2", "127.0.0.1" } };
 	uint64_t start_ms = clock_now_ms();
 	struct witness w = { 0 };
 

@@ -131,7 +131,7 @@ static void stop_in_the_handshake(int listener)
 static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
-	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
+	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
 	const struct witness_address address = { .port = witness_free_port(), .tls = true };
 	const struct sockaddr_in a = { .sin_family = AF_INET,
 				       .sin_port = htons((uint16_t)address.port),
@@ -201,7 +201,7 @@ static void the_status_gets_the_reason_and_a_reload_brings_another_key(void **st
 static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state)
 {
 	static const struct export_name name = { .cluster = "demo", .role = EXPORT_READ };
-	static const struct witness_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
+	static const struct net_hosts hosts = { .count = 1, .address = { "127.0.0.1" } };
 	char port_word[32];
 	const char *const argv[] = { "nbdkit",
 				     "-f",

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * Why a witness cannot be used, as a code and in words that tell the administrator what to check.
- * A `why` has WITNESS_WHY_SIZE bytes.
- */
+/* Why a host cannot be reached, as a code and in words that name what to check. */
 #ifndef QARB_ARBITER_NET_DIAGNOSE_H
 #define QARB_ARBITER_NET_DIAGNOSE_H
 
-#include "arbiter/witness/witness.h"
+#include "model/failure.h"
 
 struct diagnosis {
 	enum arbiter_failure failure;

@@ -11,7 +11,9 @@ enum { LOOKUP_PAUSE_MS = 1000, LOOKUP_STACK_SIZE = 1024 * 1024 };
 
 static void lookup_resolve(struct lookup *l)
 {
-	witness_resolve(&l->name, &l->found);
+	const char *name = l->name;
+
+	hosts_resolve(&name, 1, &l->found);
 	atomic_store(&l->done, true);
 }
 
@@ -40,8 +42,7 @@ static bool lookup_start_thread(struct lookup *l)
 
 static void lookup_begin(struct lookup *l, const char *host)
 {
-	l->name.host_count = 1;
-	(void)snprintf(l->name.host[0], sizeof(l->name.host[0]), "%s", host);
+	(void)snprintf(l->name, sizeof(l->name), "%s", host);
 	l->found = l->hosts;
 	atomic_store(&l->done, false);
 	l->running = lookup_start_thread(l);

@@ -5,17 +5,17 @@
 
 #include <stdatomic.h>
 
-#include "arbiter/witness/witness.h"
+#include "arbiter/net/hosts.h"
 
 /* All begins as zero. It must stay in place while `running` is set. */
 struct lookup {
-	struct witness_hosts hosts; /* a lookup that fails leaves the addresses */
-	uint64_t ended_ms;	    /* of the last lookup; 0: none has ended */
+	struct net_hosts hosts; /* a lookup that fails leaves the addresses */
+	uint64_t ended_ms;	/* of the last lookup; 0: none has ended */
 	bool running;
 
 	/* These belong to the thread until it sets `done`. */
-	struct witness_address name;
-	struct witness_hosts found;
+	char name[NET_HOST_SIZE];
+	struct net_hosts found;
 	atomic_bool done;
 };
 

@@ -42,7 +42,7 @@ void dial_end(struct dial *d)
 		dial_reset(&d->attempt[i].fd);
 }
 
-void dial_follow(struct dial *d, const struct witness_hosts *hosts)
+void dial_follow(struct dial *d, const struct net_hosts *hosts)
 {
 	bool same = hosts->count == d->hosts.count;
 
@@ -105,7 +105,7 @@ static void dial_begin_round(struct dial *d, uint64_t now_ms)
 	d->round_due_ms = now_ms + (late ? DIAL_LATE_ROUND_MS : DIAL_ROUND_MS);
 }
 
-int dial_advance(struct dial *d, uint32_t wait_ms, char address[WITNESS_ADDRESS_SIZE])
+int dial_advance(struct dial *d, uint32_t wait_ms, char address[NET_ADDRESS_SIZE])
 {
 	uint32_t count = d->hosts.count * DIAL_SLOTS;
 	uint64_t now_ms = clock_now_ms();
@@ -125,7 +125,7 @@ int dial_advance(struct dial *d, uint32_t wait_ms, char address[WITNESS_ADDRESS_
 			continue;
 		}
 		(void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
-		memcpy(address, d->hosts.address[i / DIAL_SLOTS], WITNESS_ADDRESS_SIZE);
+		memcpy(address, d->hosts.address[i / DIAL_SLOTS], NET_ADDRESS_SIZE);
 		d->attempt[i].fd = -1;
 		return fd;
 	}

@@ -10,29 +10,29 @@
 #include <poll.h>
 
 #include "arbiter/net/diagnose.h"
-#include "arbiter/witness/witness.h"
+#include "arbiter/net/hosts.h"
 #include "model/config.h"
 
 enum { DIAL_SLOTS = 8 }; /* attempts that can be under way for one address */
 
 struct dial {
 	const struct net_config *net;
-	struct witness_hosts hosts;
+	struct net_hosts hosts;
 	uint64_t began_ms, round_due_ms;
 	uint32_t round;
-	struct pollfd attempt[WITNESS_ADDRESSES_MAX * DIAL_SLOTS];
+	struct pollfd attempt[NET_ADDRESSES_MAX * DIAL_SLOTS];
 	/* The last error of each address, or 0, and its time. */
-	int error[WITNESS_ADDRESSES_MAX];
-	uint64_t error_ms[WITNESS_ADDRESSES_MAX];
+	int error[NET_ADDRESSES_MAX];
+	uint64_t error_ms[NET_ADDRESSES_MAX];
 };
 
 /* Begin without an address. */
 void dial_begin(struct dial *d, const struct net_config *net);
 /* Begin again if these addresses are new. */
-void dial_follow(struct dial *d, const struct witness_hosts *hosts);
+void dial_follow(struct dial *d, const struct net_hosts *hosts);
 /* Wait for at most wait_ms.
  * returns: a connected socket that does not block, with its address; or -1. */
-int dial_advance(struct dial *d, uint32_t wait_ms, char address[WITNESS_ADDRESS_SIZE]);
+int dial_advance(struct dial *d, uint32_t wait_ms, char address[NET_ADDRESS_SIZE]);
 /* returns: why no address answers. It is FAILURE_NONE while one has neither failed nor been silent
  * for connect_timeout. */
 struct diagnosis dial_diagnose(const struct dial *d);

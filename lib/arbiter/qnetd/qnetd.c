@@ -87,7 +87,7 @@ static enum rc qnetd_wait_for(struct qnetd *q, short events, uint64_t end_ms)
 /* returns: RC_OK | RC_AGAIN | RC_IO. */
 static enum rc qnetd_advance_dial(struct qnetd *q, struct dial *d)
 {
-	const struct witness_hosts *hosts = &q->lookup.hosts;
+	const struct net_hosts *hosts = &q->lookup.hosts;
 	bool persists = q->on_outage != NULL;
 	struct diagnosis cause;
 
@@ -198,7 +198,7 @@ enum rc qnetd_receive(struct qnetd *q, struct qnet_reply *reply)
 static enum rc qnetd_explain_handshake(struct qnetd *q, int error)
 {
 	unsigned int status = gnutls_session_get_verify_cert_status(q->tls);
-	char text[WITNESS_WHY_SIZE];
+	char text[NET_WHY_SIZE];
 
 	if (error == GNUTLS_E_PULL_ERROR || error == GNUTLS_E_PUSH_ERROR)
 		return qnetd_lost(q);
@@ -248,7 +248,7 @@ bool qnetd_certificate_is_out_of_date(const struct qnetd *q)
 static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 {
 	uint64_t end_ms = qnetd_deadline_ms(q, QNETD_TLS_ROUND_TRIPS);
-	char why[WITNESS_WHY_SIZE];
+	char why[NET_WHY_SIZE];
 	enum rc rc;
 	int error;
 

@@ -22,8 +22,8 @@ struct qnetd {
 
 	int fd;			      /* -1: not connected */
 	enum arbiter_failure failure; /* of the last call that failed */
-	char why[WITNESS_WHY_SIZE];
-	char address[WITNESS_ADDRESS_SIZE]; /* that the last connection was made to */
+	char why[NET_WHY_SIZE];
+	char address[NET_ADDRESS_SIZE]; /* that the last connection was made to */
 	struct lookup lookup;
 	struct qdevice_options options;		      /* read with the credentials */
 	gnutls_certificate_credentials_t credentials; /* kept until a login fails */

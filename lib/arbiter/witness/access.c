@@ -76,7 +76,7 @@ static const char *blknet_find_arbiter(struct witness_address *a)
 
 enum rc blknet_open(const char *path, enum export_role role, int *fd)
 {
-	struct witness_hosts hosts = { 0 };
+	struct net_hosts hosts = { 0 };
 	struct credentials credentials;
 	struct witness_address a;
 	struct export_name name = { .role = role };

@@ -52,59 +52,13 @@ void witness_explain(struct witness *w, enum arbiter_failure failure, const char
 	va_end(ap);
 }
 
-/* ---- names ---- */
-
-/* Keep the addresses of each host sorted, so that a name service that rotates them does not change
- * our messages.  in: room, the number of addresses that the list may have. */
-static void hosts_add(struct witness_hosts *hosts, uint32_t host, const char *text, uint32_t room)
+void witness_resolve(const struct witness_address *a, struct net_hosts *hosts)
 {
-	uint32_t at = hosts->count;
+	const char *names[WITNESSADDR_HOSTS_MAX];
 
-	for (uint32_t i = 0; i < hosts->count; i++) {
-		if (strcmp(hosts->address[i], text) == 0)
-			return;
-	}
-	if (at >= room)
-		return;
-	for (; at > 0 && hosts->host[at - 1] == host && strcmp(hosts->address[at - 1], text) > 0;
-	     at--)
-		memcpy(hosts->address[at], hosts->address[at - 1], WITNESS_ADDRESS_SIZE);
-	(void)snprintf(hosts->address[at], WITNESS_ADDRESS_SIZE, "%s", text);
-	hosts->host[hosts->count++] = host;
-}
-
-void witness_resolve(const struct witness_address *a, struct witness_hosts *hosts)
-{
-	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
-	const struct witness_hosts known = *hosts;
-
-	hosts->count = 0;
-	for (uint32_t i = 0; i < a->host_count; i++) {
-		/* Leave room for an address of each of the remaining hosts. */
-		uint32_t room = WITNESS_ADDRESSES_MAX - (a->host_count - 1 - i);
-		char text[WITNESS_ADDRESS_SIZE];
-		struct addrinfo *list = NULL;
-		struct diagnosis cause;
-		int error = getaddrinfo(a->host[i], NULL, &hints, &list);
-
-		for (const struct addrinfo *one = list; one != NULL; one = one->ai_next) {
-			if (getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof(text), NULL, 0,
-					NI_NUMERICHOST) == 0)
-				hosts_add(hosts, i, text, room);
-		}
-		if (error == 0) {
-			freeaddrinfo(list);
-			continue;
-		}
-		cause = diagnose_lookup(a->host[i], error);
-		hosts->failure = cause.failure;
-		(void)snprintf(hosts->why, sizeof(hosts->why), "host %s: %s", a->host[i],
-			       cause.text);
-		for (uint32_t k = 0; k < known.count; k++) {
-			if (known.host[k] == i)
-				hosts_add(hosts, i, known.address[k], room);
-		}
-	}
+	for (uint32_t i = 0; i < WITNESSADDR_HOSTS_MAX; i++)
+		names[i] = a->host[i];
+	hosts_resolve(names, a->host_count, hosts);
 }
 
 /* ---- one attempt ---- */
@@ -123,7 +77,7 @@ struct attempt {
 };
 
 /* Attempt i is for address i / 2: a first one, and a retry. */
-enum { ATTEMPTS_MAX = 2 * WITNESS_ADDRESSES_MAX };
+enum { ATTEMPTS_MAX = 2 * NET_ADDRESSES_MAX };
 
 /* One call of witness_connect(). */
 struct dial {
@@ -132,7 +86,7 @@ struct dial {
 	int key_fd;  /* a file in memory with only our key, because libnbd's parser is strict */
 	int done_fd; /* signalled by handshakes */
 	uint64_t end_ms;
-	struct diagnosis unreachable[WITNESS_ADDRESSES_MAX]; /* why TCP failed, if it has */
+	struct diagnosis unreachable[NET_ADDRESSES_MAX]; /* why TCP failed, if it has */
 	uint32_t why_of; /* the attempt that w->why is about, or ATTEMPTS_MAX */
 	struct attempt attempt[ATTEMPTS_MAX];
 };
@@ -432,7 +386,7 @@ static bool try_all(struct dial *d)
  * If there is neither, each address may have its own cause, and the first one gives the code. */
 static void explain_failure(struct dial *d)
 {
-	const struct witness_hosts *hosts = d->params->hosts;
+	const struct net_hosts *hosts = d->params->hosts;
 	struct witness *w = d->w;
 	size_t at = 0;
 

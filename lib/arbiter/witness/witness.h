@@ -6,6 +6,7 @@
 #ifndef QARB_ARBITER_WITNESS_WITNESS_H
 #define QARB_ARBITER_WITNESS_WITNESS_H
 
+#include "arbiter/net/hosts.h"
 #include "arbiter/witness/mirror.h"
 #include "model/failure.h"
 #include "model/storage_state.h"
@@ -32,24 +33,11 @@ struct credentials {
 bool credentials_load(struct credentials *c, const char *dir, const char *key_file,
 		      const struct witness_address *a, char why[KEYFILE_WHY_SIZE]);
 
-enum {
-	WITNESS_ADDRESSES_MAX = 8,
-	WITNESS_ADDRESS_SIZE = 64,
-	WITNESS_WHY_SIZE = KEYFILE_WHY_SIZE,
-};
-
-/* Resolved addresses. Resolving is a separate step, because it has no timeout. */
-struct witness_hosts {
-	uint32_t count;
-	char address[WITNESS_ADDRESSES_MAX][WITNESS_ADDRESS_SIZE];
-	uint32_t host[WITNESS_ADDRESSES_MAX]; /* the index of the host that has this address */
-	char why[WITNESS_WHY_SIZE];	      /* if count is 0 */
-	enum arbiter_failure failure;	      /* likewise */
-};
+enum { WITNESS_WHY_SIZE = KEYFILE_WHY_SIZE };
 
 struct witness_params {
 	const struct witness_address *address;
-	const struct witness_hosts *hosts;
+	const struct net_hosts *hosts;
 	const struct credentials *credentials; /* ignored without TLS */
 	const struct export_name *name;
 	/* For TCP, and then again for the handshake, in addition to its round trips. With again_ms,
@@ -74,21 +62,21 @@ struct witness {
 	bool heard;		      /* while connecting: a server answered, even if it refused */
 	bool rejected; /* while connecting: other credentials might have been accepted */
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
-	char address[WITNESS_ADDRESS_SIZE]; /* that the last connection was made to */
+	char address[NET_ADDRESS_SIZE]; /* that the last connection was made to */
 	enum export_role role;
 	enum storage_state storage; /* as the last replies have shown it */
 	struct exchange *exchange;  /* NULL until the first request */
 	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
 	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */
-	uint64_t no_route_ms[WITNESS_ADDRESSES_MAX]; /* until when silence means "no route" */
+	uint64_t no_route_ms[NET_ADDRESSES_MAX]; /* until when silence means "no route" */
 };
 
 /* Set w->failure and w->why. */
 void witness_explain(struct witness *w, enum arbiter_failure failure, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 
-/* in and out: hosts, zeroed at first. A host keeps its addresses while its lookup fails. */
-void witness_resolve(const struct witness_address *a, struct witness_hosts *hosts);
+/* As hosts_resolve(). */
+void witness_resolve(const struct witness_address *a, struct net_hosts *hosts);
 
 /* Try all addresses at once, and keep the one that answers first.
  * returns: RC_OK | RC_NOTFOUND: no address answers, or the witness refuses | RC_GONE: this
