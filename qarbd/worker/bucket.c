@@ -11,20 +11,20 @@
 #include "sys/clock.h"
 
 enum {
-	CLOUD_RESOLVE_S = 30,
-	CLOUD_FIRST_LOOK_MS = 1000, /* how long to wait for the first results of the threads */
-	CLOUD_OPEN_MS = 3000,
-	CLOUD_REPLY_MS = 250, /* the shortest time to wait for an answer */
-	CLOUD_REPLY_MAX_MS = 4000,
-	CLOUD_PAUSE_MS = 25, /* before the third attempt; it doubles, with jitter */
-	CLOUD_PAUSE_MAX_MS = 1000,
-	CLOUD_REFUSED_MS = 2000, /* the pause after a refusal, which may cost money too */
-	CLOUD_DOUBLINGS = 6,
-	CLOUD_POLL_MS = 20,
-	CLOUD_CHECK_MS = 24 * 3600 * 1000,
-	CLOUD_CHECK_AGAIN_MS = 60 * 1000,
-	CLOUD_HEADER_MS = 15 * 60 * 1000,
-	CLOUD_STACK_SIZE = 512 * 1024, /* all of it is locked in memory */
+	BUCKET_RESOLVE_S = 30,
+	BUCKET_FIRST_LOOK_MS = 1000, /* how long to wait for the first results of the threads */
+	BUCKET_OPEN_MS = 3000,
+	BUCKET_REPLY_MS = 250, /* the shortest time to wait for an answer */
+	BUCKET_REPLY_MAX_MS = 4000,
+	BUCKET_PAUSE_MS = 25, /* before the third attempt; it doubles, with jitter */
+	BUCKET_PAUSE_MAX_MS = 1000,
+	BUCKET_REFUSED_MS = 2000, /* the pause after a refusal, which may cost money too */
+	BUCKET_DOUBLINGS = 6,
+	BUCKET_POLL_MS = 20,
+	BUCKET_CHECK_MS = 24 * 3600 * 1000,
+	BUCKET_CHECK_AGAIN_MS = 60 * 1000,
+	BUCKET_HEADER_MS = 15 * 60 * 1000,
+	BUCKET_STACK_SIZE = 512 * 1024, /* all of it is locked in memory */
 };
 
 /* ---- the threads ---- */
@@ -35,10 +35,10 @@ static void drop_priority(void)
 	(void)sched_setscheduler(0, SCHED_OTHER, &(struct sched_param){ 0 });
 }
 
-static void *run_resolver(void *cloud)
+static void *run_resolver(void *context)
 {
 	struct store_hosts hosts = { 0 };
-	struct cloud *c = cloud;
+	struct bucket_link *c = context;
 
 	drop_priority();
 	for (;;) {
@@ -49,16 +49,16 @@ static void *run_resolver(void *cloud)
 		/* A store that cannot be reached may have a new address, so look again soon. */
 		do
 			clock_sleep_ms(1000);
-		while (++waited_s < CLOUD_RESOLVE_S && c->reached);
+		while (++waited_s < BUCKET_RESOLVE_S && c->reached);
 	}
 	return NULL;
 }
 
 /* A file that is half written, or gone for a moment, must not cost the vote. */
-static void *run_key_reader(void *cloud)
+static void *run_key_reader(void *context)
 {
-	struct cloud_key now = { .valid = false };
-	struct cloud *c = cloud;
+	struct bucket_key now = { .valid = false };
+	struct bucket_link *c = context;
 	struct storekey key;
 
 	drop_priority();
@@ -73,7 +73,7 @@ static void *run_key_reader(void *cloud)
 	return NULL;
 }
 
-static void warn_of_key(struct cloud *c)
+static void warn_of_key(struct bucket_link *c)
 {
 	const struct store *s = &c->bucket.store;
 	char date[STOREKEY_DATE_SIZE], text[STORE_WHY_SIZE] = "";
@@ -90,7 +90,7 @@ static void warn_of_key(struct cloud *c)
 }
 
 /* Take what the threads have found. This never waits. */
-static void renew(struct cloud *c)
+static void renew(struct bucket_link *c)
 {
 	struct store *s = &c->bucket.store;
 
@@ -101,9 +101,9 @@ static void renew(struct cloud *c)
 }
 
 /* returns: whether a request can be made. After that it always can. */
-static bool is_ready(struct cloud *c)
+static bool is_ready(struct bucket_link *c)
 {
-	uint64_t end_ms = clock_now_ms() + CLOUD_FIRST_LOOK_MS;
+	uint64_t end_ms = clock_now_ms() + BUCKET_FIRST_LOOK_MS;
 	struct store *s = &c->bucket.store;
 
 	while ((LATEST_COUNT(&c->hosts) == 0 || LATEST_COUNT(&c->keys) == 0) &&
@@ -123,54 +123,55 @@ static bool is_ready(struct cloud *c)
 
 /* ---- attempts ---- */
 
-static bool cloud_must_end(void *cloud)
+static bool bucket_link_must_end(void *context)
 {
-	const struct cloud *c = cloud;
+	const struct bucket_link *c = context;
 
 	return c->must_end(c->context);
 }
 
 /* returns: false if this process must end. */
-static bool pause_until(struct cloud *c, uint64_t end_ms)
+static bool pause_until(struct bucket_link *c, uint64_t end_ms)
 {
-	for (uint64_t now_ms = clock_now_ms(); now_ms < end_ms && !cloud_must_end(c);
+	for (uint64_t now_ms = clock_now_ms(); now_ms < end_ms && !bucket_link_must_end(c);
 	     now_ms = clock_now_ms())
-		clock_sleep_ms(min_u64(end_ms - now_ms, CLOUD_POLL_MS));
-	return !cloud_must_end(c);
+		clock_sleep_ms(min_u64(end_ms - now_ms, BUCKET_POLL_MS));
+	return !bucket_link_must_end(c);
 }
 
 /* After half a lease, a new connection can still save the vote. A store that is only slow gets
  * twice the time of its last answer, and more with each attempt. */
-static void set_timeout(struct cloud *c)
+static void set_timeout(struct bucket_link *c)
 {
-	uint32_t usual_ms = min_u32(2 * c->bucket.store.answer_ms, CLOUD_REPLY_MAX_MS);
-	uint32_t ms = max_u32(max_u32(c->hold_ms / 2, CLOUD_REPLY_MS), usual_ms);
+	uint32_t usual_ms = min_u32(2 * c->bucket.store.answer_ms, BUCKET_REPLY_MAX_MS);
+	uint32_t ms = max_u32(max_u32(c->hold_ms / 2, BUCKET_REPLY_MS), usual_ms);
 
 	c->bucket.store.timeout_ms = max_u32(
-		ms, min_u32(ms << min_u32(c->timeouts, CLOUD_DOUBLINGS), CLOUD_REPLY_MAX_MS));
+		ms, min_u32(ms << min_u32(c->timeouts, BUCKET_DOUBLINGS), BUCKET_REPLY_MAX_MS));
 	if (!RULE(a_silent_connection_is_replaced))
 		c->bucket.store.timeout_ms = UINT32_MAX;
 }
 
 /* The second attempt follows at once. */
-static uint32_t pause_ms(const struct cloud *c)
+static uint32_t pause_ms(const struct bucket_link *c)
 {
 	enum arbiter_failure f = c->bucket.store.failure;
 	bool passing = f == FAILURE_OTHER || f == FAILURE_NO_ANSWER || f == FAILURE_NO_ROUTE ||
 		       f == FAILURE_NOT_LISTENING || f == FAILURE_THROTTLED ||
 		       f == FAILURE_STORE_UNAVAILABLE;
-	uint32_t ms = min_u32((uint32_t)CLOUD_PAUSE_MS << min_u32(c->failures - 2, CLOUD_DOUBLINGS),
-			      CLOUD_PAUSE_MAX_MS);
+	uint32_t ms = min_u32((uint32_t)BUCKET_PAUSE_MS
+				      << min_u32(c->failures - 2, BUCKET_DOUBLINGS),
+			      BUCKET_PAUSE_MAX_MS);
 
 	if (c->failures == 1)
 		return 0;
 	if (!passing)
-		return CLOUD_REFUSED_MS;
+		return BUCKET_REFUSED_MS;
 	return ms / 2 + (uint32_t)(proc_random() % (ms / 2 + 1));
 }
 
 /* Log a transfer that has waited for a whole lease, and again when the reason changes. */
-static void report_failure(struct cloud *c)
+static void report_failure(struct bucket_link *c)
 {
 	const struct store *s = &c->bucket.store;
 
@@ -191,7 +192,7 @@ static bool may_concern_key(enum arbiter_failure f)
 }
 
 /* returns: whether the previous credentials are to be tried now. */
-static bool change_key(struct cloud *c)
+static bool change_key(struct bucket_link *c)
 {
 	const struct store *s = &c->bucket.store;
 
@@ -201,9 +202,9 @@ static bool change_key(struct cloud *c)
 	return c->choice.uses_previous;
 }
 
-static bool try_again(void *cloud)
+static bool try_again(void *context)
 {
-	struct cloud *c = cloud;
+	struct bucket_link *c = context;
 
 	if (change_key(c))
 		return true;
@@ -211,7 +212,7 @@ static bool try_again(void *cloud)
 	c->reached = false;
 	if (c->brief)
 		return c->failures == 1 && c->bucket.store.failure == FAILURE_WRONG_CLOCK;
-	if (cloud_must_end(c) || !RULE(a_request_is_repeated))
+	if (bucket_link_must_end(c) || !RULE(a_request_is_repeated))
 		return false;
 	c->timeouts += c->bucket.store.failure == FAILURE_NO_ANSWER;
 	report_failure(c);
@@ -222,7 +223,7 @@ static bool try_again(void *cloud)
 	return true;
 }
 
-static void begin(struct cloud *c, bool brief)
+static void begin(struct bucket_link *c, bool brief)
 {
 	c->brief = brief;
 	c->failures = c->timeouts = 0;
@@ -231,7 +232,7 @@ static void begin(struct cloud *c, bool brief)
 	set_timeout(c);
 }
 
-static bool start(struct cloud *c)
+static bool start(struct bucket_link *c)
 {
 	struct store *s = &c->bucket.store;
 
@@ -241,34 +242,34 @@ static bool start(struct cloud *c)
 		/* libcurl has brought more libraries. */
 		proc_lock_mappings(true);
 		c->bucket.again = try_again;
-		c->bucket.must_end = cloud_must_end;
+		c->bucket.must_end = bucket_link_must_end;
 		c->bucket.context = c;
 		c->loaded = true;
 	}
-	c->resolves = c->resolves || proc_start_thread(run_resolver, c, CLOUD_STACK_SIZE);
-	c->reads_key = c->reads_key || proc_start_thread(run_key_reader, c, CLOUD_STACK_SIZE);
+	c->resolves = c->resolves || proc_start_thread(run_resolver, c, BUCKET_STACK_SIZE);
+	c->reads_key = c->reads_key || proc_start_thread(run_key_reader, c, BUCKET_STACK_SIZE);
 	return (c->resolves && c->reads_key) ||
 	       store_fail(s, FAILURE_OTHER, "a thread cannot be started");
 }
 
 /* A store behind a balancer may ignore only some conditions, so one failed check is final. */
-static enum rc check_conditions(struct cloud *c)
+static enum rc check_conditions(struct bucket_link *c)
 {
 	enum rc rc = bucket_check_conditions(&c->bucket);
 
 	c->banned = rc == RC_IO;
-	c->check_ms = clock_now_ms() + (rc == RC_OK ? CLOUD_CHECK_MS : CLOUD_CHECK_AGAIN_MS);
+	c->check_ms = clock_now_ms() + (rc == RC_OK ? BUCKET_CHECK_MS : BUCKET_CHECK_AGAIN_MS);
 	return rc;
 }
 
-enum rc cloud_open(struct cloud *c, struct disk_header *h)
+enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h)
 {
 	enum rc rc;
 
 	if (c->banned || !start(c) || !is_ready(c))
 		return RC_NOTFOUND;
 	begin(c, true);
-	c->bucket.store.timeout_ms = max_u32(c->bucket.store.timeout_ms, CLOUD_OPEN_MS);
+	c->bucket.store.timeout_ms = max_u32(c->bucket.store.timeout_ms, BUCKET_OPEN_MS);
 	rc = bucket_read_header(&c->bucket, h);
 	if ((rc != RC_OK && rc != RC_PARTIAL) || check_conditions(c) != RC_OK)
 		return RC_NOTFOUND;
@@ -277,36 +278,36 @@ enum rc cloud_open(struct cloud *c, struct disk_header *h)
 	c->reached = true;
 	c->opened = true;
 	c->header_lost = false;
-	c->header_ms = clock_now_ms() + CLOUD_HEADER_MS;
+	c->header_ms = clock_now_ms() + BUCKET_HEADER_MS;
 	return rc;
 }
 
-void cloud_use(struct cloud *c, const uint8_t uuid[UUID_SIZE])
+void bucket_link_use(struct bucket_link *c, const uint8_t uuid[UUID_SIZE])
 {
 	memcpy(c->bucket.uuid, uuid, UUID_SIZE);
 	c->bucket.is_disk = true;
 }
 
 /* A worker that replaces one that has died gets requests for a bucket that it has not opened. */
-static enum rc open_again(struct cloud *c)
+static enum rc open_again(struct bucket_link *c)
 {
 	struct disk_header h;
 
-	while (cloud_open(c, &h) == RC_NOTFOUND) {
+	while (bucket_link_open(c, &h) == RC_NOTFOUND) {
 		c->report(c->context, c->bucket.store.failure, c->bucket.store.why);
-		if (!pause_until(c, clock_now_ms() + CLOUD_PAUSE_MAX_MS))
+		if (!pause_until(c, clock_now_ms() + BUCKET_PAUSE_MAX_MS))
 			return RC_GONE;
 	}
 	return RC_OK;
 }
 
-enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing)
+enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writing)
 {
 	const struct store *s = &c->bucket.store;
 	enum rc rc = RC_IO;
 
 	/* Objects that were wrong a moment ago are wrong still, and each look costs money. */
-	if (c->failed_ms != 0 && !pause_until(c, c->failed_ms + CLOUD_PAUSE_MAX_MS))
+	if (c->failed_ms != 0 && !pause_until(c, c->failed_ms + BUCKET_PAUSE_MAX_MS))
 		return RC_GONE;
 	if (!c->opened && open_again(c) != RC_OK)
 		return RC_GONE;
@@ -335,7 +336,7 @@ enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing)
 	return rc;
 }
 
-uint32_t cloud_reconnect_ms(const struct cloud *c)
+uint32_t bucket_link_reconnect_ms(const struct bucket_link *c)
 {
 	bool counts = c->after_rest && c->failures == 0 && c->failed_ms == 0;
 
@@ -343,11 +344,11 @@ uint32_t cloud_reconnect_ms(const struct cloud *c)
 }
 
 /* Only a start needs the header, so no round would notice that it is gone. */
-static void check_header(struct cloud *c)
+static void check_header(struct bucket_link *c)
 {
 	enum rc rc = bucket_check_header(&c->bucket);
 
-	c->header_ms = clock_now_ms() + CLOUD_HEADER_MS;
+	c->header_ms = clock_now_ms() + BUCKET_HEADER_MS;
 	if (rc == RC_IO && !c->header_lost)
 		log_warning("device=%s: the bucket has lost its header: see qarbctl health",
 			    c->device);
@@ -355,7 +356,7 @@ static void check_header(struct cloud *c)
 		c->header_lost = rc == RC_IO;
 }
 
-void cloud_watch(struct cloud *c)
+void bucket_link_watch(struct bucket_link *c)
 {
 	if (!c->opened || c->banned || c->failed_ms != 0)
 		return;

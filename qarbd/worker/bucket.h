@@ -12,13 +12,13 @@
 #include "qarbd/worker/bucket_keys.h"
 
 /* The result of reading the file of credentials. */
-struct cloud_key {
+struct bucket_key {
 	bool valid; /* `key` is that of the last good file */
 	struct storekey key;
 	char why[STORE_WHY_SIZE]; /* the present file is not used, or empty */
 };
 
-struct cloud {
+struct bucket_link {
 	/* The caller sets these, and bucket.node_id. All else begins as zero. */
 	const char *device;
 	const char *dir; /* of the credentials */
@@ -48,25 +48,25 @@ struct cloud {
 	bool after_rest;  /* the present round has begun after a long pause */
 
 	/* From the threads. */
-	LATEST_OF(struct cloud_key, keys);
+	LATEST_OF(struct bucket_key, keys);
 	LATEST_OF(struct store_hosts, hosts);
 	uint64_t key_count, hosts_count;
-	struct cloud_key key;
+	struct bucket_key key;
 	atomic_bool reached;
 };
 
 /* Make one attempt to read the header, and to check that the store obeys conditions.
  * returns: RC_OK | RC_PARTIAL, as headwire_choose() | RC_NOTFOUND. */
-RC_MUST_CHECK enum rc cloud_open(struct cloud *c, struct disk_header *h);
+RC_MUST_CHECK enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h);
 /* From now on, accept only this disk. */
-void cloud_use(struct cloud *c, const uint8_t uuid[UUID_SIZE]);
+void bucket_link_use(struct bucket_link *c, const uint8_t uuid[UUID_SIZE]);
 
 /* returns: RC_OK | RC_IO | RC_GONE: this process must end. */
-RC_MUST_CHECK enum rc cloud_transfer(struct cloud *c, struct transfer t, bool writing);
+RC_MUST_CHECK enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writing);
 /* A store closes idle connections. New ones after a rest do not show that the line is slow.
  * returns: how much of the last transfer went into their handshakes. */
-uint32_t cloud_reconnect_ms(const struct cloud *c);
+uint32_t bucket_link_reconnect_ms(const struct bucket_link *c);
 /* Call this between rounds. Now and then it takes a round trip (B7, B9). */
-void cloud_watch(struct cloud *c);
+void bucket_link_watch(struct bucket_link *c);
 
 #endif

@@ -14,13 +14,12 @@
 #include "sys/clock.h"
 
 enum {
-	COURIER_ECHOES = 16, /* whose round trips can be measured at once */
-	COURIER_SILENT_MS =
-		200, /* without an answer for so long, a reset might not arrive either */
-	COURIER_REOPEN_MS = 1000, /* rules that want another connection order it within this time */
+	QNETD_ECHOES = 16,	/* whose round trips can be measured at once */
+	QNETD_SILENT_MS = 200,	/* without an answer for so long, a reset might not arrive either */
+	QNETD_REOPEN_MS = 1000, /* rules that want another connection order it within this time */
 };
 
-struct courier {
+struct qnetd_worker {
 	struct shm *m;
 	struct shm_diskio *diskio;
 	uint64_t config_count;
@@ -35,12 +34,13 @@ struct courier {
 	struct {
 		uint32_t number;
 		uint64_t sent_us; /* 0: answered */
-	} echo[COURIER_ECHOES];
+	} echo[QNETD_ECHOES];
 	uint64_t unanswered_ms;	    /* since when the server owes an answer; 0: it owes none */
 	struct shm_trouble trouble; /* as last published */
 };
 
-static void courier_report(struct courier *c, enum arbiter_failure failure, const char *why)
+static void qnetd_worker_report(struct qnetd_worker *c, enum arbiter_failure failure,
+				const char *why)
 {
 	const struct arbiter_config *a = &c->config.arbiter[0];
 	struct shm_trouble now = { .code = failure };
@@ -64,8 +64,8 @@ static void courier_report(struct courier *c, enum arbiter_failure failure, cons
 }
 
 /* returns: false if the decider has not taken the earlier news. */
-static bool courier_tell(struct courier *c, enum qnet_news_type type,
-			 const struct qnet_reply *reply)
+static bool qnetd_worker_tell(struct qnetd_worker *c, enum qnet_news_type type,
+			      const struct qnet_reply *reply)
 {
 	struct qnet_news news = { .type = type, .connection = c->connection };
 	bool told;
@@ -77,7 +77,7 @@ static bool courier_tell(struct courier *c, enum qnet_news_type type,
 	return told;
 }
 
-static void courier_forget(struct courier *c)
+static void qnetd_worker_forget(struct qnetd_worker *c)
 {
 	qnetd_close(&c->qnetd);
 	c->closed_ms = clock_now_ms();
@@ -87,76 +87,76 @@ static void courier_forget(struct courier *c)
 }
 
 /* If this news is lost, the rules notice that the connection is silent. */
-static void courier_end(struct courier *c)
+static void qnetd_worker_end(struct qnetd_worker *c)
 {
-	(void)courier_tell(c, QNET_CLOSED, NULL);
-	courier_forget(c);
+	(void)qnetd_worker_tell(c, QNET_CLOSED, NULL);
+	qnetd_worker_forget(c);
 }
 
-static void courier_fail(struct courier *c)
+static void qnetd_worker_fail(struct qnetd_worker *c)
 {
-	courier_report(c, c->qnetd.failure, c->qnetd.why);
-	courier_end(c);
+	qnetd_worker_report(c, c->qnetd.failure, c->qnetd.why);
+	qnetd_worker_end(c);
 }
 
 /* The rules end a connection that is silent, and also a sound one, to begin anew. */
-static void courier_close(struct courier *c)
+static void qnetd_worker_close(struct qnetd_worker *c)
 {
 	uint64_t silent_ms = c->unanswered_ms != 0 ? clock_now_ms() - c->unanswered_ms : 0;
 
-	if (silent_ms >= COURIER_SILENT_MS)
+	if (silent_ms >= QNETD_SILENT_MS)
 		c->silent_fd = qnetd_detach(&c->qnetd);
 	if (silent_ms >= c->config.policy.hold_ms / 2)
-		courier_report(c, FAILURE_NO_ANSWER, "no answer in time");
-	courier_forget(c);
+		qnetd_worker_report(c, FAILURE_NO_ANSWER, "no answer in time");
+	qnetd_worker_forget(c);
 }
 
-static void courier_open(struct courier *c, uint64_t connection)
+static void qnetd_worker_open(struct qnetd_worker *c, uint64_t connection)
 {
 	enum rc rc;
 
-	courier_close(c);
+	qnetd_worker_close(c);
 	c->connection = connection;
 	atomic_store(&c->m->qnet_connection, connection);
 	rc = qnetd_open(&c->qnetd);
 	if (rc == RC_OK)
 		dial_reset(&c->silent_fd);
 	if (rc == RC_IO)
-		courier_fail(c);
-	else if (rc == RC_GONE || !courier_tell(c, QNET_OPENED, NULL))
-		courier_end(c);
+		qnetd_worker_fail(c);
+	else if (rc == RC_GONE || !qnetd_worker_tell(c, QNET_OPENED, NULL))
+		qnetd_worker_end(c);
 }
 
-static void courier_send(struct courier *c, const struct qnet_request *request)
+static void qnetd_worker_send(struct qnetd_worker *c, const struct qnet_request *request)
 {
 	if (request->type == QNET_ECHO) {
-		c->echo[request->number % COURIER_ECHOES].number = request->number;
-		c->echo[request->number % COURIER_ECHOES].sent_us = clock_now_us();
+		c->echo[request->number % QNETD_ECHOES].number = request->number;
+		c->echo[request->number % QNETD_ECHOES].sent_us = clock_now_us();
 	}
 	if (c->unanswered_ms == 0 && request->type != QNET_VOTE_SEEN)
 		c->unanswered_ms = clock_now_ms();
 	if (qnetd_send(&c->qnetd, request) != RC_OK)
-		courier_fail(c);
+		qnetd_worker_fail(c);
 }
 
-static void courier_take_orders(struct courier *c)
+static void qnetd_worker_take_orders(struct qnetd_worker *c)
 {
 	struct qnet_order order;
 
 	while (queue_take(&c->m->qnet_orders.queue, &order, sizeof(order)) == sizeof(order)) {
 		if (order.type == QNET_OPEN)
-			courier_open(c, order.connection);
+			qnetd_worker_open(c, order.connection);
 		else if (order.connection != c->connection || c->connection == 0)
 			continue;
 		else if (order.type == QNET_SEND)
-			courier_send(c, &order.request);
+			qnetd_worker_send(c, &order.request);
 		else
-			courier_close(c);
+			qnetd_worker_close(c);
 	}
 }
 
 /* returns: NULL if the error has no text of its own. */
-static const char *courier_error_text(uint32_t error)
+static const char *qnetd_worker_error_text(uint32_t error)
 {
 	static const struct {
 		uint32_t error;
@@ -179,7 +179,7 @@ static const char *courier_error_text(uint32_t error)
 	return NULL;
 }
 
-static void courier_publish_login(const struct courier *c)
+static void qnetd_worker_publish_login(const struct qnetd_worker *c)
 {
 	struct shm_qnet_login login = { .at_ms = clock_now_ms(),
 					.tls = c->qnetd.tls != NULL,
@@ -188,40 +188,40 @@ static void courier_publish_login(const struct courier *c)
 	LATEST_PUT(&c->m->qnet_login, &login);
 }
 
-static void courier_note_login(struct courier *c, const struct qnet_reply *reply)
+static void qnetd_worker_note_login(struct qnetd_worker *c, const struct qnet_reply *reply)
 {
 	enum arbiter_failure refusal = qnetlink_refusal(reply);
-	const char *text = courier_error_text(reply->error);
+	const char *text = qnetd_worker_error_text(reply->error);
 	struct shm_disk disk = { .open = true };
 	char why[64];
 
 	if (refusal == FAILURE_NONE) {
-		courier_report(c, refusal, "");
-		courier_publish_login(c);
+		qnetd_worker_report(c, refusal, "");
+		qnetd_worker_publish_login(c);
 		memcpy(disk.path, c->config.arbiter[0].device, sizeof(disk.path));
 		LATEST_PUT(&c->diskio->disk, &disk);
 	} else if (refusal == FAILURE_OLD_SERVER) {
-		courier_report(c, refusal, "it is older than corosync-qnetd 3.0.1");
+		qnetd_worker_report(c, refusal, "it is older than corosync-qnetd 3.0.1");
 	} else if (text != NULL) {
-		courier_report(c, refusal, text);
+		qnetd_worker_report(c, refusal, text);
 	} else {
 		(void)snprintf(why, sizeof(why), "it refuses this node with the error %u",
 			       reply->error);
-		courier_report(c, refusal, why);
+		qnetd_worker_report(c, refusal, why);
 	}
 }
 
-static void courier_note_echo(struct courier *c, uint32_t number)
+static void qnetd_worker_note_echo(struct qnetd_worker *c, uint32_t number)
 {
-	uint64_t *sent_us = &c->echo[number % COURIER_ECHOES].sent_us;
+	uint64_t *sent_us = &c->echo[number % QNETD_ECHOES].sent_us;
 
-	if (c->echo[number % COURIER_ECHOES].number == number && *sent_us != 0)
+	if (c->echo[number % QNETD_ECHOES].number == number && *sent_us != 0)
 		latency_add(&c->diskio->read_latency, clock_now_us() - *sent_us);
 	*sent_us = 0;
 }
 
 /* A reply that the decider does not get ends the connection, so that it never sees a gap. */
-static void courier_take_replies(struct courier *c)
+static void qnetd_worker_take_replies(struct qnetd_worker *c)
 {
 	struct qnet_reply reply;
 	enum rc rc = RC_AGAIN;
@@ -231,44 +231,44 @@ static void courier_take_replies(struct courier *c)
 		c->diskio->read.end_ms = clock_now_ms();
 		if (reply.type == QNET_INIT_REPLY ||
 		    (reply.type == QNET_SERVER_ERROR && reply.error != QNET_ERROR_NO_LOGIN))
-			courier_note_login(c, &reply);
+			qnetd_worker_note_login(c, &reply);
 		else if (reply.type == QNET_ECHO_REPLY)
-			courier_note_echo(c, reply.number);
-		if (!courier_tell(c, QNET_RECEIVED, &reply))
-			courier_end(c);
+			qnetd_worker_note_echo(c, reply.number);
+		if (!qnetd_worker_tell(c, QNET_RECEIVED, &reply))
+			qnetd_worker_end(c);
 	}
 	if (rc == RC_IO)
-		courier_fail(c);
+		qnetd_worker_fail(c);
 }
 
-static void courier_take_config(struct courier *c)
+static void qnetd_worker_take_config(struct qnetd_worker *c)
 {
 	if (LATEST_TAKE(&c->m->config, c->config_count, &c->config))
 		proc_schedule(&c->config, &c->m->warned);
 }
 
-static void courier_on_outage(void *context, enum arbiter_failure failure, const char *why)
+static void qnetd_worker_on_outage(void *context, enum arbiter_failure failure, const char *why)
 {
-	courier_report(context, failure, why);
-	courier_take_config(context);
+	qnetd_worker_report(context, failure, why);
+	qnetd_worker_take_config(context);
 }
 
 /* returns: when the silent connection is reset although no other one has replaced it. */
-static uint64_t courier_reset_due_ms(const struct courier *c)
+static uint64_t qnetd_worker_reset_due_ms(const struct qnetd_worker *c)
 {
-	return c->silent_fd >= 0 ? c->closed_ms + COURIER_REOPEN_MS : UINT64_MAX;
+	return c->silent_fd >= 0 ? c->closed_ms + QNETD_REOPEN_MS : UINT64_MAX;
 }
 
 /* While a connection is being opened, the only orders are those that end it. */
-static bool courier_must_end(void *context)
+static bool qnetd_worker_must_end(void *context)
 {
-	const struct courier *c = context;
+	const struct qnetd_worker *c = context;
 
 	return queue_waiting(&c->m->qnet_orders.queue) != 0 || shm_must_end(c->m);
 }
 
 /* returns: false when the process must exit. */
-static bool courier_wait(struct courier *c)
+static bool qnetd_worker_wait(struct qnetd_worker *c)
 {
 	struct pollfd p[] = {
 		{ .fd = c->m->wake_fd[PROC_DISK0], .events = POLLIN },
@@ -276,22 +276,22 @@ static bool courier_wait(struct courier *c)
 		{ .fd = c->qnetd.fd, .events = POLLIN },
 	};
 
-	shm_wait(p, ARRAY_SIZE(p), courier_reset_due_ms(c));
+	shm_wait(p, ARRAY_SIZE(p), qnetd_worker_reset_due_ms(c));
 	return p[1].revents == 0 && atomic_load(&c->m->ending) == 0;
 }
 
-void courier_run(struct shm *m)
+void qnetd_worker_run(struct shm *m)
 {
-	static struct courier courier;
-	struct courier *c = &courier;
+	static struct qnetd_worker storage;
+	struct qnetd_worker *c = &storage;
 
 	c->m = m;
 	c->silent_fd = -1;
 	c->diskio = &m->diskio[0];
 	c->config_count = LATEST_GET(&m->config, &c->config);
 	c->qnetd = (struct qnetd){ .config = &c->config,
-				   .must_end = courier_must_end,
-				   .on_outage = courier_on_outage,
+				   .must_end = qnetd_worker_must_end,
+				   .on_outage = qnetd_worker_on_outage,
 				   .context = c,
 				   .fd = -1 };
 	shm_keep_buffers(m, 0, ARBITERS_MAX);
@@ -303,13 +303,13 @@ void courier_run(struct shm *m)
 	/* The connection of the previous worker has ended with it. */
 	c->connection = atomic_load(&m->qnet_connection);
 	if (c->connection != 0)
-		courier_end(c);
+		qnetd_worker_end(c);
 	do {
-		courier_take_config(c);
-		courier_take_orders(c);
-		courier_take_replies(c);
-		if (clock_now_ms() >= courier_reset_due_ms(c))
+		qnetd_worker_take_config(c);
+		qnetd_worker_take_orders(c);
+		qnetd_worker_take_replies(c);
+		if (clock_now_ms() >= qnetd_worker_reset_due_ms(c))
 			dial_reset(&c->silent_fd);
-	} while (courier_wait(c));
+	} while (qnetd_worker_wait(c));
 	dial_reset(&c->silent_fd);
 }

@@ -12,24 +12,24 @@
 #include "qarbd/shared/log.h"
 
 enum {
-	REMOTE_RESOLVE_S = 30,
+	WITNESS_RESOLVE_S = 30,
 	/* how long to wait for the first answer of the name service */
-	REMOTE_LOOKUP_MS = 1000,
-	REMOTE_REPLY_MS = 50, /* the shortest time to wait for an answer */
-	REMOTE_REPLY_MAX_MS = 2000,
+	WITNESS_LOOKUP_MS = 1000,
+	WITNESS_REPLY_MS = 50, /* the shortest time to wait for an answer */
+	WITNESS_REPLY_MAX_MS = 2000,
 	/* After a restart all nodes connect at once. One that gave up would waste the witness's
 	   work. */
-	REMOTE_HANDSHAKE_MS = 3000,
-	REMOTE_PAUSE_MS = 20, /* first pause after a failure; it doubles, with jitter */
-	REMOTE_PAUSE_MAX_MS = 1000,
-	REMOTE_AGAIN_MS = 100, /* initial pause between attempts to reach a silent witness */
-	REMOTE_AGAIN_MAX_MS = 1000,
+	WITNESS_HANDSHAKE_MS = 3000,
+	WITNESS_PAUSE_MS = 20, /* first pause after a failure; it doubles, with jitter */
+	WITNESS_PAUSE_MAX_MS = 1000,
+	WITNESS_AGAIN_MS = 100, /* initial pause between attempts to reach a silent witness */
+	WITNESS_AGAIN_MAX_MS = 1000,
 	/* In a long outage, the pause is the duration of the outage divided by this number. */
-	REMOTE_AGAIN_PART = 100,
-	REMOTE_PEEK_MS = 3000,
-	REMOTE_POLL_MS = 50,
-	REMOTE_DOUBLINGS = 7,
-	REMOTE_STACK_SIZE = 1024 * 1024, /* all of it is locked in memory */
+	WITNESS_AGAIN_PART = 100,
+	WITNESS_PEEK_MS = 3000,
+	WITNESS_POLL_MS = 50,
+	WITNESS_DOUBLINGS = 7,
+	WITNESS_STACK_SIZE = 1024 * 1024, /* all of it is locked in memory */
 };
 
 /* ---- name resolution, in a separate thread ---- */
@@ -54,7 +54,7 @@ static void *run_resolver(void *address)
 		while (sem_trywait(&connecting) == 0)
 			;
 		(void)clock_gettime(CLOCK_MONOTONIC, &until);
-		until.tv_sec += REMOTE_RESOLVE_S - 1;
+		until.tv_sec += WITNESS_RESOLVE_S - 1;
 		if (reached)
 			(void)sem_clockwait(&connecting, CLOCK_MONOTONIC, &until);
 	}
@@ -62,9 +62,9 @@ static void *run_resolver(void *address)
 }
 
 /* Right after the start the first lookup is still running. That is not an error, so wait for it. */
-static void wait_for_hosts(struct remote *r)
+static void wait_for_hosts(struct witness_link *r)
 {
-	uint64_t end_ms = clock_now_ms() + REMOTE_LOOKUP_MS;
+	uint64_t end_ms = clock_now_ms() + WITNESS_LOOKUP_MS;
 
 	while (LATEST_COUNT(&resolved) == 0 && clock_now_ms() < end_ms && !r->must_end(r->context))
 		clock_sleep_ms(2);
@@ -78,50 +78,50 @@ static void wait_for_hosts(struct remote *r)
 
 /* ---- the connection ---- */
 
-bool remote_start(struct remote *r, const char *device)
+bool witness_link_start(struct witness_link *r, const char *device)
 {
 	if (witnessaddr_parse(device, &r->address) != NULL || r->address.export[0] == 0)
 		return false;
 	r->name.role = EXPORT_NODE;
 	memcpy(r->name.cluster, r->address.export, sizeof(r->name.cluster));
 	return sem_init(&connecting, 0, 0) == 0 &&
-	       proc_start_thread(run_resolver, &r->address, REMOTE_STACK_SIZE) &&
+	       proc_start_thread(run_resolver, &r->address, WITNESS_STACK_SIZE) &&
 	       sem_init(&r->rekey.wake, 0, 0) == 0 && sem_init(&r->spare.wake, 0, 0) == 0 &&
 	       (r->address.host_count < 2 ||
-		proc_start_thread(spare_watch, r, REMOTE_STACK_SIZE)) &&
-	       (!r->address.tls || proc_start_thread(rekey_watch, r, REMOTE_STACK_SIZE));
+		proc_start_thread(spare_watch, r, WITNESS_STACK_SIZE)) &&
+	       (!r->address.tls || proc_start_thread(rekey_watch, r, WITNESS_STACK_SIZE));
 }
 
 static uint32_t backoff_ms(uint32_t ms, uint32_t times, uint32_t most)
 {
-	return min_u32(ms << min_u32(times, REMOTE_DOUBLINGS), most);
+	return min_u32(ms << min_u32(times, WITNESS_DOUBLINGS), most);
 }
 
 /* How long a path may be silent. A lost packet is repaired within two round trips, and a dead path
  * never answers. So wait for only a quarter of the lease more. That leaves time to try another
  * path, and a late reply is still accepted. The wait doubles with each timeout. */
-static uint32_t reply_ms(const struct remote *r)
+static uint32_t reply_ms(const struct witness_link *r)
 {
-	return backoff_ms(max_u32(r->hold_ms / 4, REMOTE_REPLY_MS), r->timeouts,
-			  REMOTE_REPLY_MAX_MS) +
+	return backoff_ms(max_u32(r->hold_ms / 4, WITNESS_REPLY_MS), r->timeouts,
+			  WITNESS_REPLY_MAX_MS) +
 	       2 * r->w.round_trip_ms;
 }
 
-static enum rc fail_with(struct remote *r, enum rc rc, enum arbiter_failure failure,
+static enum rc fail_with(struct witness_link *r, enum rc rc, enum arbiter_failure failure,
 			 const char *why)
 {
 	witness_explain(&r->w, failure, "%s", why);
 	return rc;
 }
 
-static void report(const struct remote *r, enum arbiter_failure failure, const char *why)
+static void report(const struct witness_link *r, enum arbiter_failure failure, const char *why)
 {
 	if (r->report != NULL)
 		r->report(r->context, failure, why);
 }
 
 /* Log a request that has waited for a whole lease, and again when the reason changes. */
-static void log_if_overdue(struct remote *r)
+static void log_if_overdue(struct witness_link *r)
 {
 	report(r, r->w.failure, r->w.why);
 	if (clock_now_ms() < r->since_ms + r->hold_ms || strcmp(r->logged, r->w.why) == 0)
@@ -133,7 +133,7 @@ static void log_if_overdue(struct remote *r)
 /* As long as TCP gets its acknowledgements, the witness is slow or makes this node wait, and
  * another connection would only add to its load. That wait has a limit too, because a proxy may
  * acknowledge what it cannot deliver.  returns: as witness_wait(). */
-static enum rc ask(struct remote *r, struct witness_request *request)
+static enum rc ask(struct witness_link *r, struct witness_request *request)
 {
 	uint64_t sent_ms = clock_now_ms();
 	uint64_t end_ms = sent_ms + ((uint64_t)r->hold_ms << min_u32(r->timeouts + 1, 3));
@@ -144,7 +144,7 @@ static enum rc ask(struct remote *r, struct witness_request *request)
 	end_ms += 2 * (uint64_t)r->w.round_trip_ms;
 	do {
 		rc = witness_wait(&r->w,
-				  (uint32_t)min_u64(reply_ms(r) - silent_ms, REMOTE_POLL_MS));
+				  (uint32_t)min_u64(reply_ms(r) - silent_ms, WITNESS_POLL_MS));
 		if (rc != RC_TIMEOUT)
 			return rc;
 		/* It takes a while until TCP shows why there is no answer. */
@@ -158,18 +158,18 @@ static enum rc ask(struct remote *r, struct witness_request *request)
 
 /* An attempt costs one small packet. So retry often at first, to regain the vote as soon as the
  * path is back, and less often during a long outage. Each attempt needs time for its answer. */
-static uint32_t again_ms(const struct remote *r)
+static uint32_t again_ms(const struct witness_link *r)
 {
-	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / REMOTE_AGAIN_PART : 0;
+	uint64_t ms = r->failures != 0 ? (clock_now_ms() - r->lost_ms) / WITNESS_AGAIN_PART : 0;
 
-	return (uint32_t)min_u64(max_u64(ms, REMOTE_AGAIN_MS), REMOTE_AGAIN_MAX_MS) +
+	return (uint32_t)min_u64(max_u64(ms, WITNESS_AGAIN_MS), WITNESS_AGAIN_MAX_MS) +
 	       r->w.round_trip_ms;
 }
 
 /* No new connection is needed once the late reply has arrived, or when this process must end. */
 static bool should_stop_connecting(void *context)
 {
-	struct remote *r = context;
+	struct witness_link *r = context;
 
 	if (r->late.nbd != NULL && !r->answered)
 		r->answered = witness_wait(&r->late, 0) == RC_OK;
@@ -183,13 +183,13 @@ static void move_connection(struct witness *to, struct witness *from)
 	from->exchange = NULL;
 }
 
-static enum rc connect_once(struct remote *r)
+static enum rc connect_once(struct witness_link *r)
 {
 	struct witness_params asked = {
 		.hosts = &r->hosts,
 		.address = &r->address,
 		.name = &r->name,
-		.timeout_ms = REMOTE_HANDSHAKE_MS,
+		.timeout_ms = WITNESS_HANDSHAKE_MS,
 		.again_ms = again_ms(r),
 		.slow = r->failures % 2 ==
 			1, /* the short attempts in between follow a new address */
@@ -214,7 +214,7 @@ static enum rc connect_once(struct remote *r)
 }
 
 /* Check which disk it is before sending any request. */
-enum rc remote_open(struct remote *r, struct disk_header *h)
+enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 {
 	struct witness_request head = { .part[REQUEST_READ] = { r->head, sizeof(r->head), 0 } };
 	enum rc rc;
@@ -239,23 +239,24 @@ enum rc remote_open(struct remote *r, struct disk_header *h)
 	spare_connected(r);
 	rc = headwire_choose(r->head, h);
 	if (rc == RC_BADMAGIC)
-		return fail_with(r, rc, FAILURE_NOT_INITIALISED, REMOTE_NO_DISK);
+		return fail_with(r, rc, FAILURE_NOT_INITIALISED, WORKER_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return fail_with(r, rc, FAILURE_BAD_HEADER, rc_text(rc));
 	if (r->uuid != NULL && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
-		return fail_with(r, RC_BADUUID, FAILURE_REPLACED, REMOTE_OTHER_DISK);
+		return fail_with(r, RC_BADUUID, FAILURE_REPLACED, WORKER_OTHER_DISK);
 	return rc;
 }
 
-bool remote_peek(const struct remote *r, struct witness *w, const struct net_hosts *hosts,
-		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET])
+bool witness_link_peek(const struct witness_link *r, struct witness *w,
+		       const struct net_hosts *hosts, const struct credentials *c,
+		       uint8_t head[HEADWIRE_SLOT_OFFSET])
 {
 	struct export_name reader = { .role = EXPORT_READ };
 	const struct witness_params params = { .address = &r->address,
 					       .hosts = hosts,
 					       .credentials = c,
 					       .name = &reader,
-					       .timeout_ms = REMOTE_PEEK_MS };
+					       .timeout_ms = WITNESS_PEEK_MS };
 	struct disk_header h = { 0 };
 	enum rc rc;
 
@@ -264,7 +265,7 @@ bool remote_peek(const struct remote *r, struct witness *w, const struct net_hos
 	if (rc == RC_OK)
 		rc = witness_transfer(w, REQUEST_READ,
 				      (struct transfer){ head, HEADWIRE_SLOT_OFFSET, 0 },
-				      REMOTE_PEEK_MS);
+				      WITNESS_PEEK_MS);
 	witness_close(w);
 	if (rc != RC_OK)
 		return false;
@@ -280,26 +281,26 @@ bool remote_peek(const struct remote *r, struct witness *w, const struct net_hos
 
 /* Wait for a random time, so that nodes that lost the same witness do not all reconnect at once.
  * returns: false if this process must end. */
-static bool wait_before_retry(struct remote *r, uint32_t failures)
+static bool wait_before_retry(struct witness_link *r, uint32_t failures)
 {
 	/* Back off further from a witness that refuses us, because each attempt costs it work. */
-	uint32_t ms = backoff_ms(REMOTE_PAUSE_MS, failures,
-				 r->w.heard ? REMOTE_PAUSE_MAX_MS : again_ms(r));
+	uint32_t ms = backoff_ms(WITNESS_PAUSE_MS, failures,
+				 r->w.heard ? WITNESS_PAUSE_MAX_MS : again_ms(r));
 	uint64_t end_ms = clock_now_ms() + ms / 2 + proc_random() % (ms / 2 + 1);
 	uint64_t now_ms = clock_now_ms();
 
 	while (now_ms < end_ms && !should_stop_connecting(r)) {
-		clock_sleep_ms(min_u64(end_ms - now_ms, REMOTE_POLL_MS));
+		clock_sleep_ms(min_u64(end_ms - now_ms, WITNESS_POLL_MS));
 		now_ms = clock_now_ms();
 	}
 	return !r->must_end(r->context);
 }
 
 /* returns: RC_OK | RC_IO | RC_AGAIN: not yet | RC_GONE. */
-static enum rc connect_again(struct remote *r)
+static enum rc connect_again(struct witness_link *r)
 {
 	struct disk_header h;
-	enum rc rc = remote_open(r, &h);
+	enum rc rc = witness_link_open(r, &h);
 
 	if (rc == RC_OK || rc == RC_PARTIAL)
 		return RC_OK;
@@ -313,7 +314,7 @@ static enum rc connect_again(struct remote *r)
 	return wait_before_retry(r, r->failures) ? RC_AGAIN : RC_GONE;
 }
 
-enum rc remote_do(struct remote *r, struct witness_request *request)
+enum rc witness_link_do(struct witness_link *r, struct witness_request *request)
 {
 	uint32_t breaks = 0;
 

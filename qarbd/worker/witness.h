@@ -54,7 +54,7 @@ struct spare {
 	struct spare_trial trial;
 };
 
-struct remote {
+struct witness_link {
 	/* The caller sets these, and rekey.dir and rekey.key_file. All else begins as zero. */
 	struct export_name name; /* node_id and start */
 	uint32_t hold_ms;
@@ -84,42 +84,43 @@ struct remote {
 /* Start the threads that watch the name, the key and the other hosts of the witness.
  * in: device, from a validated configuration.
  * returns: false if there is not enough memory. */
-bool remote_start(struct remote *r, const char *device);
+bool witness_link_start(struct witness_link *r, const char *device);
 
 /* Make one attempt to connect, and read the header.
  * returns: as headwire_choose(), RC_NOTFOUND | RC_GONE | RC_REFUSED. */
-RC_MUST_CHECK enum rc remote_open(struct remote *r, struct disk_header *h);
+RC_MUST_CHECK enum rc witness_link_open(struct witness_link *r, struct disk_header *h);
 
 /* Carry out one request, over as many connections as it takes.
  * out: request->rc, which is also RC_IO if the witness has another disk now.
  * returns: RC_OK | RC_GONE: this process must end. */
-RC_MUST_CHECK enum rc remote_do(struct remote *r, struct witness_request *request);
+RC_MUST_CHECK enum rc witness_link_do(struct witness_link *r, struct witness_request *request);
 
 /* For the threads: read the header on a new connection that only reads, and close it.
  * in: head, a buffer.  out: w, with the reason for a failure.
  * returns: whether these addresses and credentials lead to the disk r->uuid. */
-bool remote_peek(const struct remote *r, struct witness *w, const struct net_hosts *hosts,
-		 const struct credentials *c, uint8_t head[HEADWIRE_SLOT_OFFSET]);
+bool witness_link_peek(const struct witness_link *r, struct witness *w,
+		       const struct net_hosts *hosts, const struct credentials *c,
+		       uint8_t head[HEADWIRE_SLOT_OFFSET]);
 
 /* What is wrong with a header that shows another disk, or none. Local disks use the same words. */
-#define REMOTE_NO_DISK "no quorum disk: see qarbctl disk init"
-#define REMOTE_OTHER_DISK                                                                          \
+#define WORKER_NO_DISK "no quorum disk: see qarbctl disk init"
+#define WORKER_OTHER_DISK                                                                          \
 	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
 
-/* From rekey.c. The body of its thread.  in: the struct remote. */
-void *rekey_watch(void *remote);
+/* From witness_key.c. The body of its thread.  in: the struct witness_link. */
+void *rekey_watch(void *context);
 /* As witness_connect() for r->w, but this supplies the credentials.
  * returns: also RC_REFUSED: this node's keys are missing, unusable or expired. */
-RC_MUST_CHECK enum rc rekey_connect(struct remote *r, struct witness_params *params);
+RC_MUST_CHECK enum rc rekey_connect(struct witness_link *r, struct witness_params *params);
 /* Call this before each request. It replaces r->w when a new key has been accepted, and never
  * waits. */
-void rekey_renew(struct remote *r);
+void rekey_renew(struct witness_link *r);
 
-/* From spare.c. The body of its thread.  in: the struct remote. */
-void *spare_watch(void *remote);
+/* From witness_spare.c. The body of its thread.  in: the struct witness_link. */
+void *spare_watch(void *context);
 /* Call this when r->w is a new connection. */
-void spare_connected(struct remote *r);
+void spare_connected(struct witness_link *r);
 /* Call this before each request on a connection. It updates r->spare, and never waits. */
-void spare_renew(struct remote *r);
+void spare_renew(struct witness_link *r);
 
 #endif

@@ -27,7 +27,8 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
 
 /* Check the disk on a connection that only reads: a witness of release 0.2.0 would end the worker's
  * session at the first request in the node's name.  returns: whether t->w can be used. */
-static bool try_key(const struct remote *r, struct rekey_trial *t, const struct credentials *c)
+static bool try_key(const struct witness_link *r, struct rekey_trial *t,
+		    const struct credentials *c)
 {
 	const struct witness_params params = { .address = &r->address,
 					       .hosts = &t->hosts,
@@ -36,13 +37,13 @@ static bool try_key(const struct remote *r, struct rekey_trial *t, const struct 
 					       .timeout_ms = REKEY_TIMEOUT_MS };
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
 
-	return remote_peek(r, &t->w, &t->hosts, c, head) &&
+	return witness_link_peek(r, &t->w, &t->hosts, c, head) &&
 	       witness_connect(&t->w, &params) == RC_OK;
 }
 
-void *rekey_watch(void *remote)
+void *rekey_watch(void *context)
 {
-	struct remote *r = remote;
+	struct witness_link *r = context;
 	struct rekey_trial *t = &r->rekey.trial;
 	struct credentials found, rejected = { 0 };
 	uint64_t retry_ms = 0;
@@ -75,7 +76,7 @@ void *rekey_watch(void *remote)
 
 /* ---- the worker ---- */
 
-enum rc rekey_connect(struct remote *r, struct witness_params *params)
+enum rc rekey_connect(struct witness_link *r, struct witness_params *params)
 {
 	struct rekey *k = &r->rekey;
 	struct witness *w = &r->w;
@@ -114,7 +115,7 @@ enum rc rekey_connect(struct remote *r, struct witness_params *params)
 	return rc;
 }
 
-static void take_result(struct remote *r, struct rekey *k, struct rekey_trial *t)
+static void take_result(struct witness_link *r, struct rekey *k, struct rekey_trial *t)
 {
 	const struct witness old = r->w;
 
@@ -133,7 +134,7 @@ static void take_result(struct remote *r, struct rekey *k, struct rekey_trial *t
 	memcpy(k->warning, t->warning, sizeof(k->warning));
 }
 
-void rekey_renew(struct remote *r)
+void rekey_renew(struct witness_link *r)
 {
 	struct rekey *k = &r->rekey;
 	struct rekey_trial *t = &k->trial;

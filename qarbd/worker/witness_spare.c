@@ -31,7 +31,7 @@ static bool has_address(const struct net_hosts *hosts, const char *address)
 }
 
 /* in and out: addresses, those of this host alone. */
-static void try_host(const struct remote *r, struct spare_trial *t, uint32_t host,
+static void try_host(const struct witness_link *r, struct spare_trial *t, uint32_t host,
 		     struct net_hosts *addresses)
 {
 	struct witness_address one = { .host_count = 1 };
@@ -42,16 +42,16 @@ static void try_host(const struct remote *r, struct spare_trial *t, uint32_t hos
 	if (addresses->count == 0)
 		witness_explain(&w, addresses->failure, "%s", addresses->why);
 	else if (has_address(addresses, t->in_use) ||
-		 remote_peek(r, &w, addresses, &t->credentials, t->head))
+		 witness_link_peek(r, &w, addresses, &t->credentials, t->head))
 		witness_explain(&w, FAILURE_NONE, "%s", "");
 	t->failure[host] = w.failure;
 	memcpy(t->why[host], w.why, sizeof(t->why[host]));
 }
 
-void *spare_watch(void *remote)
+void *spare_watch(void *context)
 {
 	struct net_hosts addresses[WITNESSADDR_HOSTS_MAX] = { 0 };
-	struct remote *r = remote;
+	struct witness_link *r = context;
 	struct spare_trial *t = &r->spare.trial;
 
 	/* This thread must not compete with the worker, whose priority it has inherited. */
@@ -68,7 +68,7 @@ void *spare_watch(void *remote)
 
 /* ---- the worker ---- */
 
-static void take_host(struct remote *r, uint32_t host)
+static void take_host(struct witness_link *r, uint32_t host)
 {
 	struct spare *s = &r->spare;
 	const char *name = r->address.host[host];
@@ -89,7 +89,7 @@ static void take_host(struct remote *r, uint32_t host)
 	memcpy(s->why, s->trial.why[host], sizeof(s->why));
 }
 
-static void take_result(struct remote *r)
+static void take_result(struct witness_link *r)
 {
 	struct spare *s = &r->spare;
 
@@ -101,7 +101,7 @@ static void take_result(struct remote *r)
 		take_host(r, host);
 }
 
-void spare_connected(struct remote *r)
+void spare_connected(struct witness_link *r)
 {
 	struct spare *s = &r->spare;
 
@@ -111,7 +111,7 @@ void spare_connected(struct remote *r)
 		s->next_look_ms = 0;
 }
 
-void spare_renew(struct remote *r)
+void spare_renew(struct witness_link *r)
 {
 	struct spare *s = &r->spare;
 	struct spare_trial *t = &s->trial;

@@ -100,7 +100,7 @@ static void worker_do(struct worker *w, struct shm_io *write, struct shm_io *rea
 	}
 	if (worker_is_open(w) && w->remote == NULL)
 		request.rc[first] = worker_transfer(w, request.part[first], write != NULL, &why);
-	else if (worker_is_open(w) && remote_do(w->remote, &request) == RC_GONE)
+	else if (worker_is_open(w) && witness_link_do(w->remote, &request) == RC_GONE)
 		return; /* This process is exiting, and nobody waits for the result. */
 	for (int i = 0; i < REQUEST_PARTS; i++) {
 		if (io[i] != NULL) {
@@ -137,11 +137,11 @@ static void worker_do_bucket(struct worker *w, struct shm_io *io)
 
 	io->start_ms = clock_now_ms();
 	if (worker_is_open(w))
-		rc = cloud_transfer(w->cloud, (struct transfer){ data, io->size, io->offset },
-				    writing);
+		rc = bucket_link_transfer(w->cloud, (struct transfer){ data, io->size, io->offset },
+					  writing);
 	if (rc == RC_GONE)
 		return; /* This process is exiting, and nobody waits for the result. */
-	io->reconnect_ms = cloud_reconnect_ms(w->cloud);
+	io->reconnect_ms = bucket_link_reconnect_ms(w->cloud);
 	start_us = min_u64(start_us + (uint64_t)io->reconnect_ms * 1000, clock_now_us());
 	latency_add(writing ? &w->diskio->write_latency : &w->diskio->read_latency,
 		    clock_now_us() - start_us);
@@ -164,7 +164,7 @@ static void worker_serve_bucket(struct worker *w)
 		worker_do_bucket(w, write);
 	if (shm_io_pending(read) && !shm_io_pending(write)) {
 		worker_do_bucket(w, read);
-		cloud_watch(w->cloud);
+		bucket_link_watch(w->cloud);
 	}
 }
 
@@ -190,7 +190,7 @@ static bool worker_mend(struct worker *w)
 	if (w->remote->w.nbd != NULL || clock_now_ms() < w->retry_ms)
 		return w->remote->w.nbd != NULL;
 	w->retry_ms = clock_now_ms() + WORKER_RETRY_MS;
-	rc = remote_open(w->remote, &h);
+	rc = witness_link_open(w->remote, &h);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		witness_close(&w->remote->w);
 	return w->remote->w.nbd != NULL;
@@ -222,7 +222,7 @@ static bool worker_must_end(void *context)
 
 static void worker_use_bucket(struct worker *w)
 {
-	static struct cloud cloud;
+	static struct bucket_link cloud;
 
 	w->cloud = &cloud;
 	cloud.device = w->config->device;
@@ -234,12 +234,12 @@ static void worker_use_bucket(struct worker *w)
 	cloud.bucket.node_id = w->latest.own_node_id;
 	/* The previous worker process may have checked the disk already. */
 	if (w->disk.open)
-		cloud_use(&cloud, w->disk.facts.uuid);
+		bucket_link_use(&cloud, w->disk.facts.uuid);
 }
 
 void worker_run(struct shm *m, uint32_t arbiter_index)
 {
-	static struct remote remote;
+	static struct witness_link remote;
 	static struct worker worker;
 	struct worker *w = &worker;
 
@@ -247,7 +247,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	if (w->config_count == 0 || arbiter_index >= w->latest.policy.arbiter_count)
 		return;
 	if (w->latest.policy.qnetd) {
-		courier_run(m);
+		qnetd_worker_run(m);
 		return;
 	}
 	w->m = m;
@@ -263,7 +263,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 	if (witnessaddr_is(w->config->device)) {
 		proc_lock_mappings(true);
 		w->remote = &remote;
-		remote = (struct remote){
+		remote = (struct witness_link){
 			.name = { .node_id = w->latest.own_node_id, .start = m->start },
 			.hold_ms = w->latest.policy.hold_ms,
 			.must_end = worker_must_end,
@@ -274,7 +274,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index)
 			.rekey.dir = CREDENTIALS_DIR,
 			.rekey.key_file = w->config->key,
 		};
-		if (!remote_start(&remote, w->config->device))
+		if (!witness_link_start(&remote, w->config->device))
 			return;
 	} else if (bucketaddr_is(w->config->device)) {
 		worker_use_bucket(w);

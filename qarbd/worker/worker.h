@@ -12,7 +12,7 @@
 /* The main loop of the process. It returns when the process must exit. */
 void worker_run(struct shm *m, uint32_t arbiter_index);
 /* From courier.c. The same if the arbiter is a corosync-qnetd. */
-void courier_run(struct shm *m);
+void qnetd_worker_run(struct shm *m);
 
 /* A failed write may still reach the disk within late_ms (A2 in doc/safety.md), so nothing is
  * written during that time. A restarted daemon must wait too, so the time of the last failure in

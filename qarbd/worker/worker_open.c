@@ -137,7 +137,7 @@ static enum rc worker_check_header(struct worker *w, const struct disk_header *h
 		return RC_NOTFOUND;
 	/* A device that comes back must be the same disk as before. */
 	if (w->disk.open && memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0)
-		return worker_fail(w, RC_BADUUID, FAILURE_REPLACED, REMOTE_OTHER_DISK);
+		return worker_fail(w, RC_BADUUID, FAILURE_REPLACED, WORKER_OTHER_DISK);
 	return RC_OK;
 }
 
@@ -170,7 +170,7 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 	if (rc == RC_OK)
 		rc = blkdev_read_header(fd, h);
 	if (rc == RC_BADMAGIC)
-		rc = worker_fail(w, rc, FAILURE_NOT_INITIALISED, REMOTE_NO_DISK);
+		rc = worker_fail(w, rc, FAILURE_NOT_INITIALISED, WORKER_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return rc;
 	if (facts.regular && !h->lab && facts.home != BLKDEV_HOME_NFS)
@@ -183,7 +183,7 @@ static enum rc worker_verify(struct worker *w, int fd, struct disk_header *h)
 
 static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 {
-	enum rc rc = remote_open(w->remote, h);
+	enum rc rc = witness_link_open(w->remote, h);
 
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return worker_fail(w, rc, w->remote->w.failure, "%s", w->remote->w.why);
@@ -193,7 +193,7 @@ static enum rc worker_open_remote(struct worker *w, struct disk_header *h)
 static enum rc worker_open_bucket(struct worker *w, struct disk_header *h)
 {
 	const struct store *s = &w->cloud->bucket.store;
-	enum rc rc = cloud_open(w->cloud, h);
+	enum rc rc = bucket_link_open(w->cloud, h);
 
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return worker_fail(w, rc, s->failure, "%s", s->why);
@@ -239,7 +239,7 @@ static enum rc worker_find_label(struct worker *w, char *path)
 				 "two disks have this label, %s and %s, so neither is used", path,
 				 other);
 	else if (rc == RC_BADUUID && w->disk.open)
-		rc = worker_fail(w, rc, FAILURE_REPLACED, REMOTE_OTHER_DISK);
+		rc = worker_fail(w, rc, FAILURE_REPLACED, WORKER_OTHER_DISK);
 	else if (rc == RC_BADUUID)
 		rc = worker_fail(
 			w, rc, FAILURE_NOT_ACCEPTED,
@@ -317,7 +317,7 @@ void worker_open(struct worker *w, const char *device)
 	if (w->remote != NULL)
 		w->remote->uuid = w->disk.facts.uuid;
 	if (w->cloud != NULL)
-		cloud_use(w->cloud, h.facts.uuid);
+		bucket_link_use(w->cloud, h.facts.uuid);
 	if (w->logged[0] != 0)
 		log_info("arbiter=%s device=%s: open", w->config->name, path);
 	w->logged[0] = 0;

@@ -18,9 +18,9 @@ struct worker {
 	uint32_t arbiter_index;
 	const struct arbiter_config *config; /* part of `latest` */
 	uint64_t config_count;
-	int fd;		       /* -1: not open */
-	struct remote *remote; /* NULL unless the arbiter is a witness */
-	struct cloud *cloud;   /* NULL unless it is a bucket */
+	int fd;			     /* -1: not open */
+	struct witness_link *remote; /* NULL unless the arbiter is a witness */
+	struct bucket_link *cloud;   /* NULL unless it is a bucket */
 	uint64_t retry_ms;
 	uint64_t path_dev; /* the open device, if it could be one path of several; otherwise 0 */
 	uint64_t multipath_ms;	      /* when to look for a multipath device again */

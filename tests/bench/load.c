@@ -54,7 +54,7 @@ static struct {
 static uint64_t interval_ms, hold_ms;
 
 struct node {
-	struct remote remote;
+	struct witness_link uplink;
 	struct disk_header header;
 	struct tally *tally;
 	uint32_t index; /* of its slot */
@@ -107,7 +107,7 @@ static bool exchange(struct node *n, struct transfer block)
 			  [REQUEST_READ] = { n->slots, sizeof(n->slots), HEADWIRE_SLOT_OFFSET } },
 	};
 
-	return remote_do(&n->remote, &q) == RC_OK && q.rc[REQUEST_WRITE] == RC_OK &&
+	return witness_link_do(&n->uplink, &q) == RC_OK && q.rc[REQUEST_WRITE] == RC_OK &&
 	       q.rc[REQUEST_READ] == RC_OK && take_slots(n);
 }
 
@@ -123,9 +123,9 @@ static bool run_round(struct node *n)
 
 static bool open_disk(struct node *n)
 {
-	if (remote_open(&n->remote, &n->header) != RC_OK)
+	if (witness_link_open(&n->uplink, &n->header) != RC_OK)
 		return false;
-	n->remote.uuid = n->header.facts.uuid;
+	n->uplink.uuid = n->header.facts.uuid;
 	return exchange(n, (struct transfer){ 0 });
 }
 
@@ -167,16 +167,16 @@ static int run_node(const char *host, uint32_t number)
 		.reads = READS_AHEAD | READS_CUT_OFF | READS_RANGES,
 	};
 	(void)snprintf(device, sizeof(device), "witness:%s/c%u", host, number / PAIR + 1);
-	n->remote = (struct remote){
+	n->uplink = (struct witness_link){
 		.name = { .node_id = n->own.node_id, .start = n->own.incarnation },
 		.hold_ms = (uint32_t)hold_ms,
 		.must_end = must_end,
 		.rekey = { .dir = CREDENTIALS_DIR, .key_file = "" },
 	};
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || !remote_start(&n->remote, device))
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || !witness_link_start(&n->uplink, device))
 		return 1;
 	while (!shared->ending && !open_disk(n)) {
-		(void)fprintf(stderr, "%s: %s\n", device, n->remote.w.why);
+		(void)fprintf(stderr, "%s: %s\n", device, n->uplink.w.why);
 		clock_sleep_ms(RETRY_MS);
 	}
 	while (!shared->ending) {
@@ -185,7 +185,7 @@ static int run_node(const char *host, uint32_t number)
 		if (run_round(n)) {
 			count_round(n, begin_ms);
 		} else if (!shared->ending) {
-			(void)fprintf(stderr, "%s: round failed: %s\n", device, n->remote.w.why);
+			(void)fprintf(stderr, "%s: round failed: %s\n", device, n->uplink.w.why);
 			n->tally->faults++;
 		}
 		clock_sleep_ms(interval_ms - min_u64(clock_now_ms() - begin_ms, interval_ms));

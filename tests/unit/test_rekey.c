@@ -7,7 +7,7 @@
 #include "qarbd/worker/witness.h"
 #include "qarbd/worker/worker.h"
 
-static struct remote remote;
+static struct witness_link uplink;
 static uint32_t port;
 static uint64_t sequence;
 static struct disk_header header;
@@ -38,9 +38,9 @@ static void beat(void)
 						   headwire_slot_offset(0, sequence % 2) } };
 
 	slotwire_encode(&s, header.facts.uuid, 0, sequence % 2, block);
-	assert_int_equal(remote_do(&remote, &request), RC_OK);
+	assert_int_equal(witness_link_do(&uplink, &request), RC_OK);
 	assert_int_equal(request.rc[REQUEST_WRITE], RC_OK);
-	remote.rekey.next_look_ms = 0;
+	uplink.rekey.next_look_ms = 0;
 	(void)usleep(5000);
 }
 
@@ -52,7 +52,7 @@ static void beat(void)
 
 static bool warns(const char *words)
 {
-	return strstr(remote.rekey.warning, words) != NULL;
+	return strstr(uplink.rekey.warning, words) != NULL;
 }
 
 static void assert_another_disk_is_noticed(void)
@@ -61,56 +61,56 @@ static void assert_another_disk_is_noticed(void)
 	static uint8_t head[HEADWIRE_SLOT_OFFSET];
 	struct witness w = { 0 };
 
-	assert_true(remote_peek(&remote, &w, &remote.hosts, &remote.rekey.working, head));
-	remote.uuid = other;
-	assert_false(remote_peek(&remote, &w, &remote.hosts, &remote.rekey.working, head));
+	assert_true(witness_link_peek(&uplink, &w, &uplink.hosts, &uplink.rekey.working, head));
+	uplink.uuid = other;
+	assert_false(witness_link_peek(&uplink, &w, &uplink.hosts, &uplink.rekey.working, head));
 	assert_int_equal(w.failure, FAILURE_REPLACED);
-	remote.uuid = header.facts.uuid;
+	uplink.uuid = header.facts.uuid;
 }
 
-/* The threads of a remote never end, so this is one story, and the last test that forks. */
+/* The threads of a uplink never end, so this is one story, and the last test that forks. */
 static void a_key_is_replaced_only_by_one_that_the_witness_accepts(void **state)
 {
 	const struct nbd_handle *first;
 
 	(void)state;
 	start_witness();
-	remote = (struct remote){ .name = { .node_id = 1, .start = 7 },
-				  .hold_ms = 60000,
-				  .must_end = never,
-				  .rekey = { .dir = node_keys, .key_file = "" } };
-	assert_true(remote_start(&remote, target("127.0.0.1", port)));
-	for (int i = 0; remote_open(&remote, &header) != RC_OK; i++)
+	uplink = (struct witness_link){ .name = { .node_id = 1, .start = 7 },
+					.hold_ms = 60000,
+					.must_end = never,
+					.rekey = { .dir = node_keys, .key_file = "" } };
+	assert_true(witness_link_start(&uplink, target("127.0.0.1", port)));
+	for (int i = 0; witness_link_open(&uplink, &header) != RC_OK; i++)
 		assert_true(i < 5);
-	remote.uuid = header.facts.uuid;
-	first = remote.w.nbd;
+	uplink.uuid = header.facts.uuid;
+	first = uplink.w.nbd;
 	assert_another_disk_is_noticed();
 
 	save("node/keys.psk", KEY_C);
 	BEAT_UNTIL(warns("the witness rejects this node's key"));
-	assert_ptr_equal(remote.w.nbd, first);
-	witness_close(&remote.w);
+	assert_ptr_equal(uplink.w.nbd, first);
+	witness_close(&uplink.w);
 	beat();
-	assert_string_equal(remote.rekey.working.key.name, "a");
+	assert_string_equal(uplink.rekey.working.key.name, "a");
 	assert_int_equal(unlink(test_path("node/keys.psk")), 0);
 	BEAT_UNTIL(warns("no keys in"));
 
 	/* The worker moves to the thread's connection, and makes none of its own. */
-	first = remote.w.nbd;
-	remote.lost_ms = 0;
+	first = uplink.w.nbd;
+	uplink.lost_ms = 0;
 	save("node/127.0.0.1.psk", KEY_B);
-	BEAT_UNTIL(strcmp(remote.rekey.working.key.name, "b") == 0);
-	assert_ptr_not_equal(remote.w.nbd, first);
-	assert_string_equal(remote.rekey.warning, "");
+	BEAT_UNTIL(strcmp(uplink.rekey.working.key.name, "b") == 0);
+	assert_ptr_not_equal(uplink.w.nbd, first);
+	assert_string_equal(uplink.rekey.warning, "");
 	beat();
-	assert_int_equal(remote.lost_ms, 0);
+	assert_int_equal(uplink.lost_ms, 0);
 
 	/* The witness no longer knows the key that has worked. */
-	witness_close(&remote.w);
-	remote.rekey.working.key.secret[0] ^= 1;
+	witness_close(&uplink.w);
+	uplink.rekey.working.key.secret[0] ^= 1;
 	beat();
-	assert_int_equal(remote.rekey.working.key.secret[0], 0xff);
-	witness_close(&remote.w);
+	assert_int_equal(uplink.rekey.working.key.secret[0], 0xff);
+	witness_close(&uplink.w);
 }
 
 /* Agree to TLS, read the client's hello, and stop, as a witness does that is being restarted. */
@@ -139,7 +139,8 @@ static void a_witness_that_stops_is_not_said_to_reject_the_key(void **state)
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
-	struct remote r = { .address = address, .rekey = { .dir = node_keys, .key_file = "" } };
+	struct witness_link r = { .address = address,
+				  .rekey = { .dir = node_keys, .key_file = "" } };
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	(void)state;
@@ -217,7 +218,7 @@ static void a_daemon_that_is_refused_until_it_restarts_stops_trying(void **state
 	struct witness_params params = {
 		.address = &address, .hosts = &hosts, .name = &name, .timeout_ms = 5000
 	};
-	struct remote r = { .address = address };
+	struct witness_link r = { .address = address };
 
 	(void)state;
 	for (int i = 0; i < 2; i++) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The requests of a disk worker to its witness: what it reports to the deciding process, and that a
  * short absence of the witness costs nothing. */
-#include "fixture_remote.h"
+#include "fixture_worker_witness.h"
 
 #include "fixture_witness.h"
 #include "qarbd/worker/worker.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How a disk worker finds its witness and comes back to it, and what it logs meanwhile. */
-#include "fixture_remote.h"
+#include "fixture_worker_witness.h"
 
 #include "fixture_witness.h"
 #include "qarbd/worker/worker.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A disk worker in a child process, its witness, and the requests of the deciding process. */
-#ifndef QARB_TESTS_FIXTURE_REMOTE_H
-#define QARB_TESTS_FIXTURE_REMOTE_H
+#ifndef QARB_TESTS_FIXTURE_WORKER_WITNESS_H
+#define QARB_TESTS_FIXTURE_WORKER_WITNESS_H
 
 #include <netdb.h>
 #include <poll.h>
