@@ -202,7 +202,7 @@ static const struct arbiter_type {
 } arbiter_types[] = {
 	{ "disk", KEY_OF_DISK },
 	{ "witness", KEY_OF_WITNESS },
-	{ "bucket", KEY_OF_BUCKET },
+	{ "bucket", KEY_OF_URL },
 };
 
 /* returns: the flag of the section's type, or 0 after a complaint. */
@@ -241,7 +241,7 @@ static void config_take_arbiter(struct config_parser *p)
 		return;
 	if (type == KEY_OF_WITNESS)
 		config_take_witness(p);
-	else if (type == KEY_OF_BUCKET)
+	else if (type == KEY_OF_URL)
 		config_take_bucket(p, KEY_arbiter_url);
 	else if (by_path == (config_text(p, KEY_arbiter_label) != NULL))
 		config_complain(p, KEY_arbiter_device,

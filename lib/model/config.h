@@ -69,6 +69,33 @@ struct policy {
 #include "model/config_keys.def"
 };
 
+/* The abilities of the arbiters (model/kind.h), as a policy carries them. The members have the
+ * names of kinds, because those names are part of the hash and the trace. */
+
+/* Without slots, there is one arbiter, and lib/pair decides instead of the core. */
+static inline bool policy_has_slots(const struct policy *p)
+{
+	return !p->qnetd;
+}
+
+/* The arbiter is that of the section net, so corosync-qdevice could use it too. */
+static inline bool policy_suits_qdevice(const struct policy *p)
+{
+	return p->qnetd;
+}
+
+/* returns: a bit for each remote arbiter with slots. */
+static inline uint32_t policy_remote(const struct policy *p)
+{
+	return p->witnesses;
+}
+
+/* returns: a bit for each arbiter that refuses a second daemon of a node. */
+static inline uint32_t policy_refusing_twins(const struct policy *p)
+{
+	return p->witnesses & ~p->buckets;
+}
+
 /* What qarbd adds to the configured times of votequorum. */
 struct extras {
 	uint32_t stretch_ms; /* to sync_timeout */

@@ -26,7 +26,7 @@ enum config_key_flag {
 	KEY_OF_DISK = 1 << 4,	  /* only for an arbiter of type disk */
 	KEY_OF_WITNESS = 1 << 5,  /* only for an arbiter of type witness */
 	KEY_MUST_BE_OFF = 1 << 6, /* an option of votequorum that conflicts with a device */
-	KEY_OF_BUCKET = 1 << 7,	  /* only for an arbiter of type bucket */
+	KEY_OF_URL = 1 << 7,	  /* only for an arbiter whose address is a URL */
 };
 
 struct config_key {
