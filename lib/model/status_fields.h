@@ -178,7 +178,8 @@
  * the same grant, leader and decision. */
 #define ARBITER_FIELDS(X) \
 	X(OUTPUT, "name", s->disk[i].name, "Name of the arbiter in the configuration.") \
-	X(OUTPUT, "type", FIELD_WORD(arbiter_type_words, 0), "Type of the arbiter.") \
+	X(OUTPUT, "type", FIELD_WORD(arbiter_type_words, kind_of(s->disk[i].device)->type), \
+	  "Type of the arbiter.") \
 	X(OUTPUT, "device", s->disk[i].device, "The path in use, or else the configured path.") \
 	X(OUTPUT, "label", s->disk[i].label, "Label in the arbiter's header.") \
 	X(WORD, 1, 5, disk_phase, phase, \

@@ -2,6 +2,7 @@
 /* `qarbctl status` and `qarbctl why` as JSON or XML. This file nests the objects; most of their
  * fields are rows of model/status_fields.h. */
 #include "model/config_key.h"
+#include "model/kind.h"
 #include "qarbctl/health/health.h"
 #include "rules/timing.h"
 
@@ -14,7 +15,7 @@
 	} while (0)
 
 static const char *const wait_for_all_words[] = { "off", "on", "waiting" };
-static const char *const arbiter_type_words[] = { "disk" };
+static const char *const arbiter_type_words[] = { ARBITER_KINDS(ROW_WORD, ROW_WORD) };
 static const char *const workload_words[] = { "off", "agent", "auto" };
 
 /* The value of a configuration key that is one of several words. */
