@@ -33,7 +33,7 @@ $(foreach v,$(FLAVORS),$(patsubst %,$(BUILD)/$v/obj/tests/unit/%.o,$(filter-out 
 	PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(if $(WITH_PACEMAKER),$(PKGS.fence-bridge))
 
 # test_bucket switches rules off, so in every flavor it takes the files with those rules from the mutants.
-BUCKET_RULES := lib/arbiter/bucket/bucket lib/arbiter/bucket/store lib/arbiter/bucket/trial qarbd/worker/bucket qarbd/worker/worker tests/hooks/mutant
+BUCKET_RULES := lib/arbiter/bucket/bucket lib/arbiter/bucket/store lib/arbiter/bucket/trial qarbd/worker/bucket tests/hooks/mutant
 $(foreach v,release debug asan,$(eval $(addprefix $(BUILD)/$v/unit/test_,bucket bucket_use): $(BUCKET_RULES:%=$(BUILD)/$v-mutants/obj/%.o)))
 
 # unit-tests VARIANT: all that can be built on this machine.

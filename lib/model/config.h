@@ -128,9 +128,11 @@ static inline bool arbiters_are_majority(uint32_t arbiters, uint32_t all_count)
 	return 2 * (uint32_t)__builtin_popcount(arbiters) > all_count;
 }
 
+enum { DEVICE_SIZE = 256 };
+
 struct arbiter_config {
 	char name[NAME_SIZE];
-	char device[256]; /* the disk's path; empty if it is found by its label */
+	char device[DEVICE_SIZE]; /* a path or an address; empty for a search by label */
 	char label[NAME_SIZE];
 	char key[256]; /* a witness's key file, or empty; the only member that a reload may change
 			*/

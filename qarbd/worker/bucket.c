@@ -5,9 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "arbiter/bucket/blkbucket.h"
 #include "base/mutant.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
+#include "qarbd/worker/worker_ops.h"
 #include "sys/clock.h"
 
 enum {
@@ -368,4 +370,113 @@ void bucket_link_watch(struct bucket_link *c)
 		begin(c, true);
 		check_header(c);
 	}
+}
+
+/* ---- the worker ---- */
+
+static bool bucket_worker_start(struct worker *w)
+{
+	static struct bucket_link state;
+	struct bucket_link *c = &state;
+
+	w->state = c;
+	c->device = w->config->device;
+	c->dir = blkbucket_dir;
+	c->must_end = worker_must_end;
+	c->report = worker_report;
+	c->context = w;
+	c->bucket.node_id = w->latest.own_node_id;
+	/* The previous worker process may have checked the disk already. */
+	if (w->disk.open)
+		bucket_link_use(c, w->disk.facts.uuid);
+	return true;
+}
+
+static void bucket_worker_configure(struct worker *w)
+{
+	struct bucket_link *c = w->state;
+
+	c->hold_ms = w->latest.policy.hold_ms;
+}
+
+static bool bucket_worker_is_open(const struct worker *w)
+{
+	const struct bucket_link *c = w->state;
+
+	return c->bucket.is_disk;
+}
+
+static enum rc bucket_worker_open(struct worker *w, struct disk_header *h)
+{
+	struct bucket_link *c = w->state;
+	enum rc rc = bucket_link_open(c, h);
+
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return worker_fail(w, rc, c->bucket.store.failure, "%s", c->bucket.store.why);
+	return rc;
+}
+
+static enum rc bucket_worker_use(struct worker *w, const struct disk_header *h)
+{
+	bucket_link_use(w->state, h->facts.uuid);
+	return RC_OK;
+}
+
+static void bucket_worker_describe(const struct worker *w, struct shm_trouble *now)
+{
+	const struct bucket_link *c = w->state;
+
+	(void)snprintf(now->key_warning, sizeof(now->key_warning), "%s", c->warning);
+	(void)snprintf(now->history, sizeof(now->history), "%s", bucket_history(&c->bucket));
+}
+
+/* B6: unlike a witness, a store keeps no order. So a read begins only when the write was answered.
+ * Each counts from its first attempt. */
+static void bucket_worker_do(struct worker *w, struct shm_io *io)
+{
+	struct bucket_link *c = w->state;
+	uint64_t start_us = clock_now_us();
+	struct transfer t = worker_begin(w, io, clock_now_ms());
+	enum rc rc = RC_IO;
+
+	if (bucket_worker_is_open(w))
+		rc = bucket_link_transfer(c, t, io == &w->diskio->write);
+	if (rc == RC_GONE)
+		return; /* This process is exiting, and nobody waits for the result. */
+	io->reconnect_ms = bucket_link_reconnect_ms(c);
+	start_us = min_u64(start_us + (uint64_t)io->reconnect_ms * 1000, clock_now_us());
+	worker_end(w, io, start_us, rc == RC_OK, c->bucket.store.why);
+	shm_wake(w->m, PROC_DECIDER);
+	if (rc == RC_OK)
+		worker_log_recovery(w);
+}
+
+static void bucket_worker_serve(struct worker *w)
+{
+	struct shm_io *write = &w->diskio->write;
+	struct shm_io *read = &w->diskio->read;
+
+	if (shm_io_pending(read) && !RULE(reads_follow_the_write))
+		bucket_worker_do(w, read);
+	if (shm_io_pending(write))
+		bucket_worker_do(w, write);
+	if (shm_io_pending(read) && !shm_io_pending(write)) {
+		bucket_worker_do(w, read);
+		bucket_link_watch(w->state);
+	}
+}
+
+void bucket_worker_run(struct shm *m, uint32_t arbiter_index)
+{
+	static const struct worker_ops ops = {
+		.start = bucket_worker_start,
+		.is_open = bucket_worker_is_open,
+		.open = bucket_worker_open,
+		.use = bucket_worker_use,
+		.serve = bucket_worker_serve,
+		.configure = bucket_worker_configure,
+		.describe = bucket_worker_describe,
+	};
+
+	worker_loop(m, arbiter_index, &ops);
 }

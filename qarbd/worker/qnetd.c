@@ -280,14 +280,14 @@ static bool qnetd_worker_wait(struct qnetd_worker *c)
 	return p[1].revents == 0 && atomic_load(&c->m->ending) == 0;
 }
 
-void qnetd_worker_run(struct shm *m)
+void qnetd_worker_run(struct shm *m, uint32_t arbiter_index)
 {
 	static struct qnetd_worker storage;
 	struct qnetd_worker *c = &storage;
 
 	c->m = m;
 	c->silent_fd = -1;
-	c->diskio = &m->diskio[0];
+	c->diskio = &m->diskio[arbiter_index];
 	c->config_count = LATEST_GET(&m->config, &c->config);
 	c->qnetd = (struct qnetd){ .config = &c->config,
 				   .must_end = qnetd_worker_must_end,

@@ -2,10 +2,12 @@
 #include "qarbd/worker/witness.h"
 
 #include <sched.h>
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
 #include "base/util.h"
+#include "qarbd/worker/worker_ops.h"
 #include "sys/clock.h"
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/proc.h"
@@ -355,4 +357,176 @@ enum rc witness_link_do(struct witness_link *r, struct witness_request *request)
 		log_info("device=witness:%s: answers again after %llu ms", r->address.host[0],
 			 (unsigned long long)(clock_now_ms() - r->since_ms));
 	return RC_OK;
+}
+
+/* ---- the worker ---- */
+
+static bool witness_worker_start(struct worker *w)
+{
+	static struct witness_link state;
+
+	proc_lock_mappings(true);
+	w->state = &state;
+	state = (struct witness_link){
+		.name = { .node_id = w->latest.own_node_id, .start = w->m->start },
+		.hold_ms = w->latest.policy.hold_ms,
+		.must_end = worker_must_end,
+		.report = worker_report,
+		.context = w,
+		/* The previous worker process may have checked the disk already. */
+		.uuid = w->disk.open ? w->disk.facts.uuid : NULL,
+		.rekey.dir = CREDENTIALS_DIR,
+		.rekey.key_file = w->config->key,
+	};
+	return witness_link_start(&state, w->config->device);
+}
+
+static void witness_worker_configure(struct worker *w)
+{
+	struct witness_link *r = w->state;
+
+	/* Over a slow line the decider lengthens the lease, and a request may take longer too. */
+	r->hold_ms = latency_hold_ms(&w->diskio->write_latency, &w->latest.policy);
+	r->rest_ms = w->latest.policy.rest_ms;
+}
+
+static bool witness_worker_is_open(const struct worker *w)
+{
+	const struct witness_link *r = w->state;
+
+	return r->uuid != NULL;
+}
+
+static enum rc witness_worker_open(struct worker *w, struct disk_header *h)
+{
+	struct witness_link *r = w->state;
+	enum rc rc = witness_link_open(r, h);
+
+	w->banned = r->rekey.ban[0] != 0;
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		return worker_fail(w, rc, r->w.failure, "%s", r->w.why);
+	return rc;
+}
+
+static enum rc witness_worker_use(struct worker *w, const struct disk_header *h)
+{
+	struct witness_link *r = w->state;
+
+	(void)h; /* worker_open() copies it to w->disk. */
+	r->uuid = w->disk.facts.uuid;
+	return RC_OK;
+}
+
+static void witness_worker_discard(struct worker *w)
+{
+	struct witness_link *r = w->state;
+
+	witness_close(&r->w);
+}
+
+static void witness_worker_describe(const struct worker *w, struct shm_trouble *now)
+{
+	const struct witness_link *r = w->state;
+
+	(void)snprintf(now->key_warning, sizeof(now->key_warning), "%s", r->rekey.warning);
+	(void)snprintf(now->address, sizeof(now->address), "%s", r->w.address);
+	(void)snprintf(now->dead_host, sizeof(now->dead_host), "%s", r->spare.dead_host);
+	(void)snprintf(now->dead_host_why, sizeof(now->dead_host_why), "%s", r->spare.why);
+	now->storage = r->w.storage;
+	if (now->storage == w->trouble.storage)
+		return;
+	if (now->storage != STORAGE_WORKS)
+		log_err("arbiter=%s: the storage of the witness %s, so it cannot decide a failover",
+			w->config->name, storage_state_text(now->storage));
+	else if (r->w.nbd != NULL)
+		log_info("arbiter=%s: the storage of the witness works again", w->config->name);
+}
+
+/* Carry out a write, a read, or both at once. The witness reads after it has written, but this
+ * process cannot know when, so the read is dated at the start of the write.
+ * in: write and read, or NULL. */
+static void witness_worker_do(struct worker *w, struct shm_io *write, struct shm_io *read)
+{
+	struct witness_link *r = w->state;
+	struct shm_io *io[REQUEST_PARTS] = { write, read };
+	struct witness_request request = { .rc = { RC_IO, RC_IO } };
+	const char *why = witness_worker_is_open(w) ? r->w.why : rc_text(RC_IO);
+	uint64_t start_ms = clock_now_ms();
+	uint64_t start_us = clock_now_us();
+	bool good = true;
+
+	for (int i = 0; i < REQUEST_PARTS; i++)
+		if (io[i] != NULL)
+			request.part[i] = worker_begin(w, io[i], start_ms);
+	if (witness_worker_is_open(w) && witness_link_do(r, &request) == RC_GONE)
+		return; /* This process is exiting, and nobody waits for the result. */
+	for (int i = 0; i < REQUEST_PARTS; i++) {
+		if (io[i] != NULL) {
+			worker_end(w, io[i], start_us, request.rc[i] == RC_OK, why);
+			good = good && request.rc[i] == RC_OK;
+		}
+	}
+	/* If a read follows this write, the decider needs both results. */
+	if (read != NULL || !good || !shm_io_pending(&w->diskio->read))
+		shm_wake(w->m, PROC_DECIDER);
+	/* A witness that has replied with an error would repeat it on a new connection. */
+	if (good)
+		worker_log_recovery(w);
+	else if (clock_now_ms() >= w->retry_ms && r->w.nbd == NULL)
+		worker_open(w, w->config->device);
+}
+
+static void witness_worker_serve(struct worker *w)
+{
+	struct shm_io *write = &w->diskio->write;
+	struct shm_io *read = &w->diskio->read;
+
+	if (shm_io_pending(write))
+		witness_worker_do(w, write, shm_io_pending(read) ? read : NULL);
+	if (shm_io_pending(read) && !shm_io_pending(write))
+		witness_worker_do(w, NULL, read);
+}
+
+/* Replace a connection that has ended during a rest, so that the next heartbeat is not late.
+ * returns: whether there is a connection. */
+static bool witness_worker_reconnect(struct worker *w)
+{
+	struct witness_link *r = w->state;
+	struct disk_header h;
+	enum rc rc;
+
+	if (r->w.nbd != NULL || clock_now_ms() < w->retry_ms)
+		return r->w.nbd != NULL;
+	w->retry_ms = clock_now_ms() + WORKER_RETRY_MS;
+	rc = witness_link_open(r, &h);
+	if (rc != RC_OK && rc != RC_PARTIAL)
+		witness_close(&r->w);
+	return r->w.nbd != NULL;
+}
+
+static void witness_worker_wait(struct worker *w)
+{
+	struct witness_link *r = w->state;
+	bool may_rest = r->rest_ms != 0 && witness_worker_is_open(w);
+	bool ready = may_rest ? witness_worker_reconnect(w) : witness_worker_is_open(w);
+
+	if (worker_wait(w, ready, may_rest ? witness_fd(&r->w) : -1))
+		witness_close(&r->w);
+}
+
+void witness_worker_run(struct shm *m, uint32_t arbiter_index)
+{
+	static const struct worker_ops ops = {
+		.start = witness_worker_start,
+		.is_open = witness_worker_is_open,
+		.open = witness_worker_open,
+		.use = witness_worker_use,
+		.serve = witness_worker_serve,
+		.discard = witness_worker_discard,
+		.configure = witness_worker_configure,
+		.describe = witness_worker_describe,
+		.wait = witness_worker_wait,
+	};
+
+	worker_loop(m, arbiter_index, &ops);
 }

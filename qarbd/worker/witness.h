@@ -102,11 +102,6 @@ bool witness_link_peek(const struct witness_link *r, struct witness *w,
 		       const struct net_hosts *hosts, const struct credentials *c,
 		       uint8_t head[HEADWIRE_SLOT_OFFSET]);
 
-/* What is wrong with a header that shows another disk, or none. Local disks use the same words. */
-#define WORKER_NO_DISK "no quorum disk: see qarbctl disk init"
-#define WORKER_OTHER_DISK                                                                          \
-	"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
-
 /* From witness_key.c. The body of its thread.  in: the struct witness_link. */
 void *rekey_watch(void *context);
 /* As witness_connect() for r->w, but this supplies the credentials.

@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The disk worker. Each disk has its own process, so that a hung disk delays only its own
+ * The workers. Each arbiter has its own process, so that one that hangs delays only its own
  * worker. The worker carries out one request at a time, except that it sends a write and a read to
  * a witness together. No other process touches the shared buffers until the request has ended.
  */
 #ifndef QARBD_WORKER_WORKER_H
 #define QARBD_WORKER_WORKER_H
 
+#include "model/kind.h"
 #include "qarbd/shared/shm.h"
 
 /* The main loop of the process. It returns when the process must exit. */
 void worker_run(struct shm *m, uint32_t arbiter_index);
-/* From courier.c. The same if the arbiter is a corosync-qnetd. */
-void qnetd_worker_run(struct shm *m);
+
+/* It calls the main function of the arbiter's kind. */
+#define WORKER_DECLARE(type, name, worker, ...) void worker(struct shm *m, uint32_t arbiter_index);
+ARBITER_KINDS(WORKER_DECLARE, WORKER_DECLARE)
 
 /* A failed write may still reach the disk within late_ms (A2 in doc/safety.md), so nothing is
  * written during that time. A restarted daemon must wait too, so the time of the last failure in

@@ -67,7 +67,7 @@ static void fork_worker(void)
 	worker = fork();
 	if (worker == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		qnetd_worker_run(shm);
+		qnetd_worker_run(shm, 0);
 		_exit(0);
 	}
 }
