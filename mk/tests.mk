@@ -50,7 +50,8 @@ $(foreach v,$(FLAVORS),$(call link,$v,pairsim,$(wildcard tests/pairsim/*.c) test
 
 # Fuzzers. FUZZ_EXTRA.NAME lists the sources that a fuzzer needs besides lib/config, lib/sys and the pure libraries.
 FUZZERS := $(basename $(notdir $(wildcard tests/fuzz/fuzz_*.c)))
-FUZZ_HELPERS := $(filter-out tests/fuzz/fuzz_% tests/fuzz/replay.c,$(wildcard tests/fuzz/*.c))
+FUZZ_HELPERS := $(filter-out tests/fuzz/fuzz_% tests/fuzz/replay.c,$(wildcard tests/fuzz/*.c)) \
+	lib/arbiter/address.c $(wildcard lib/arbiter/*/address.c)
 FUZZ_EXTRA.fuzz_bucket := $(addprefix lib/arbiter/bucket/,storekey.c storereply.c)
 FUZZ_EXTRA.fuzz_hello := qarbd/service/hellocpg.c
 FUZZ_EXTRA.fuzz_nbd   := witness/nbd/dialogue.c

@@ -3,9 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "arbiter/address.h"
 #include "config/config_parser.h"
 #include "rules/timing.h"
-#include "wire/bucketaddr.h"
 #include "wire/exportname.h"
 #include "wire/headwire.h"
 #include "wire/witnessaddr.h"
@@ -14,6 +14,31 @@
 	"at most %d letters, digits, dots, underscores and dashes, the first of them a letter or " \
 	"digit"
 
+enum { KIND_NAMES_SIZE = 128 };
+
+/* List the kinds that have some of these keys in their sections.
+ * in: last, what precedes the last name.  returns: text. */
+static const char *config_name_kinds(uint32_t section_keys, const char *last,
+				     char text[KIND_NAMES_SIZE])
+{
+	uint32_t left = 0;
+
+	FOR_EACH_KIND (k)
+		left += (k->section_keys & section_keys) != 0;
+	text[0] = 0;
+	FOR_EACH_KIND (k) {
+		const char *before = left == 1 ? last : ", ";
+		size_t at = strlen(text);
+
+		if ((k->section_keys & section_keys) == 0)
+			continue;
+		(void)snprintf(text + at, KIND_NAMES_SIZE - at, "%s%s", at != 0 ? before : "",
+			       k->name);
+		left--;
+	}
+	return text;
+}
+
 /* Add an arbiter with the name of the current section.
  * in: id, the key that defines it; device and label, of which one is empty. */
 static void config_add_arbiter(struct config_parser *p, enum config_key_id id, const char *device,
@@ -21,6 +46,7 @@ static void config_add_arbiter(struct config_parser *p, enum config_key_id id, c
 {
 	struct config *c = p->c;
 	struct arbiter_config a = { .name = "" };
+	char names[KIND_NAMES_SIZE];
 
 	if (c->policy.arbiter_count == ARBITERS_MAX) {
 		config_complain(p, id, "there must be at most %d arbiters", ARBITERS_MAX);
@@ -39,9 +65,8 @@ static void config_add_arbiter(struct config_parser *p, enum config_key_id id, c
 		if (strcmp(b->name, a.name) == 0) {
 			config_problem(p->problems,
 				       QARB "arbiter.%s = %s: must be a name that no other arbiter "
-					    "has, also in the keys disk, witness, bucket and "
-					    "arbiter_NAME",
-				       a.name, a.name);
+					    "has, also in the keys %s and arbiter_NAME",
+				       a.name, a.name, config_name_kinds(UINT32_MAX, ", ", names));
 			return;
 		}
 		if (strcmp(b->device, device) == 0 && strcmp(b->label, label) == 0)
@@ -146,7 +171,7 @@ static void config_take_witness(struct config_parser *p)
 static void config_take_flat_witness(struct config_parser *p, enum config_key_id id,
 				     const char *address)
 {
-	char text[CONFIG_VALUE_SIZE + 16] = "witness:";
+	char text[CONFIG_VALUE_SIZE + 16] = WITNESS_SCHEME;
 	size_t length = strlen(text);
 	struct witness_address a;
 	const char *why;
@@ -165,89 +190,93 @@ static void config_take_flat_witness(struct config_parser *p, enum config_key_id
 		config_add_witness(p, id, &a);
 }
 
-/* A bucket is stored as a disk whose device is an address (wire/bucketaddr.h).
- * in: id, the key that has the address. */
-static void config_take_bucket(struct config_parser *p, enum config_key_id id)
+static void config_hide_url(struct config_parser *p, enum config_key_id id, const char *why)
+{
+	if (id == KEY_arbiter_url)
+		config_problem(p->problems, QARB "arbiter.%s.url = (hidden): %s", p->section, why);
+	else
+		config_problem(p->problems, QARB "%s%s = (hidden): %s",
+			       id == KEY_arbiter ? "arbiter_" : "", p->section, why);
+}
+
+/* in: id, the key that has the whole address. */
+static void config_take_url(struct config_parser *p, const struct arbiter_kind *kind,
+			    enum config_key_id id)
 {
 	const char *text = config_text(p, id) != NULL ? config_text(p, id) : "";
 	const char *cluster = p->c->cluster_name;
-	char device[sizeof(p->c->arbiter[0].device)];
-	struct bucket_address a;
-	const char *why = bucketaddr_parse(text, &a);
+	struct address a;
+	enum address_fault fault = address_parse(kind, text, cluster, &a);
 
-	if (!bucketaddr_may_show(text))
-		config_problem(p->problems, QARB "%s%s%s = (hidden): %s",
-			       id == KEY_bucket	   ? ""
-			       : id == KEY_arbiter ? "arbiter_"
-						   : "arbiter.",
-			       p->section, id == KEY_arbiter_url ? ".url" : "", why);
-	else if (why != NULL)
-		config_complain(p, id, "%s", why);
-	else if (!bucketaddr_complete(&a, cluster))
+	if (a.is_secret)
+		config_hide_url(p, id, a.why);
+	else if (fault == ADDRESS_INVALID)
+		config_complain(p, id, "%s", a.why);
+	else if (fault == ADDRESS_UNNAMED)
 		config_complain(p, id,
-				"must be given with a prefix, because totem.cluster_name = %s is "
+				"must be given with %s, because totem.cluster_name = %s is "
 				"not a name of letters, digits, dots, underscores and dashes",
+				address_ops_of(kind)->place,
 				cluster[0] != 0 ? cluster : "(not given)");
-	else if (!bucketaddr_format(&a, device, sizeof(device)))
+	else if (fault == ADDRESS_TOO_LONG)
 		config_complain(p, id, "too long");
 	else
-		config_add_arbiter(p, id, device, "");
-	if (config_text(p, KEY_rest_ms) == NULL)
-		p->c->policy.rest_ms = REST_MS_WITH_BUCKET;
+		config_add_arbiter(p, id, a.device, "");
 }
 
-static const struct arbiter_type {
-	const char *word;
-	enum config_key_flag flag; /* of the keys that only this type has */
-} arbiter_types[] = {
-	{ "disk", KEY_OF_DISK },
-	{ "witness", KEY_OF_WITNESS },
-	{ "bucket", KEY_OF_URL },
-};
-
-/* returns: the flag of the section's type, or 0 after a complaint. */
-static uint32_t config_take_type(struct config_parser *p)
+/* returns: the kind of the current section, or NULL after a complaint. */
+static const struct arbiter_kind *config_take_type(struct config_parser *p)
 {
-	const struct arbiter_type *end = arbiter_types + ARRAY_SIZE(arbiter_types);
 	const char *type = config_text(p, KEY_arbiter_type);
+	const struct arbiter_kind *kind = type != NULL ? kind_named(type) : NULL;
 	uint32_t before = p->problems->count;
-	uint32_t flag = 0;
+	char names[KIND_NAMES_SIZE];
+	uint32_t others = 0;
 
-	for (const struct arbiter_type *t = arbiter_types; type != NULL && t < end; t++)
-		if (strcmp(type, t->word) == 0)
-			flag = t->flag;
-	if (flag == 0) {
-		config_complain(p, KEY_arbiter_type, "%smust be disk, witness or bucket",
-				type != NULL && strcmp(type, "qnetd") == 0
-					? "not available in this version: "
-					: "");
-		return 0;
+	if (kind == NULL || !kind->has_slots) {
+		config_complain(p, KEY_arbiter_type, "%smust be %s",
+				kind != NULL ? "not available in this version: " : "",
+				config_name_kinds(UINT32_MAX, " or ", names));
+		return NULL;
 	}
+	FOR_EACH_KIND (k)
+		if (k->section_keys != kind->section_keys)
+			others |= k->section_keys;
 	for (enum config_key_id id = 0; id < KEY_COUNT; id++)
-		for (const struct arbiter_type *t = arbiter_types; t < end; t++)
-			if (t->flag != flag && (config_keys[id].flags & t->flag) &&
-			    config_text(p, id) != NULL)
-				config_complain(p, id, "must be removed: it is only for type %s",
-						t->word);
-	return p->problems->count == before ? flag : 0;
+		if ((config_keys[id].flags & others) && config_text(p, id) != NULL)
+			config_complain(p, id, "must be removed: it is only for type %s",
+					config_name_kinds(config_keys[id].flags, " or ", names));
+	return p->problems->count == before ? kind : NULL;
 }
 
-static void config_take_arbiter(struct config_parser *p)
+static void config_take_section(struct config_parser *p)
 {
 	bool by_path = config_text(p, KEY_arbiter_device) != NULL;
-	uint32_t type = config_take_type(p);
+	const struct arbiter_kind *kind = config_take_type(p);
 
-	if (type == 0)
+	if (kind == NULL)
 		return;
-	if (type == KEY_OF_WITNESS)
+	if (kind->section_keys == KEY_OF_URL)
+		config_take_url(p, kind, KEY_arbiter_url);
+	else if (kind->section_keys == KEY_OF_WITNESS)
 		config_take_witness(p);
-	else if (type == KEY_OF_URL)
-		config_take_bucket(p, KEY_arbiter_url);
 	else if (by_path == (config_text(p, KEY_arbiter_label) != NULL))
 		config_complain(p, KEY_arbiter_device,
 				"a disk must be given by either device or label");
 	else
 		config_take_disk(p, by_path ? KEY_arbiter_device : KEY_arbiter_label);
+}
+
+/* in: id, a key that defines an arbiter in one line; value, as kind_key_value() returns it. */
+static void config_take_line(struct config_parser *p, const struct arbiter_kind *kind,
+			     enum config_key_id id, const char *value)
+{
+	if (kind->section_keys == KEY_OF_URL)
+		config_take_url(p, kind, id);
+	else if (kind->section_keys == KEY_OF_WITNESS)
+		config_take_flat_witness(p, id, value);
+	else
+		config_take_disk(p, id);
 }
 
 void config_take_arbiters(struct config_parser *p)
@@ -259,40 +288,30 @@ void config_take_arbiters(struct config_parser *p)
 		config_take_qnetd(p);
 		return;
 	}
-	/* The keys `disk`, `witness` and `bucket` each define an arbiter of that name. */
-	(void)snprintf(p->section, sizeof(p->section), "disk");
-	if (config_text(p, KEY_disk) != NULL)
-		config_take_disk(p, KEY_disk);
-	(void)snprintf(p->section, sizeof(p->section), "witness");
-	if (config_text(p, KEY_witness) != NULL)
-		config_take_flat_witness(p, KEY_witness, config_text(p, KEY_witness));
-	else if (config_text(p, KEY_witness_key) != NULL)
+	/* The key of a kind defines an arbiter of that name. */
+	FOR_EACH_KIND (k) {
+		(void)snprintf(p->section, sizeof(p->section), "%s", k->name);
+		if (k->has_slots && config_text(p, k->key) != NULL)
+			config_take_line(p, k, k->key, config_text(p, k->key));
+	}
+	if (config_text(p, KEY_witness) == NULL && config_text(p, KEY_witness_key) != NULL)
 		config_problem(p->problems,
 			       QARB "witness_key = (hidden): must be removed: it is only "
 				    "for the key witness; in an arbiter's section, use key");
-	(void)snprintf(p->section, sizeof(p->section), "bucket");
-	if (config_text(p, KEY_bucket) != NULL)
-		config_take_bucket(p, KEY_bucket);
 	/* pcs can neither show nor write sections, so arbiter_NAME defines one in a single line. */
 	while (config_next_name(p->items, QARB "arbiter_", &at, p->section, sizeof(p->section))) {
 		const char *text = config_text(p, KEY_arbiter);
 
-		if (text != NULL && witnessaddr_is(text))
-			config_take_flat_witness(p, KEY_arbiter, strchr(text, ':') + 1);
-		else if (text != NULL && bucketaddr_is(text))
-			config_take_bucket(p, KEY_arbiter);
-		else if (text != NULL)
-			config_take_disk(p, KEY_arbiter);
+		if (text != NULL)
+			config_take_line(p, kind_of_word(text), KEY_arbiter, kind_key_value(text));
 	}
 	for (at = 0; config_next_section(p, QARB "arbiter.", &at);)
-		config_take_arbiter(p);
+		config_take_section(p);
 	config_sort(c->arbiter, c->policy.arbiter_count, sizeof(c->arbiter[0]));
-	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
-		if (witnessaddr_is(c->arbiter[i].device) || bucketaddr_is(c->arbiter[i].device))
-			c->policy.witnesses |= 1U << i;
-		if (bucketaddr_is(c->arbiter[i].device))
-			c->policy.buckets |= 1U << i;
-	}
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		kind_add_to_policy(kind_of(c->arbiter[i].device), i, &c->policy);
+	if (kind_any_is_metered(c) && config_text(p, KEY_rest_ms) == NULL)
+		c->policy.rest_ms = REST_MS_WITH_BUCKET;
 }
 
 void config_arbiters(const struct config_items *items, struct config *c)

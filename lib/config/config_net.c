@@ -6,8 +6,8 @@
 
 #include "base/util.h"
 #include "config/config_parser.h"
+#include "model/kind.h"
 #include "sys/checkrun.h"
-#include "wire/qnetlink.h"
 
 /* The values of a switch of corosync-qdevice. Some switches have a third word. */
 enum net_switch { NET_OFF = 0, NET_ON, NET_THIRD };
@@ -31,16 +31,23 @@ bool config_model_is_supported(const struct config_items *items)
 	return model_is(items, "qarb") || config_model_is_net(items);
 }
 
+/* Also a key that is misspelt after these words means that an arbiter was intended. */
+static bool net_key_names_arbiter(const char *key)
+{
+	FOR_EACH_KIND (k) {
+		const char *name = config_keys[k->key].name;
+
+		if (k->has_slots && strncmp(key, name, strlen(name)) == 0)
+			return true;
+	}
+	return strncmp(key, QARB "arbiter", strlen(QARB "arbiter")) == 0;
+}
+
 bool config_uses_qnetd(const struct config_items *items)
 {
-	/* Also a key that is misspelt after these words means that an arbiter was intended. */
-	static const char *const arbiters[] = { QARB "disk", QARB "witness", QARB "bucket",
-						QARB "arbiter" };
-
 	for (uint32_t i = 0; i < items->count; i++)
-		for (size_t k = 0; k < ARRAY_SIZE(arbiters); k++)
-			if (strncmp(items->item[i].key, arbiters[k], strlen(arbiters[k])) == 0)
-				return false;
+		if (net_key_names_arbiter(items->item[i].key))
+			return false;
 	return config_model_is_net(items);
 }
 
@@ -100,7 +107,7 @@ void config_take_net(struct config_parser *p)
 	static const enum config_key_id doubles[] = { KEY_algorithm, KEY_tie_breaker };
 	struct policy *y = &p->c->policy;
 
-	y->qnetd = true;
+	kind_add_to_policy(&arbiter_kinds[ARBITER_QNETD], 0, y);
 	y->algorithm = config_value(p, KEY_net_algorithm);
 	y->keep_active = net_switch(p, KEY_net_keep_active, NULL, NET_ON) == NET_ON;
 	for (size_t i = 0; i < ARRAY_SIZE(doubles); i++)
@@ -149,9 +156,8 @@ void config_take_qnetd(struct config_parser *p)
 	ipv6 = strchr(host, ':') != NULL;
 	(void)snprintf(net->host, sizeof(net->host), "%s", host);
 	(void)snprintf(c->arbiter[0].name, sizeof(c->arbiter[0].name), "qnetd");
-	(void)snprintf(c->arbiter[0].device, sizeof(c->arbiter[0].device),
-		       QNETLINK_SCHEME "%s%s%s:%u", ipv6 ? "[" : "", host, ipv6 ? "]" : "",
-		       net->port);
+	(void)snprintf(c->arbiter[0].device, sizeof(c->arbiter[0].device), QNETD_SCHEME "%s%s%s:%u",
+		       ipv6 ? "[" : "", host, ipv6 ? "]" : "", net->port);
 	c->policy.arbiter_count = 1;
 }
 

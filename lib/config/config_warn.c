@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "arbiter/address.h"
 #include "base/number.h"
 #include "config/config_parser.h"
 #include "rules/timing.h"
@@ -129,20 +130,18 @@ static bool warn_is_kernel_name(const char *device)
 	       strncmp(device, "/dev/dm-", 8) == 0;
 }
 
-static void warn_of_bucket(const struct config_items *items, const struct arbiter_config *a,
-			   struct config_problems *w)
+static void warn_of_url(const struct config_items *items, const struct arbiter_config *a,
+			struct config_problems *w)
 {
-	struct bucket_address address;
+	struct address address = address_of(a);
 
-	if (bucketaddr_parse(a->device, &address) != NULL)
-		return;
-	if (address.host[0] != 0 && warn_is_node(items, address.host))
+	if (address.host_count != 0 && warn_is_node(items, address.host[0]))
 		config_problem(w,
 			       QARB
 			       "arbiter.%s.url = %s: the endpoint is a node of the cluster, so "
-			       "the other nodes may lose both the bucket and quorum if it dies",
-			       a->name, a->device);
-	if (!address.tls)
+			       "the other nodes may lose both the %s and quorum if it dies",
+			       a->name, a->device, kind_of(a->device)->name);
+	if (address.lacks_tls)
 		config_problem(w,
 			       QARB "arbiter.%s.url = %s: anyone on the way to the store can take "
 				    "the vote of any node; use https",
@@ -152,7 +151,7 @@ static void warn_of_bucket(const struct config_items *items, const struct arbite
 static void warn_of_arbiter(const struct config_items *items, const struct arbiter_config *a,
 			    struct config_problems *w)
 {
-	struct witness_address address;
+	struct address address = address_of(a);
 	uint32_t i = 0;
 
 	if (warn_is_kernel_name(a->device))
@@ -160,9 +159,10 @@ static void warn_of_arbiter(const struct config_items *items, const struct arbit
 			       QARB "arbiter.%s.device = %s: this name may refer to another disk "
 				    "after a reboot; use /dev/disk/by-id or a label",
 			       a->name, a->device);
-	warn_of_bucket(items, a, w);
-	if (witnessaddr_parse(a->device, &address) != NULL)
+	if (kind_of(a->device)->section_keys == KEY_OF_URL) {
+		warn_of_url(items, a, w);
 		return;
+	}
 	while (i < address.host_count && !warn_is_node(items, address.host[i]))
 		i++;
 	if (i < address.host_count)
@@ -171,7 +171,7 @@ static void warn_of_arbiter(const struct config_items *items, const struct arbit
 				    "other nodes may lose both the witness and quorum if it dies; "
 				    "use a machine outside the cluster",
 			       a->name, address.host[i]);
-	if (!address.tls)
+	if (address.lacks_tls)
 		config_problem(w,
 			       QARB "arbiter.%s.tls = off: anyone who can reach the witness can "
 				    "take the vote of any node",

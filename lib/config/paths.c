@@ -15,6 +15,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "arbiter/address.h"
 #include "wire/witnessaddr.h"
 
 enum { INTERFACES_MAX = 1024, PATHS_ANSWER_SIZE = 4096 }; /* a bridge has a port for each guest */
@@ -201,9 +202,9 @@ static enum paths_kind paths_to_address(const struct sockaddr *to, const struct 
 	return PATHS_SEPARATE;
 }
 
-/* qarbd tries all addresses of a witness, so one with another path is enough. */
-static enum paths_kind paths_to_witness(const struct witness_address *w,
-					const struct interfaces *links, char shared[IF_NAMESIZE])
+/* qarbd tries all addresses of the machine, so one with another path is enough. */
+static enum paths_kind paths_to_machine(const struct address *w, const struct interfaces *links,
+					char shared[IF_NAMESIZE])
 {
 	enum paths_kind best = PATHS_UNKNOWN;
 
@@ -233,11 +234,11 @@ struct paths paths_compare(const struct config_items *items, const struct config
 		return (struct paths){ .kind = PATHS_ELSEWHERE };
 	for (uint32_t i = 0; i < count; i++) {
 		enum paths_kind kind = PATHS_SEPARATE;
-		struct witness_address w;
+		struct address w = address_of(&c->arbiter[i]);
 		char interface[IF_NAMESIZE] = "";
 
-		if (witnessaddr_parse(c->arbiter[i].device, &w) == NULL)
-			kind = paths_to_witness(&w, &links, interface);
+		if (kind_of(c->arbiter[i].device)->is_one_machine && w.host_count != 0)
+			kind = paths_to_machine(&w, &links, interface);
 		if (kind == PATHS_SEPARATE) {
 			separate_set |= 1U << i;
 		} else if (kind == PATHS_UNKNOWN) {

@@ -9,6 +9,7 @@
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
+#include "qarbctl/disk/disk.h"
 #include "wire/bucketaddr.h"
 #include "wire/witnessaddr.h"
 
@@ -141,38 +142,19 @@ void conf_remove_node(struct conf *f, uint32_t node_id)
 	conf_remove(f, conf_node_section(f, node_id));
 }
 
-/* returns: the full form of the address, or the word if it has none. A wrong one ends the program.
- */
-static const char *conf_spell_bucket(const struct config *c, const char *word)
-{
-	char device[sizeof(c->arbiter[0].device)];
-	struct bucket_address address;
-	const char *why = bucketaddr_parse(word, &address);
-
-	if (why != NULL)
-		COMMAND_FAIL(COMMAND_USAGE, "%s: %s",
-			     bucketaddr_may_show(word) ? word : "the address of the bucket", why);
-	if (!bucketaddr_complete(&address, c->cluster_name) ||
-	    !bucketaddr_format(&address, device, sizeof(device)))
-		return word;
-	return status_text("%s", device);
-}
-
 uint32_t conf_find_arbiter(const struct config *c, const char *word)
 {
-	char device[sizeof(c->arbiter[0].device)];
-	struct witness_address address;
+	const struct arbiter_kind *kind = kind_of_word(word);
+	struct address a;
+	enum address_fault fault = address_parse(kind, word, c->cluster_name, &a);
 	uint32_t i = 0;
 
-	/* The configuration has each witness and each bucket in its full form. */
-	if (bucketaddr_is(word))
-		word = conf_spell_bucket(c, word);
-	if (witnessaddr_parse(word, &address) == NULL) {
-		if (address.export[0] == 0)
-			memcpy(address.export, c->cluster_name, sizeof(address.export));
-		if (witnessaddr_format(&address, device, sizeof(device)))
-			word = device;
-	}
+	/* A secret must not get into the file, or into a later message. */
+	if (fault == ADDRESS_INVALID && kind->has_credentials)
+		command_exit(disk_refuse_address(word, &a));
+	/* The configuration has each address in its full form. */
+	if (fault == ADDRESS_GOOD)
+		word = a.device;
 	while (i < c->policy.arbiter_count && strcmp(word, c->arbiter[i].name) != 0 &&
 	       (word[0] == 0 || (strcmp(word, c->arbiter[i].device) != 0 &&
 				 strcmp(word, c->arbiter[i].label) != 0)))
@@ -182,11 +164,12 @@ uint32_t conf_find_arbiter(const struct config *c, const char *word)
 
 static void conf_remove_arbiter(struct conf *f, const char *name)
 {
-	if (strcmp(name, "witness") == 0)
-		conf_remove(f, QARB "witness_key");
-	if (strcmp(name, "witness") == 0 || strcmp(name, "disk") == 0 ||
-	    strcmp(name, "bucket") == 0)
-		conf_remove(f, status_text(QARB "%s", name));
+	const struct arbiter_kind *kind = kind_named(name);
+
+	if (kind != NULL && kind->has_slots) {
+		conf_remove(f, status_text(QARB "%s_key", name));
+		conf_remove(f, config_keys[kind->key].name);
+	}
 	conf_remove(f, status_text(QARB "arbiter_%s", name));
 	conf_remove(f, status_text(QARB "arbiter.%s", name));
 }
@@ -194,14 +177,14 @@ static void conf_remove_arbiter(struct conf *f, const char *name)
 /* Name the arbiter after its host or label. crm accepts only letters, digits and underscores. */
 static void conf_add_arbiter(struct conf *f, const struct config *c, const char *word)
 {
-	const char *from = witnessaddr_is(word) ? strchr(word, ':') + 1 : word;
+	const struct arbiter_kind *kind = kind_of_word(word);
+	const char *from = kind_key_value(word);
+	bool has_scheme = kind->schemes[0] != NULL && !kind->key_omits_scheme;
 	char stem[NAME_SIZE / 2], key[CONFIG_KEY_SIZE];
 	const char *name = key + strlen(QARB "arbiter_");
 
-	if (bucketaddr_is(word))
-		from = "bucket";
-	if (!isalpha((unsigned char)from[0]))
-		from = from != word ? "witness" : "disk";
+	if (has_scheme || !isalpha((unsigned char)from[0]))
+		from = kind->name;
 	(void)snprintf(stem, sizeof(stem), "%.*s", (int)strspn(from, LETTERS_AND_DIGITS "_-"),
 		       from);
 	while (strchr(stem, '-') != NULL)
@@ -247,12 +230,9 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 				     word);
 		conf_read_arbiters(f, &now);
 		/* Every release knows the keys for a single witness or disk. */
-		if (count == 1 && witnessaddr_is(word))
-			conf_set(f, QARB "witness", strchr(word, ':') + 1);
-		else if (count == 1 && bucketaddr_is(word))
-			conf_set(f, QARB "bucket", word);
-		else if (count == 1)
-			conf_set(f, QARB "disk", word);
+		if (count == 1)
+			conf_set(f, config_keys[kind_of_word(word)->key].name,
+				 kind_key_value(word));
 		else
 			conf_add_arbiter(f, &now, word);
 	}

@@ -164,58 +164,38 @@ static const struct config *disk_read_arbiters(const char *config)
 	return &c;
 }
 
-static int disk_target_bucket(char *target, const char *config, const char *word,
-			      const char *cluster)
+int disk_refuse_address(const char *word, const struct address *a)
 {
-	struct bucket_address a;
-	const char *why = bucketaddr_parse(word, &a);
-
-	if (why != NULL)
-		return command_refuse(
-			COMMAND_USAGE, "%s: %s",
-			bucketaddr_may_show(word) ? word : "the address of the bucket", why);
-	if (!bucketaddr_complete(&a, cluster != NULL ? cluster
-						     : disk_read_arbiters(config)->cluster_name))
-		return command_refuse(COMMAND_USAGE,
-				      "%s: %s has no cluster name that is valid as a prefix: add "
-				      "/PREFIX",
-				      word, config);
-	if (!bucketaddr_format(&a, target, BLKDEV_PATH_SIZE))
-		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
-	return COMMAND_DONE;
+	if (a->is_secret)
+		word = status_text("the address of the %s", kind_of_word(word)->name);
+	return command_refuse(COMMAND_USAGE, "%s: %s", word, a->why);
 }
 
 int disk_target(struct disk_device *dev, const char *config, const char *word, const char *cluster)
 {
-	char *target = dev->path;
-	struct witness_address a;
-	const struct config *c;
-	const char *why;
+	const struct arbiter_kind *kind = kind_of_word(word);
+	const struct address_ops *ops = address_ops_of(kind);
+	const char *own_cluster = "";
+	enum address_fault fault;
+	struct address a;
 
-	if (bucketaddr_is(word))
-		return disk_target_bucket(target, config, word, cluster);
-	if (!witnessaddr_is(word)) {
-		if ((size_t)snprintf(target, BLKDEV_PATH_SIZE, "%s", word) < BLKDEV_PATH_SIZE)
-			return COMMAND_DONE;
-		return command_refuse(COMMAND_USAGE, "%s: the path is too long", word);
+	if (kind->is_remote) {
+		const struct config *c = disk_read_arbiters(config);
+
+		/* The arbiter gets the key that the daemon would use. */
+		blknet_use_config(c);
+		own_cluster = c->cluster_name;
 	}
-	why = witnessaddr_parse(word, &a);
-	if (why != NULL)
-		return command_refuse(COMMAND_USAGE, "%s: %s", word, why);
-	/* A witness gets the key that the daemon would use. */
-	c = disk_read_arbiters(config);
-	blknet_use_config(c);
-	if (cluster == NULL)
-		cluster = c->cluster_name;
-	if (a.export[0] == 0 && headwire_label_allowed(cluster))
-		(void)snprintf(a.export, sizeof(a.export), "%.63s", cluster);
-	if (a.export[0] == 0)
+	fault = address_parse(kind, word, cluster != NULL ? cluster : own_cluster, &a);
+	if (fault == ADDRESS_INVALID)
+		return disk_refuse_address(word, &a);
+	if (fault == ADDRESS_UNNAMED)
 		return command_refuse(COMMAND_USAGE,
-				      "%s: %s has no cluster name that is valid as an export name: "
-				      "give witness:HOST/EXPORT",
-				      word, config);
-	if (!witnessaddr_format(&a, target, BLKDEV_PATH_SIZE))
+				      "%s: %s has no cluster name that is valid as %s: %s", word,
+				      config, ops->place, ops->place_advice);
+	if (fault == ADDRESS_TOO_LONG)
 		return command_refuse(COMMAND_USAGE, "%s: the name is too long", word);
+	(void)snprintf(dev->path, sizeof(dev->path), "%s", a.device);
 	return COMMAND_DONE;
 }
 
@@ -233,16 +213,11 @@ enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_P
 	return blkdev_find_label("", a->label, &known, path, other, BLKDEV_PATH_SIZE);
 }
 
-#define SAME_NAME "If they are not this cluster's nodes, another cluster may have the same name: "
-
 const char *disk_target_advice(const char *target)
 {
-	if (bucketaddr_is(target))
-		return SAME_NAME "each cluster needs its own PREFIX";
-	if (!witnessaddr_is(target))
-		return SAME_NAME "each cluster needs its own disk";
-	return SAME_NAME "choose your own disk with witness:HOST/EXPORT, and make its key on the "
-			 "witness with 'qarb-witness add EXPORT'";
+	return status_text("If they are not this cluster's nodes, another cluster may have the "
+			   "same name: %s",
+			   address_ops_of(kind_of_word(target))->namesake_advice);
 }
 
 int disk_load(struct disk_device *dev, const char *word)

@@ -5,6 +5,7 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
+#include "arbiter/address.h"
 #include "arbiter/disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/status/statustext.h"
@@ -86,6 +87,8 @@ struct disk_device *disk_begin(struct disk_device *dev);
  * in: config, the path of corosync.conf; cluster, or NULL to take it from there.
  * returns: the exit code; the reason was printed. */
 int disk_target(struct disk_device *dev, const char *config, const char *word, const char *cluster);
+/* Print why an address is invalid.  returns: the exit code. */
+int disk_refuse_address(const char *word, const struct address *a);
 
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);
