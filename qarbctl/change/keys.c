@@ -5,30 +5,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "arbiter/bucket/storekey.h"
-#include "arbiter/witness/blknet.h"
-#include "arbiter/witness/witness.h"
+#include "arbiter/access.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/change/storefiles.h"
 #include "sys/child.h"
-#include "sys/keyfile.h"
 #include "wire/bucketaddr.h"
 
 #define KEYS_DIGITS "0123456789abcdefABCDEF"
 
 enum { KEYS_WAIT_MS = 900000, KEYS_OUTPUT_MAX = 65536, KEYS_DIGITS_MIN = 32 };
-
-static const char *keys_load(const char *key_file, const struct witness_address *a)
-{
-	char why[KEYFILE_WHY_SIZE], line[KEYFILE_LINE_SIZE];
-	struct credentials own;
-
-	if (!credentials_load(&own, CREDENTIALS_DIR, key_file, a, why) || own.key.size == 0)
-		return NULL;
-	keyfile_format(&own.key, line);
-	return strdup(line);
-}
 
 /* Whether a line is NAME:HEX, as `qarb-witness add` writes it. */
 static bool keys_is_key(const char *line)
@@ -69,15 +55,16 @@ static const char *keys_pick(char *output, const char *host)
 	return NULL;
 }
 
-static const char *keys_fetch(const struct witness_address *a, const char *ssh_user)
+static const char *keys_fetch(const char *device, const struct access_key_source *source,
+			      const char *ssh_user)
 {
 	/* ssh stays in the foreground, so that it can ask for a password. */
 	const struct child_options o = { .output_max = KEYS_OUTPUT_MAX,
 					 .timeout_ms = KEYS_WAIT_MS };
-	const char *host = a->host[0];
-	const char *path = status_text("/var/lib/qarb-witness/tls/cluster-%s.psk", a->export);
-	const char *by_hand = status_text(
-		"copy %s from there to " CREDENTIALS_DIR "/%s.psk on this node", path, host);
+	const char *host = source->host;
+	const char *path = source->path;
+	const char *by_hand = status_text("copy %s from there to %s on this node", path,
+					  storefiles_path(NULL, device, ACCESS_KEY));
 	struct ssh_login login = ssh_login_to(NULL, host, ssh_user);
 	const char *key;
 	char *output;
@@ -94,39 +81,32 @@ static const char *keys_fetch(const struct witness_address *a, const char *ssh_u
 			     login.user, host, by_hand);
 	if (key == NULL)
 		COMMAND_FAIL(COMMAND_FAILED,
-			     "%s has sent no key: run 'qarb-witness add %s' there, or if that is "
-			     "done, %s",
-			     host, a->export, by_hand);
+			     "%s has sent no key: run '%s' there, or if that is done, %s", host,
+			     source->command, by_hand);
 	return key;
 }
 
 const char *keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user)
 {
-	const struct arbiter_config *a = &c->arbiter[arbiter];
-	struct witness_address address;
+	const char *device = c->arbiter[arbiter].device;
+	const struct access_ops *ops = access_ops_of(device);
+	struct access_key_source source;
 
-	if (witnessaddr_parse(a->device, &address) != NULL || !address.tls)
+	if (ops->key_source == NULL || !ops->key_source(device, &source))
 		return keys_own(c, arbiter);
-	if (node_reaches(c, arbiter) || !failure_concerns_key(blknet_failure()))
-		return keys_load(a->key, &address);
-	if (blknet_failure() != FAILURE_NO_KEY)
-		command_warn("%s: %s", a->device, blknet_why());
-	return keys_fetch(&address, ssh_user);
+	if (node_reaches(c, arbiter) || !failure_concerns_key(access_failure()))
+		return keys_own(c, arbiter);
+	if (access_failure() != FAILURE_NO_KEY)
+		command_warn("%s: %s", device, access_why());
+	return keys_fetch(device, &source, ssh_user);
 }
 
 const char *keys_own(const struct config *c, uint32_t arbiter)
 {
-	const struct arbiter_config *a = &c->arbiter[arbiter];
-	struct witness_address address;
-
-	if (bucketaddr_is(a->device))
-		return storefiles_load(a->device, STOREKEY_CREDENTIALS);
-	if (witnessaddr_parse(a->device, &address) != NULL || !address.tls)
-		return NULL;
-	return keys_load(a->key, &address);
+	return storefiles_load(&c->arbiter[arbiter], ACCESS_KEY);
 }
 
 const char *keys_own_ca(const struct config *c, uint32_t arbiter)
 {
-	return storefiles_load(c->arbiter[arbiter].device, STOREKEY_CA);
+	return storefiles_load(&c->arbiter[arbiter], ACCESS_CA);
 }

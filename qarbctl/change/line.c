@@ -11,20 +11,20 @@ bool line_measure(const struct config *c, uint32_t arbiter, struct disk_latency 
 	char path[BLKDEV_PATH_SIZE];
 	uint64_t end_ms;
 	enum rc rc = RC_OK;
-	int fd;
+	struct access io;
 
 	*reads = (struct disk_latency){ 0 };
-	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
+	if (disk_locate(c, arbiter, path) != RC_OK || access_open(&io, path, ACCESS_READ) != RC_OK)
 		return false;
 	end_ms = clock_now_ms() + LINE_TIME_MS;
 	while (rc == RC_OK && reads->count < LINE_READS_MAX &&
 	       (reads->count < LINE_READS_MIN || clock_now_ms() < end_ms)) {
 		uint64_t start_us = clock_now_us();
 
-		rc = blkdev_read(fd, block, sizeof(block), 0);
+		rc = access_read(&io, block, sizeof(block), 0);
 		disk_latency_add(reads, clock_now_us() - start_us);
 		clock_sleep_ms(LINE_PACE_MS);
 	}
-	blkdev_close(fd);
+	access_close(&io);
 	return rc == RC_OK;
 }

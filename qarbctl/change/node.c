@@ -224,13 +224,13 @@ bool node_same_arbiters(const struct config *a, const struct config *b)
 bool node_reaches(const struct config *c, uint32_t arbiter)
 {
 	char path[BLKDEV_PATH_SIZE];
-	int fd;
+	struct access io;
 
 	if (c->policy.qnetd)
 		return false;
-	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
+	if (disk_locate(c, arbiter, path) != RC_OK || access_open(&io, path, ACCESS_READ) != RC_OK)
 		return false;
-	blkdev_close(fd);
+	access_close(&io);
 	return true;
 }
 

@@ -67,7 +67,7 @@ bool node_has_arbiter(const struct config *c, const struct arbiter_config *a);
 uint32_t node_common_arbiters(const struct config *a, const struct config *b);
 /* In any order. */
 bool node_same_arbiters(const struct config *a, const struct config *b);
-/* Whether this node can open a disk or a witness. For a witness, blknet_why() has the reason. */
+/* Whether this node can open a disk or a witness. For a witness, access_why() has the reason. */
 bool node_reaches(const struct config *c, uint32_t arbiter);
 /* Whether the running qarbd keeps trying an arbiter, and gets no answer. To find that out again
  * takes seconds, in which a vote that the members hold without the arbiter runs out. */

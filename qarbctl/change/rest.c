@@ -2,8 +2,8 @@
 #include "qarbctl/change/rest.h"
 
 #include "model/config_key.h"
+#include "model/kind.h"
 #include "qarbctl/change/node.h"
-#include "qarbctl/change/store.h"
 #include "rules/timing.h"
 
 #define REST_KEY QARB "rest_ms"
@@ -20,7 +20,7 @@ static bool rest_is_for_bucket(const struct conf *f)
 	static struct config c;
 
 	config_arbiters(&f->items, &c);
-	return store_is_used(&c);
+	return kind_any_is_metered(&c);
 }
 
 /* With a bucket, rest is the default. */
@@ -74,10 +74,10 @@ void rest_follow_arbiters(struct conf *f)
 
 	node_parse(&old, f->origin);
 	node_parse(&new, f->text);
-	had_bucket = old.device == NODE_QARB && store_is_used(&old.config);
+	had_bucket = old.device == NODE_QARB && kind_any_is_metered(&old.config);
 	had_witness = old.device == NODE_QARB && old.config.policy.witnesses != 0 && !had_bucket;
 	has_witness = new.config.policy.witnesses != 0;
-	if (store_is_used(&new.config)) {
+	if (kind_any_is_metered(&new.config)) {
 		if (!had_bucket && conf_has(f, REST_KEY, REST_MS_OF_WITNESS)) {
 			conf_unset(f, REST_KEY);
 			config_problem(&f->notes,

@@ -3,8 +3,7 @@
 
 #include <inttypes.h>
 
-#include "arbiter/bucket/storekey.h"
-#include "arbiter/bucket/trial.h"
+#include "arbiter/access.h"
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
@@ -14,10 +13,15 @@
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */
 enum { STORE_ASSUMED_ROUND_MS = 300 };
 
-bool store_is_used(const struct config *c)
+static bool store_has_trial(const struct arbiter_config *a)
+{
+	return access_ops_of(a->device)->trial != NULL;
+}
+
+static bool store_any_has_trial(const struct config *c)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
-		if (bucketaddr_is(c->arbiter[i].device))
+		if (store_has_trial(&c->arbiter[i]))
 			return true;
 	return false;
 }
@@ -46,7 +50,7 @@ static void store_try(struct conf *f, const char *device, struct times_rounds *s
 	struct trial t;
 
 	(void)printf("Testing the store of %s\n", device);
-	if (!trial_run(device, STOREKEY_DIR, &t)) {
+	if (access_ops_of(device)->trial(device, &t) != RC_OK) {
 		if (trial_refuses_store(&t))
 			COMMAND_FAIL(COMMAND_UNSAFE, "%s: this store cannot be an arbiter: %s",
 				     device, t.why);
@@ -138,7 +142,7 @@ void store_fit(struct conf *f, const struct change_options *o, enum store_scope 
 	bool tried = false;
 
 	config_arbiters(&f->items, &c);
-	if (!store_is_used(&c))
+	if (!store_any_has_trial(&c))
 		return;
 	if (unfinished != NULL) {
 		store_take_times(f, unfinished);
@@ -147,7 +151,7 @@ void store_fit(struct conf *f, const struct change_options *o, enum store_scope 
 	ctl_validate(&f->items, &c);
 	node_parse(&old, f->origin);
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++) {
-		if (!bucketaddr_is(c.arbiter[i].device) ||
+		if (!store_has_trial(&c.arbiter[i]) ||
 		    (scope == STORE_NEW_BUCKETS && node_has_arbiter(&old.config, &c.arbiter[i])))
 			continue;
 		store_try(f, c.arbiter[i].device, &measured);
@@ -163,5 +167,6 @@ void store_fit(struct conf *f, const struct change_options *o, enum store_scope 
 			       "slower: afterwards, raise sync_timeout and dead_ms as qarb.conf(5) "
 			       "says.",
 			       STORE_ASSUMED_ROUND_MS);
-	store_note_cost(f, &c, measured.median_ms);
+	if (kind_any_is_metered(&c))
+		store_note_cost(f, &c, measured.median_ms);
 }

@@ -6,7 +6,6 @@
 #include "qarbctl/change/options.h"
 
 /* Whether any arbiter is a bucket. */
-bool store_is_used(const struct config *c);
 
 enum store_scope { STORE_NEW_BUCKETS, STORE_ALL_BUCKETS };
 

@@ -5,60 +5,55 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "arbiter/bucket/blkbucket.h"
-#include "arbiter/bucket/storekey.h"
 #include "qarbctl/change/local.h"
 #include "wire/bucketaddr.h"
 
 /* The directory of the borrowed files, or NULL. */
 static char *borrowed;
 
-const char *storefiles_load(const char *device, const char *ending)
+const char *storefiles_load(const struct arbiter_config *a, enum access_file file)
 {
-	char path[STOREKEY_PATH_SIZE];
-	struct bucket_address a;
+	const struct access_ops *ops = access_ops_of(a->device);
 
-	if (!bucketaddr_is(device) || bucketaddr_parse(device, &a) != NULL ||
-	    !storekey_find(STOREKEY_DIR, a.bucket, ending, path))
-		return NULL;
-	return node_load(path);
+	return ops->key_dir != NULL ? ops->key_text(a, file, node_load) : NULL;
 }
 
-const char *storefiles_path(const char *dir, const char *device, const char *ending)
+const char *storefiles_path(const char *dir, const char *device, enum access_file file)
 {
-	struct bucket_address a;
-	const char *why = bucketaddr_parse(device, &a);
+	const struct access_ops *ops = access_ops_of(device);
+	char path[ACCESS_PATH_SIZE];
 
-	if (why != NULL)
-		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", device, why);
-	return status_text("%s/%s.%s", dir, a.bucket, ending);
+	if (dir == NULL)
+		dir = ops->key_dir;
+	if (ops->key_dir == NULL || !ops->key_path(device, file, dir, path))
+		return "";
+	return status_text("%s", path);
 }
 
-static void storefiles_put(const char *device, const char *ending, const char *text)
+static void storefiles_put(const char *device, enum access_file file, const char *text)
 {
-	if (text != NULL && !change_write(storefiles_path(borrowed, device, ending), text, 0600))
+	if (text != NULL && !change_write(storefiles_path(borrowed, device, file), text, 0600))
 		command_exit(COMMAND_FAILED);
 }
 
 void storefiles_borrow(const struct job *job, uint32_t arbiter)
 {
-	const char *device = job->after.config.arbiter[arbiter].device;
+	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
 
 	borrowed = mkdtemp(status_text("/run/qarbctl.XXXXXX"));
 	if (borrowed == NULL || atexit(storefiles_return) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no directory in /run: %s", strerror(errno));
-	storefiles_put(device, STOREKEY_CREDENTIALS, job->key[arbiter]);
-	storefiles_put(device, STOREKEY_CA,
-		       job->ca[arbiter] != NULL ? job->ca[arbiter]
-						: storefiles_load(device, STOREKEY_CA));
-	blkbucket_dir = borrowed;
+	storefiles_put(a->device, ACCESS_KEY, job->key[arbiter]);
+	storefiles_put(a->device, ACCESS_CA,
+		       job->ca[arbiter] != NULL ? job->ca[arbiter] : storefiles_load(a, ACCESS_CA));
+	access_use_keys(borrowed);
 }
 
 void storefiles_return(void)
 {
 	if (borrowed == NULL)
 		return;
-	blkbucket_dir = STOREKEY_DIR;
+	access_use_keys(NULL);
 	(void)CHANGE_RUN("rm", "-rf", borrowed);
 	borrowed = NULL;
 }

@@ -206,10 +206,17 @@ static const struct config *with_new_keys(const struct job *job)
 
 	c = job->after.config;
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
-		if (!bucketaddr_is(c.arbiter[i].device) && task_needs_key(job, i))
+		if (!kind_of(c.arbiter[i].device)->has_credentials && task_needs_key(job, i))
 			(void)snprintf(c.arbiter[i].key, sizeof(c.arbiter[i].key), "%s",
 				       ctl_memory_file(job->key[i]));
 	return &c;
+}
+
+static void borrow_credentials(const struct job *job, uint32_t arbiter)
+{
+	if (kind_of(job->after.config.arbiter[arbiter].device)->has_credentials &&
+	    task_needs_key(job, arbiter))
+		storefiles_borrow(job, arbiter);
 }
 
 static void refuse_unfit_arbiters(const struct job *job)
@@ -220,22 +227,25 @@ static void refuse_unfit_arbiters(const struct job *job)
 		bool own = job->flags.resumed ||
 			   node_has_arbiter(&job->before.config, &c->arbiter[i]);
 
-		if (bucketaddr_is(c->arbiter[i].device) && task_needs_key(job, i))
-			storefiles_borrow(job, i);
+		borrow_credentials(job, i);
 		disk_prepare(c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
 		storefiles_return();
 	}
 }
 
-/* The command itself has measured the buckets. */
+/* The command itself has measured those that have a trial. */
 static void measure_new_arbiters(const struct job *job, struct config_problems *warnings)
 {
 	const struct config *c = with_new_keys(job);
 
-	for (uint32_t i = 0; i < c->policy.arbiter_count && !c->policy.qnetd; i++)
-		if (!node_has_arbiter(&job->before.config, &c->arbiter[i]) &&
-		    !bucketaddr_is(c->arbiter[i].device))
-			survey_line(c, i, warnings);
+	for (uint32_t i = 0; i < c->policy.arbiter_count && !c->policy.qnetd; i++) {
+		if (node_has_arbiter(&job->before.config, &c->arbiter[i]) ||
+		    access_ops_of(c->arbiter[i].device)->trial != NULL)
+			continue;
+		borrow_credentials(job, i);
+		survey_line(c, i, warnings);
+		storefiles_return();
+	}
 }
 
 static bool passes_qarbctl_check(const char *text)

@@ -2,8 +2,6 @@
 /* The tasks that write files: the saved copies, the keys, and corosync.conf. */
 #include <unistd.h>
 
-#include "arbiter/bucket/storekey.h"
-#include "arbiter/witness/witness.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/outdated.h"
@@ -25,19 +23,13 @@ bool task_needs_key(const struct job *job, uint32_t arbiter)
 static const char *key_path(const struct job *job, uint32_t arbiter)
 {
 	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
-	struct witness_address address;
 
-	if (bucketaddr_is(a->device))
-		return storefiles_path(STOREKEY_DIR, a->device, STOREKEY_CREDENTIALS);
-	if (a->key[0] == 0 && witnessaddr_parse(a->device, &address) == NULL)
-		return status_text(CREDENTIALS_DIR "/%s.psk", address.host[0]);
-	return a->key;
+	return a->key[0] != 0 ? a->key : storefiles_path(NULL, a->device, ACCESS_KEY);
 }
 
 static const char *ca_path(const struct job *job, uint32_t arbiter)
 {
-	return storefiles_path(STOREKEY_DIR, job->after.config.arbiter[arbiter].device,
-			       STOREKEY_CA);
+	return storefiles_path(NULL, job->after.config.arbiter[arbiter].device, ACCESS_CA);
 }
 
 /* in: kind, "key" or "ca".
@@ -63,9 +55,9 @@ static bool install_file(const char *path, const char *copy, const char *text)
 
 static bool install_key(const struct job *job, uint32_t arbiter)
 {
-	bool is_bucket = bucketaddr_is(job->after.config.arbiter[arbiter].device);
+	const char *dir = access_ops_of(job->after.config.arbiter[arbiter].device)->key_dir;
 
-	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", is_bucket ? STOREKEY_DIR : CREDENTIALS_DIR))
+	if (dir == NULL || !CHANGE_RUN("mkdir", "-p", "-m", "700", dir))
 		return false;
 	if (job->ca[arbiter] != NULL &&
 	    !install_file(ca_path(job, arbiter), saved_path("ca", arbiter), job->ca[arbiter]))
@@ -86,7 +78,7 @@ static bool restore_file(const char *path, const char *copy)
 
 static bool restore_key(const struct job *job, uint32_t arbiter)
 {
-	if (bucketaddr_is(job->after.config.arbiter[arbiter].device) &&
+	if (ca_path(job, arbiter)[0] != 0 &&
 	    !restore_file(ca_path(job, arbiter), saved_path("ca", arbiter)))
 		return false;
 	return restore_file(key_path(job, arbiter), saved_path("key", arbiter));

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
 #include "config/confile.h"
 #include "wire/bucketaddr.h"
 #include "wire/witnessaddr.h"
@@ -51,11 +51,11 @@ const char disk_help[] =
 	"\n"
 	"Exit codes: 0 done, 1 failed, 2 usage, 4 refused because unsafe, 5 not permitted.\n";
 
-/* in: rc, the result of the last blkdev call. returns: the most specific error text. */
+/* in: rc, the result of the last access. returns: the most specific error text. */
 static const char *disk_rc_text(enum rc rc)
 {
-	if (rc != RC_OK && blknet_why()[0] != 0)
-		return blknet_why();
+	if (rc != RC_OK && access_why()[0] != 0)
+		return access_why();
 	return rc == RC_IO && errno != 0 ? strerror(errno) : rc_text(rc);
 }
 
@@ -65,8 +65,8 @@ static int disk_refuse_rc(enum rc rc, const char *device)
 	const char *text = disk_rc_text(rc);
 	struct stat st;
 
-	/* A witness or a bucket gives its own reason. */
-	if (blknet_why()[0] != 0)
+	/* A remote arbiter gives its own reason. */
+	if (access_why()[0] != 0)
 		return command_refuse(rc == RC_UNSAFE ? COMMAND_UNSAFE : COMMAND_FAILED, "%s: %s",
 				      device, text);
 	if (rc == RC_REFUSED && geteuid() != 0)
@@ -94,24 +94,38 @@ static int disk_refuse_rc(enum rc rc, const char *device)
 struct disk_device *disk_begin(struct disk_device *dev)
 {
 	dev->path[0] = 0;
-	dev->fd = -1;
+	dev->io.ops = NULL;
 	dev->hold_fd = -1;
 	return dev;
 }
 
 void disk_open(struct disk_device *dev, bool writing)
 {
-	int fd = -1;
+	disk_require(dev, access_open(&dev->io, dev->path, writing ? ACCESS_REPAIR : ACCESS_READ));
+}
 
-	disk_require(dev, (writing ? blkdev_open : blkdev_open_reading)(dev->path, &fd));
-	dev->fd = fd;
+bool disk_is_remote(const struct disk_device *dev)
+{
+	return kind_of_word(dev->path)->is_remote;
+}
+
+enum rc disk_inspect(const struct disk_device *dev, struct blkdev_facts *facts)
+{
+	if (!disk_is_remote(dev))
+		return blkdev_inspect(dev->io.fd, facts);
+	*facts = (struct blkdev_facts){ .size = HEADWIRE_DISK_SIZE, .block_size = BLKDEV_ALIGN };
+	return RC_OK;
+}
+
+void disk_require_unused(struct disk_device *dev)
+{
+	if (!disk_is_remote(dev))
+		disk_require(dev, blkdev_check_unused(dev->path));
 }
 
 void disk_close(struct disk_device *dev)
 {
-	if (dev->fd != -1)
-		blkdev_close(dev->fd);
-	dev->fd = -1;
+	access_close(&dev->io);
 }
 
 void disk_release(struct disk_device *dev)
@@ -136,15 +150,15 @@ void disk_require(struct disk_device *dev, enum rc rc)
 
 void disk_read(struct disk_device *dev, uint8_t *data, size_t size, uint64_t offset)
 {
-	disk_require(dev, blkdev_read(dev->fd, data, size, offset));
+	disk_require(dev, access_read(&dev->io, data, size, offset));
 }
 
 void disk_write(struct disk_device *dev, size_t size, size_t offset, const char *failure)
 {
-	enum rc rc = blkdev_write(dev->fd, dev->then + offset, size, offset);
+	enum rc rc = access_write(&dev->io, dev->then + offset, size, offset);
 
 	if (rc == RC_OK)
-		rc = blkdev_read(dev->fd, dev->now + offset, size, offset);
+		rc = access_read(&dev->io, dev->now + offset, size, offset);
 	if (rc != RC_OK)
 		disk_fail(dev, COMMAND_FAILED, "%s: %s", failure, disk_rc_text(rc));
 	if (memcmp(dev->then + offset, dev->now + offset, size) != 0)
@@ -183,7 +197,7 @@ int disk_target(struct disk_device *dev, const char *config, const char *word, c
 		const struct config *c = disk_read_arbiters(config);
 
 		/* The arbiter gets the key that the daemon would use. */
-		blknet_use_config(c);
+		access_use_config(c);
 		own_cluster = c->cluster_name;
 	}
 	fault = address_parse(kind, word, cluster != NULL ? cluster : own_cluster, &a);
@@ -205,7 +219,7 @@ enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_P
 	struct blkdev_known known;
 	char other[BLKDEV_PATH_SIZE];
 
-	blknet_use_config(c);
+	access_use_config(c);
 	(void)snprintf(path, BLKDEV_PATH_SIZE, "%s", a->device);
 	if (a->label[0] == 0)
 		return RC_OK;
@@ -227,19 +241,18 @@ int disk_load(struct disk_device *dev, const char *word)
 	struct blkdev_facts facts = { 0 };
 	enum rc rc;
 	bool whole;
-	int fd;
 
 	if (exit_code != COMMAND_DONE)
 		return exit_code;
-	rc = blkdev_open_reading(device, &fd);
+	rc = access_open(&dev->io, device, ACCESS_READ);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
-	rc = blkdev_inspect(fd, &facts);
+	rc = disk_inspect(dev, &facts);
 	whole = facts.size >= HEADWIRE_DISK_SIZE;
 	if (rc == RC_OK)
-		rc = blkdev_read(fd, dev->now, whole ? HEADWIRE_DISK_SIZE : HEADWIRE_SLOT_OFFSET,
-				 0);
-	blkdev_close(fd);
+		rc = access_read(&dev->io, dev->now,
+				 whole ? HEADWIRE_DISK_SIZE : HEADWIRE_SLOT_OFFSET, 0);
+	disk_close(dev);
 	if (rc != RC_OK)
 		return disk_refuse_rc(rc, device);
 	disk_decode(dev);

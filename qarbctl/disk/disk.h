@@ -5,6 +5,7 @@
 #ifndef QARBCTL_DISK_DISK_H
 #define QARBCTL_DISK_DISK_H
 
+#include "arbiter/access.h"
 #include "arbiter/address.h"
 #include "arbiter/disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
@@ -74,9 +75,8 @@ struct disk_device {
 	_Alignas(BLKDEV_ALIGN) uint8_t then[HEADWIRE_DISK_SIZE];
 	struct disk_seen seen;
 	char path[BLKDEV_PATH_SIZE];
-	/* The descriptors are -1 while they are not open. */
-	int fd;
-	int hold_fd; /* from blkdev_hold() */
+	struct access io;
+	int hold_fd; /* from blkdev_hold(), or -1 */
 };
 
 /* Call this first.  returns: dev, without a path, and closed. */
@@ -93,19 +93,24 @@ int disk_refuse_address(const char *word, const struct address *a);
 /* returns: what to do if the nodes that use this disk belong to another cluster. */
 const char *disk_target_advice(const char *target);
 
+bool disk_is_remote(const struct disk_device *dev);
+/* As blkdev_inspect(). A remote arbiter has the size of a quorum disk. */
+RC_MUST_CHECK enum rc disk_inspect(const struct disk_device *dev, struct blkdev_facts *facts);
+
 /* The help text of all disk commands. */
 extern const char disk_help[];
 
 /* After an error, the following functions close the device and end the program. */
 void disk_open(struct disk_device *dev, bool writing);
 void disk_close(struct disk_device *dev);
-/* Close both descriptors. */
+/* Close it, and give up the claim. */
 void disk_release(struct disk_device *dev);
 void disk_read(struct disk_device *dev, uint8_t *data, size_t size, uint64_t offset);
 /* Write a part of dev->then, and verify it in dev->now.  in: failure, begins the message. */
 void disk_write(struct disk_device *dev, size_t size, size_t offset, const char *failure);
 /* in: rc, of a call that has opened or read the device. */
 void disk_require(struct disk_device *dev, enum rc rc);
+void disk_require_unused(struct disk_device *dev);
 _Noreturn void disk_exit(struct disk_device *dev, int exit_code);
 /* The message is printed after the device's path. */
 #define disk_fail(dev, exit_code, ...)                                                             \

@@ -133,17 +133,12 @@ static void check_stack(struct disk_device *dev, uint64_t device_number)
 		command_warn("%s: %s is %s", dev->path, s.name, blkstack_text(s.kind));
 }
 
-static bool is_remote(const struct blkdev_facts *f)
-{
-	return f->witness || f->bucket;
-}
-
 /* These checks cannot be overridden by an option. */
 static void check_device(struct disk_device *dev, struct init *i)
 {
 	const struct blkdev_facts *f = &i->facts;
 
-	disk_require(dev, blkdev_inspect(dev->fd, &i->facts));
+	disk_require(dev, disk_inspect(dev, &i->facts));
 	if (f->regular && f->home != BLKDEV_HOME_LOCAL)
 		disk_fail(
 			dev, COMMAND_UNSAFE,
@@ -154,10 +149,8 @@ static void check_device(struct disk_device *dev, struct init *i)
 			  "a regular file, which no other node can share (--lab "
 			  "allows it, for tests)");
 	if (!f->regular && i->lab)
-		disk_fail(dev, COMMAND_USAGE, "%s: --lab is for regular files",
-			  f->witness  ? "a witness"
-			  : f->bucket ? "a bucket"
-				      : "a block device");
+		disk_fail(dev, COMMAND_USAGE, "a %s: --lab is for regular files",
+			  disk_is_remote(dev) ? kind_of(dev->path)->name : "block device");
 	if (f->readonly)
 		disk_fail(dev, COMMAND_FAILED, "read-only");
 	if (f->block_size != 512 && f->block_size != 4096)
@@ -166,10 +159,14 @@ static void check_device(struct disk_device *dev, struct init *i)
 	if (f->size < HEADWIRE_DISK_SIZE)
 		disk_fail(dev, COMMAND_FAILED, "too small: %llu bytes, a quorum disk needs %d",
 			  (unsigned long long)f->size, HEADWIRE_DISK_SIZE);
+	/* No lock is needed: a witness lets only one client at a time create a disk, and each
+	 * command reads back what it has written. */
+	if (disk_is_remote(dev))
+		return;
 	/* Keep the device claimed until the end, so that two commands cannot initialise it at
 	 * once. */
 	disk_require(dev, blkdev_hold(dev->path, &dev->hold_fd));
-	if (!f->regular && !is_remote(f))
+	if (!f->regular)
 		check_stack(dev, f->dev);
 }
 
@@ -285,7 +282,7 @@ static void check_content(struct disk_device *dev, struct init *i)
 	if (remains && !valid && !i->force && !i->own)
 		disk_fail(dev, COMMAND_UNSAFE, "quorum disk with a damaged header%s", i->hint);
 	/* A witness or a bucket holds no filesystem. */
-	rc = is_remote(&i->facts) ? RC_OK : disk_content_signature(dev->path, what, sizeof(what));
+	rc = disk_is_remote(dev) ? RC_OK : disk_content_signature(dev->path, what, sizeof(what));
 	if (rc == RC_IO)
 		disk_fail(dev, COMMAND_FAILED, "cannot check whether it holds a filesystem");
 	if (i->force)
@@ -375,11 +372,11 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 	h.facts.uuid[8] = (uint8_t)((h.facts.uuid[8] & 0x3f) | 0x80);
 
 	errno = EIO;
-	if (i->force && !is_remote(&i->facts) &&
-	    disk_content_signature(dev->path, NULL, 0) != RC_OK)
+	if (i->force && !disk_is_remote(dev) && disk_content_signature(dev->path, NULL, 0) != RC_OK)
 		disk_fail(dev, COMMAND_FAILED, "the old signatures on it could not be removed: %s",
 			  strerror(errno));
-	disk_require(dev, blkdev_open_new(dev->path, i->force, &dev->fd));
+	disk_require(dev,
+		     access_open(&dev->io, dev->path, i->force ? ACCESS_REPLACE : ACCESS_CREATE));
 	write_image(dev, &h);
 	disk_close(dev);
 	/* The other nodes use the header's timings for a node until it has published its own. */
@@ -394,7 +391,7 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 		     h.label, h.cluster_name, h.facts.map.count, uuid);
 	/* This node records its disks under the name of the cluster, also a retired one. */
 	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s", i->cluster);
-	if (!i->facts.regular && !is_remote(&i->facts))
+	if (!i->facts.regular && !disk_is_remote(dev))
 		disk_replace(dev->path, &h);
 }
 
@@ -450,17 +447,17 @@ int disk_accept_main(int argc, char **argv)
 	struct disk_device *dev = disk_begin(&storage);
 	const struct command_line line = { "disk accept", disk_help, NULL, 1, 1, "one DEVICE" };
 	const struct disk_header *h = &dev->seen.h;
+	const struct arbiter_kind *kind;
 	static struct config c;
 	struct stat st;
 
 	ctl_parse(&line, &argc, &argv);
-	if (witnessaddr_is(argv[0]))
+	kind = kind_of_word(argv[0]);
+	if (kind->is_remote)
 		return command_refuse(COMMAND_USAGE,
-				      "%s: a witness is found by its address, not by its label",
-				      argv[0]);
-	if (bucketaddr_is(argv[0]))
-		return command_refuse(COMMAND_USAGE,
-				      "a bucket is found by its address, not by its label");
+				      "%sa %s is found by its address, not by its label",
+				      kind->has_credentials ? "" : status_text("%s: ", argv[0]),
+				      kind->name);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
 	ctl_require(disk_load(dev, argv[0]));
@@ -541,7 +538,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 			     "%s: not the label of one disk; give a path, or witness:HOST",
 			     a->label);
 	disk_open(dev, false);
-	rc = blkdev_read_header(dev->fd, &present);
+	rc = access_read_header(&dev->io, &present);
 	if (rc == RC_OK || rc == RC_PARTIAL) {
 		i.label = present.label;
 		i.lab = present.lab;
@@ -549,7 +546,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 	}
 	i.hint = status_text(" ('%s' overwrites it)", disk_init_command(i.label, dev->path, i.lab));
 	inspect(dev, &i);
-	i.force = i.facts.witness; /* lets the witness replace its disk */
+	i.force = disk_is_remote(dev); /* lets the arbiter replace its disk */
 	if (writes)
 		write_disk(dev, &i, c);
 	disk_release(dev);

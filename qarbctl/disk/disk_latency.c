@@ -22,7 +22,8 @@ struct probe {
 	bool write;
 	bool scratch_given;
 	uint64_t scratch; /* byte offset of the block that --write writes back */
-	bool quorum_disk, witness;
+	bool quorum_disk;
+	bool paired; /* a write and a read share one round trip, as on a witness */
 	struct disk_header header;
 	uint64_t read_offset;
 	size_t read_size;
@@ -142,13 +143,13 @@ static void check_slots(struct disk_device *dev, const struct probe *p, uint64_t
  * program's concurrent write, so the block must be unused. */
 static void choose_scratch(struct disk_device *dev, struct probe *p, uint64_t size)
 {
-	if (p->witness && (p->scratch_given || !p->quorum_disk))
+	if (p->paired && (p->scratch_given || !p->quorum_disk))
 		disk_fail(dev, COMMAND_UNSAFE, "%s",
 			  p->quorum_disk ? "--scratch cannot be used with a witness"
 					 : "no quorum disk: see qarbctl disk init");
 	/* This is safe on a witness: it accepts an unchanged block, and rejects the block once a
 	 * node has overwritten it. */
-	if (p->witness) {
+	if (p->paired) {
 		p->scratch = HEADWIRE_DISK_SIZE - BLOCK;
 		return;
 	}
@@ -174,7 +175,7 @@ static void choose_scratch(struct disk_device *dev, struct probe *p, uint64_t si
 			  p->scratch, size);
 	if (p->scratch < HEADWIRE_DISK_SIZE)
 		check_slots(dev, p, size);
-	disk_require(dev, blkdev_check_unused(dev->path));
+	disk_require_unused(dev);
 }
 
 static void prepare_probe(struct disk_device *dev, struct probe *p)
@@ -182,22 +183,23 @@ static void prepare_probe(struct disk_device *dev, struct probe *p)
 	struct blkdev_facts facts;
 	enum rc rc;
 
-	disk_require(dev, blkdev_inspect(dev->fd, &facts));
+	disk_require(dev, disk_inspect(dev, &facts));
 	if (facts.size < BLOCK)
 		disk_fail(dev, COMMAND_FAILED, "too small to be read");
-	rc = facts.size >= HEADWIRE_DISK_SIZE ? blkdev_read_header(dev->fd, &p->header)
+	rc = facts.size >= HEADWIRE_DISK_SIZE ? access_read_header(&dev->io, &p->header)
 					      : RC_TOOSMALL;
 	p->quorum_disk = rc == RC_OK || rc == RC_PARTIAL;
-	p->witness = facts.witness;
-	if (facts.bucket && p->write)
-		disk_fail(dev, COMMAND_USAGE,
-			  "--write cannot be used with a bucket: 'qarbctl disk test' measures its "
-			  "writes");
+	p->paired = kind_of(dev->path)->pairs_requests;
+	if (access_ops_of(dev->path)->trial != NULL && p->write)
+		disk_fail(
+			dev, COMMAND_USAGE,
+			"--write cannot be used with a %s: 'qarbctl disk test' measures its writes",
+			kind_of(dev->path)->name);
 	p->read_size = BLOCK;
 	if (p->quorum_disk)
 		p->read_offset = headwire_slot_offset(0, 0);
 	/* A witness sends a node only what has changed, and never many packets. */
-	if (p->quorum_disk && !p->witness && p->header.facts.map.count != 0)
+	if (p->quorum_disk && !p->paired && p->header.facts.map.count != 0)
 		p->read_size = (size_t)p->header.facts.map.count * 2 * BLOCK;
 	if (p->write)
 		choose_scratch(dev, p, facts.size);
@@ -226,9 +228,9 @@ static void one_beat(struct disk_device *dev, struct probe *p)
 
 	if (p->write)
 		good = record_io(p, &p->written,
-				 blkdev_write(dev->fd, dev->then, BLOCK, p->scratch), start_us);
+				 access_write(&dev->io, dev->then, BLOCK, p->scratch), start_us);
 	read_us = clock_now_us();
-	if (record_io(p, &p->read, blkdev_read(dev->fd, dev->now, p->read_size, p->read_offset),
+	if (record_io(p, &p->read, access_read(&dev->io, dev->now, p->read_size, p->read_offset),
 		      read_us) &&
 	    good)
 		disk_latency_add(&p->beat, clock_now_us() - start_us);
@@ -290,7 +292,7 @@ static void show_text(const struct disk_device *dev, const struct probe *p)
 	(void)printf("worst gap between two completions: %.3f ms, failed: %" PRIu64 "\n",
 		     (double)p->worst_gap_us / 1000, p->failed);
 	(void)printf("worst heartbeat: %.3f ms", (double)p->beat_us / 1000);
-	if (p->witness)
+	if (p->paired)
 		(void)printf(
 			" (expected, %s)\nminimum dead_ms: %" PRIu64
 			"; qarbd follows a slow line by itself. For one that loses packets: "
@@ -341,7 +343,7 @@ static void show_json(const struct disk_device *dev, const struct probe *p)
 	uint64_t advised = disk_latency_advised_dead_ms(p->beat_us);
 	struct emit j;
 
-	if (p->witness)
+	if (p->paired)
 		advised = disk_latency_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
@@ -355,7 +357,7 @@ static void show_json(const struct disk_device *dev, const struct probe *p)
 	emit_number(&j, "worst_beat_us", p->beat_us);
 	emit_optional(&j, "bears_dead_ms", least, least <= DEAD_MS_MAX);
 	emit_optional(&j, "advised_dead_ms", advised, advised <= DEAD_MS_MAX);
-	emit_optional(&j, "round_trip_ms", p->round_trip_ms, p->witness);
+	emit_optional(&j, "round_trip_ms", p->round_trip_ms, p->paired);
 	emit_end(&j);
 }
 
@@ -391,7 +393,7 @@ int disk_latency_main(int argc, char **argv)
 	disk_close(dev);
 	/* Without --write, a write to a disk is assumed to take as long as a read. */
 	p.beat_us = p.write ? p.beat.worst_us : 2 * p.read.worst_us;
-	if (p.witness)
+	if (p.paired)
 		p.beat_us = disk_latency_of_witness(&p.read, &p.written, &p.round_trip_ms);
 	(form == FORM_JSON ? show_json : show_text)(dev, &p);
 	return COMMAND_DONE;

@@ -16,12 +16,12 @@ static bool look_read(const struct config *c, uint32_t arbiter)
 {
 	char path[BLKDEV_PATH_SIZE];
 	enum rc rc;
-	int fd;
+	struct access io;
 
-	if (disk_locate(c, arbiter, path) != RC_OK || blkdev_open_reading(path, &fd) != RC_OK)
+	if (disk_locate(c, arbiter, path) != RC_OK || access_open(&io, path, ACCESS_READ) != RC_OK)
 		return false;
-	rc = blkdev_read(fd, image, HEADWIRE_DISK_SIZE, 0);
-	blkdev_close(fd);
+	rc = access_read(&io, image, HEADWIRE_DISK_SIZE, 0);
+	access_close(&io);
 	return rc == RC_OK;
 }
 

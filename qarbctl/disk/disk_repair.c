@@ -366,7 +366,7 @@ int disk_repair_main(int argc, char **argv)
 	disk_open(dev, restore || r.confirmed);
 	read_disk(dev, &r);
 	if (restore || r.confirmed)
-		disk_require(dev, blkdev_check_unused(dev->path));
+		disk_require_unused(dev);
 	if (dev->seen.mixed)
 		disk_fail(dev, COMMAND_UNSAFE, DISK_MIXED_HEADERS);
 	if (!dev->seen.valid)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk test`: whether an object store can be an arbiter. */
-#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/access.h"
 #include "qarbctl/disk/disk.h"
 #include "wire/bucketaddr.h"
 
@@ -68,11 +68,11 @@ int disk_trial_main(int argc, char **argv)
 	enum rc rc;
 
 	ctl_parse(&line, &argc, &argv);
-	if (!bucketaddr_is(argv[0]))
+	if (access_ops_of(argv[0])->trial == NULL)
 		COMMAND_FAIL(COMMAND_USAGE, "BUCKET must be s3://BUCKET/PREFIX or "
 					    "azure://ACCOUNT/CONTAINER/PREFIX");
 	ctl_require(disk_target(dev, CTL_CONFIG, argv[0], NULL));
-	rc = blkbucket_try(dev->path, &t);
+	rc = access_ops_of(dev->path)->trial(dev->path, &t);
 	(form == FORM_JSON ? show_json : show_text)(dev->path, &t);
 	(void)fflush(stdout);
 	disk_require(dev, rc);

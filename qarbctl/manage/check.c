@@ -40,12 +40,12 @@ static bool check_ask_sbd(const char *device, uint32_t *seconds)
 {
 	static _Alignas(BLKDEV_ALIGN) uint8_t block[BLKDEV_ALIGN];
 	bool known;
-	int fd;
+	struct access io;
 
-	if (blkdev_open_reading(device, &fd) != RC_OK)
+	if (access_open(&io, device, ACCESS_READ) != RC_OK)
 		return false;
-	known = blkdev_read(fd, block, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd(block);
-	blkdev_close(fd);
+	known = access_read(&io, block, BLKDEV_ALIGN, 0) == RC_OK && disk_content_sbd(block);
+	access_close(&io);
 	if (known)
 		*seconds = __builtin_bswap32(bytes_load_u32(block + 16));
 	return known;

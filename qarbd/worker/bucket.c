@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/access.h"
 #include "base/mutant.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
@@ -381,7 +381,7 @@ static bool bucket_worker_start(struct worker *w)
 
 	w->state = c;
 	c->device = w->config->device;
-	c->dir = blkbucket_dir;
+	c->dir = access_key_dir(&bucket_access_ops);
 	c->must_end = worker_must_end;
 	c->report = worker_report;
 	c->context = w;

@@ -13,7 +13,8 @@
 #include "fixture_tool.h"
 
 #include "fixture_store.h"
-#include "arbiter/bucket/blkbucket.h"
+#include "arbiter/access.h"
+#include "arbiter/bucket/trial.h"
 #include "arbiter/bucket/store.h"
 #include "base/mutant.h"
 #include "qarbctl/disk/disk.h"
@@ -106,7 +107,7 @@ static inline int begin(void **state)
 	assert_true(world != MAP_FAILED);
 	mock_start();
 	fixture_path(".", folder);
-	blkbucket_dir = folder;
+	access_use_keys(folder);
 	save_credentials(KEY_FILE);
 	config = (struct config){ .policy = { .arbiter_count = 1, .hold_ms = 1000 },
 				  .own_node_id = 1,

@@ -4,13 +4,14 @@
 #define QARB_TESTS_FIXTURE_CHANGE_ARBITERS_H
 
 #include "fixture_change_state.h"
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
+#include "arbiter/witness/witness.h"
 #include "arbiter/witness/witness.h"
 #include "qarbctl/change/line.h"
 #include "qarbctl/change/qnetd.h"
 
-enum rc __wrap_blkdev_open_reading(const char *path, int *fd);
-enum arbiter_failure __wrap_blknet_failure(void);
+enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode);
+enum arbiter_failure __wrap_access_failure(void);
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
 			     const struct witness_address *a, char *why);
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
@@ -48,15 +49,14 @@ static inline bool mock_has_key(const char *host)
 	       strcmp(mock_text(mock_here, path), "wrong") != 0;
 }
 
-enum rc __wrap_blkdev_open_reading(const char *path, int *fd)
+enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode)
 {
-	if (!mock_has_key(strchr(path, ':') + 1))
-		return RC_REFUSED;
-	*fd = dup(STDIN_FILENO);
-	return RC_OK;
+	(void)mode;
+	io->ops = NULL;
+	return mock_has_key(strchr(path, ':') + 1) ? RC_OK : RC_REFUSED;
 }
 
-enum arbiter_failure __wrap_blknet_failure(void)
+enum arbiter_failure __wrap_access_failure(void)
 {
 	return FAILURE_NO_KEY;
 }

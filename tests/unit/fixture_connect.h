@@ -6,7 +6,8 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
+#include "arbiter/witness/witness.h"
 #include "qarbctl/disk/disk.h"
 
 #define KEY_A "a:00112233445566778899aabbccddeeff\n"
@@ -103,7 +104,7 @@ static inline int connect_begin(void **state)
 	(void)state;
 	save("node/README", "");
 	(void)snprintf(node_keys, sizeof(node_keys), "%.200s", test_path("node"));
-	blknet_use_keys(node_keys);
+	access_use_keys(node_keys);
 	return 0;
 }
 

@@ -12,7 +12,8 @@
 #include "fixture_tool.h"
 
 #include "fixture_witness.h"
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
+#include "arbiter/witness/witness.h"
 #include "arbiter/witness/witness.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbd/shared/log.h"

@@ -190,7 +190,7 @@ static void expect_cause(enum arbiter_failure failure)
 	while (queue_take(&shm->log_lines[PROC_DISK0].queue, &r, sizeof(r)) != 0)
 		assert_null(strstr(r.text, "SECRET"));
 	assert_int_equal(call(disk_main, "disk", "dump", target, NULL), COMMAND_FAILED);
-	assert_int_equal(blknet_failure(), failure);
+	assert_int_equal(access_failure(), failure);
 	assert_null(strstr(err, "SECRET"));
 }
 

@@ -8,7 +8,8 @@
 
 #include "fixture_certificate.h"
 #include "fixture_witness.h"
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
+#include "arbiter/witness/witness.h"
 
 #define LOOPBACK "--listen=127.0.0.1"
 
@@ -62,7 +63,7 @@ static void connects(const char *host, uint32_t port)
 static void fails(const char *host, uint32_t port, enum arbiter_failure failure, const char *cause)
 {
 	refused(disk("dump", target(host, port), NULL), 1, cause);
-	assert_int_equal(blknet_failure(), failure);
+	assert_int_equal(access_failure(), failure);
 }
 
 static uint32_t serve_key(const char *state, const char *key, const char *option)
@@ -407,7 +408,7 @@ static void the_reason_of_a_refusal_is_shown_as_plain_text(void **state)
 	(void)snprintf(address, sizeof(address), "witness:127.0.0.1:%u/demo?tls=off",
 		       serve(argv, port_word));
 	refused(disk("dump", address, NULL), 1, ": the witness refuses: too??[2Jmany %s\n");
-	assert_int_equal(blknet_failure(), FAILURE_REFUSED);
+	assert_int_equal(access_failure(), FAILURE_REFUSED);
 }
 
 /* This test runs last, because it leaves the process without a network. */

@@ -5,7 +5,8 @@
 #include <netdb.h>
 
 #include "fixture_witness.h"
-#include "arbiter/witness/blknet.h"
+#include "arbiter/access.h"
+#include "arbiter/witness/witness.h"
 #include "qarbctl/disk/disk.h"
 
 static char keys[BLKDEV_PATH_SIZE + 8];
@@ -34,7 +35,7 @@ static int begin(void **state)
 	port = witness_free_port();
 	witness_start_at(port, "on");
 	(void)snprintf(keys, sizeof(keys), "%s/tls", witness_state);
-	blknet_use_keys(keys);
+	access_use_keys(keys);
 	(void)snprintf(target, sizeof(target), "witness:127.0.0.1:%u/demo", port);
 	return 0;
 }
@@ -81,13 +82,13 @@ static void a_node_without_the_keys_is_refused(void **state)
 	char path[BLKDEV_PATH_SIZE + 16];
 
 	(void)state;
-	blknet_use_keys("/nonexistent");
+	access_use_keys("/nonexistent");
 	refused(disk("dump", target, NULL), 1, "no keys in /nonexistent: put the key");
 	fixture_path(".", keys);
 	fixture_path("keys.psk", path);
 	assert_true(fixture_file("keys.psk", 0, path));
 	assert_true(fixture_put(path, "qarb:01234567\n", 14, 0));
-	blknet_use_keys(keys);
+	access_use_keys(keys);
 	refused(disk("dump", target, NULL), 1, "the witness rejects this node's key");
 	(void)unlink(path);
 }

@@ -176,7 +176,7 @@ static void node_connects(void)
 static void node_fails(enum arbiter_failure failure, const char *cause, const char *logged)
 {
 	refused(disk("dump", target("127.0.0.1", nbd_port), NULL), 1, cause);
-	assert_int_equal(blknet_failure(), failure);
+	assert_int_equal(access_failure(), failure);
 	await_log(logged);
 }
 

@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "arbiter/bucket/blkbucket.h"
+/* Lets tools use a bucket, one at a time. */
+#include "arbiter/access.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "arbiter/bucket/bucket.h"
+#include "arbiter/bucket/trial.h"
 #include "sys/clock.h"
 
 enum { ATTEMPTS = 3, PAUSE_MS = 200, OVERWRITES = 20 };
 
-const char *blkbucket_dir = STOREKEY_DIR;
+static const char *const endings[] = {
+	[ACCESS_KEY] = STOREKEY_CREDENTIALS, [ACCESS_CA] = STOREKEY_CA
+};
 
 static struct bucket bucket;
 static bool in_use, overwrites;
@@ -31,34 +36,35 @@ static bool may_try_again(void *context)
 static enum rc conclude(bool good)
 {
 	if (good)
-		return blknet_fault(RC_OK, FAILURE_NONE, "");
-	return blknet_fault(RC_IO, bucket.store.failure, bucket.store.why);
+		return RC_OK;
+	return access_fail(RC_IO, bucket.store.failure, bucket.store.why);
 }
 
-enum rc blkbucket_try(const char *path, struct trial *t)
+static enum rc bucket_access_trial(const char *path, struct trial *t)
 {
-	if (trial_run(path, blkbucket_dir, t))
-		return conclude(true);
-	return blknet_fault(trial_refuses_store(t) ? RC_UNSAFE : RC_IO, t->failure, t->why);
+	if (trial_run(path, access_key_dir(&bucket_access_ops), t))
+		return RC_OK;
+	return access_fail(trial_refuses_store(t) ? RC_UNSAFE : RC_IO, t->failure, t->why);
 }
 
-enum rc blkbucket_open(const char *path, bool fresh, int *fd)
+/* For a new quorum disk the store must pass its trial, and a write replaces whatever is there. */
+static enum rc bucket_access_open(struct access *io, const char *path, enum access_mode mode)
 {
+	bool fresh = mode == ACCESS_CREATE || mode == ACCESS_REPLACE;
 	struct disk_header ignored;
 	struct trial trial;
 	enum rc rc;
 
-	*fd = -1;
 	if (in_use)
-		return blknet_fault(RC_IO, FAILURE_OTHER, "only one bucket can be open at a time");
-	rc = fresh ? blkbucket_try(path, &trial) : RC_OK;
+		return access_fail(RC_IO, FAILURE_OTHER, "only one bucket can be open at a time");
+	rc = fresh ? bucket_access_trial(path, &trial) : RC_OK;
 	if (rc != RC_OK)
 		return rc;
 	memset(&bucket, 0, sizeof(bucket));
 	bucket.again = may_try_again;
 	failures = 0;
 	/* Like a device, a bucket can be opened without being a quorum disk. */
-	if (!store_open_here(&bucket.store, path, blkbucket_dir) ||
+	if (!store_open_here(&bucket.store, path, access_key_dir(io->ops)) ||
 	    bucket_read_header(&bucket, &ignored) == RC_GONE) {
 		store_close(&bucket.store);
 		return conclude(false);
@@ -67,12 +73,12 @@ enum rc blkbucket_open(const char *path, bool fresh, int *fd)
 		bucket.store.bare_etags = trial.bare_etags;
 	overwrites = fresh;
 	in_use = true;
-	*fd = BLKBUCKET_FD;
-	return conclude(true);
+	return RC_OK;
 }
 
-void blkbucket_close(void)
+static void bucket_access_close(struct access *io)
 {
+	(void)io;
 	store_close(&bucket.store);
 	in_use = false;
 }
@@ -89,17 +95,18 @@ static enum rc write_part(struct transfer t)
 	return rc;
 }
 
-enum rc blkbucket_transfer(int part, struct transfer t)
+static enum rc bucket_access_transfer(const struct access *io, struct transfer t, bool writing)
 {
 	enum rc rc = RC_OK;
 
+	(void)io;
 	failures = 0;
 	/* For a write of many objects, this learns all ETags side by side. */
-	if (part == REQUEST_WRITE && overwrites && t.size > BUCKETWIRE_PAIR_SIZE)
+	if (writing && overwrites && t.size > BUCKETWIRE_PAIR_SIZE)
 		rc = bucket_look(&bucket, t);
-	if (part == REQUEST_READ)
+	if (!writing)
 		rc = bucket_read(&bucket, t);
-	while (part == REQUEST_WRITE && rc == RC_OK && t.size != 0) {
+	while (writing && rc == RC_OK && t.size != 0) {
 		uint32_t size = min_u32(t.size, BUCKETWIRE_PAIR_SIZE);
 
 		rc = write_part((struct transfer){ t.data, size, t.offset });
@@ -107,3 +114,36 @@ enum rc blkbucket_transfer(int part, struct transfer t)
 	}
 	return conclude(rc == RC_OK);
 }
+
+static const char *bucket_key_text(const struct arbiter_config *a, enum access_file file,
+				   access_loader *load)
+{
+	char path[STOREKEY_PATH_SIZE];
+	struct bucket_address address;
+
+	if (bucketaddr_parse(a->device, &address) != NULL ||
+	    !storekey_find(STOREKEY_DIR, address.bucket, endings[file], path))
+		return NULL;
+	return load(path);
+}
+
+static bool bucket_key_path(const char *device, enum access_file file, const char *dir,
+			    char path[ACCESS_PATH_SIZE])
+{
+	struct bucket_address a;
+
+	if (bucketaddr_parse(device, &a) != NULL)
+		return false;
+	(void)snprintf(path, ACCESS_PATH_SIZE, "%s/%s.%s", dir, a.bucket, endings[file]);
+	return true;
+}
+
+const struct access_ops bucket_access_ops = {
+	.open = bucket_access_open,
+	.close = bucket_access_close,
+	.transfer = bucket_access_transfer,
+	.trial = bucket_access_trial,
+	.key_dir = STOREKEY_DIR,
+	.key_text = bucket_key_text,
+	.key_path = bucket_key_path,
+};

@@ -12,8 +12,6 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-#include "arbiter/bucket/blkbucket.h"
-#include "arbiter/witness/blknet.h"
 #include "base/util.h"
 #include "wire/bucketaddr.h"
 
@@ -61,10 +59,6 @@ enum rc blkdev_open(const char *path, int *fd)
 	int readonly = 0;
 	enum rc rc;
 
-	if (witnessaddr_is(path))
-		return blknet_open(path, EXPORT_REPAIR, fd);
-	if (bucketaddr_is(path))
-		return blkbucket_open(path, false, fd);
 	rc = open_with(path, O_RDWR | O_DIRECT | O_DSYNC, fd);
 	/* Some kernels open a read-only device for writing, and then refuse each write. */
 	if (rc == RC_OK && ioctl(*fd, BLKROGET, &readonly) == 0 && readonly != 0) {
@@ -75,31 +69,8 @@ enum rc blkdev_open(const char *path, int *fd)
 	return rc;
 }
 
-enum rc blkdev_open_new(const char *path, bool force, int *fd)
-{
-	if (witnessaddr_is(path))
-		return blknet_open(path, force ? EXPORT_INIT_FORCE : EXPORT_INIT, fd);
-	if (bucketaddr_is(path))
-		return blkbucket_open(path, true, fd);
-	return blkdev_open(path, fd);
-}
-
-void blkdev_close(int fd)
-{
-	if (fd == BLKNET_FD)
-		blknet_close();
-	else if (fd == BLKBUCKET_FD)
-		blkbucket_close();
-	else
-		(void)close(fd);
-}
-
 enum rc blkdev_open_reading(const char *path, int *fd)
 {
-	if (witnessaddr_is(path))
-		return blknet_open(path, EXPORT_READ, fd);
-	if (bucketaddr_is(path))
-		return blkbucket_open(path, false, fd);
 	return open_with(path, O_RDONLY | O_DIRECT, fd);
 }
 
@@ -109,10 +80,6 @@ enum rc blkdev_hold(const char *path, int *fd)
 	enum rc rc;
 
 	*fd = -1;
-	/* No lock is needed: a witness lets only one client at a time create a disk. In a
-	 * bucket, each command reads back what it has written. */
-	if (witnessaddr_is(path) || bucketaddr_is(path))
-		return RC_OK;
 	if (stat(path, &st) != 0)
 		return rc_of_errno(errno);
 	/* The kernel gives exclusive access to a block device to only one holder: a filesystem (of
@@ -168,12 +135,6 @@ enum rc blkdev_inspect(int fd, struct blkdev_facts *facts)
 	int value = 0;
 
 	*facts = (struct blkdev_facts){ .block_size = BLKDEV_ALIGN };
-	if (fd == BLKNET_FD || fd == BLKBUCKET_FD) {
-		facts->witness = fd == BLKNET_FD;
-		facts->bucket = fd == BLKBUCKET_FD;
-		facts->size = HEADWIRE_DISK_SIZE;
-		return RC_OK;
-	}
 	if (fstat(fd, &st) != 0)
 		return RC_IO;
 	if (S_ISREG(st.st_mode)) {
@@ -199,14 +160,8 @@ enum rc blkdev_inspect(int fd, struct blkdev_facts *facts)
 
 enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 {
-	struct transfer t = { buffer, (uint32_t)size, offset };
-	ssize_t n;
+	ssize_t n = TEMP_FAILURE_RETRY(pread(fd, buffer, size, (off_t)offset));
 
-	if (fd == BLKNET_FD)
-		return blknet_transfer(REQUEST_READ, t);
-	if (fd == BLKBUCKET_FD)
-		return blkbucket_transfer(REQUEST_READ, t);
-	n = TEMP_FAILURE_RETRY(pread(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
 	return (size_t)n == size ? RC_OK : RC_TOOSMALL;
@@ -214,14 +169,8 @@ enum rc blkdev_read(int fd, void *buffer, size_t size, uint64_t offset)
 
 enum rc blkdev_write(int fd, const void *buffer, size_t size, uint64_t offset)
 {
-	struct transfer t = { (void *)(uintptr_t)buffer, (uint32_t)size, offset };
-	ssize_t n;
+	ssize_t n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 
-	if (fd == BLKNET_FD)
-		return blknet_transfer(REQUEST_WRITE, t);
-	if (fd == BLKBUCKET_FD)
-		return blkbucket_transfer(REQUEST_WRITE, t);
-	n = TEMP_FAILURE_RETRY(pwrite(fd, buffer, size, (off_t)offset));
 	if (n < 0)
 		return errno == EINVAL ? RC_BADVALUE : RC_IO;
 	/* After a partial transfer errno means nothing: report EIO. */

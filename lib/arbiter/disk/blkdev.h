@@ -3,9 +3,6 @@
  * Block devices, and regular files for test clusters. All I/O bypasses the page cache and is
  * durable on return (O_DIRECT and O_DSYNC), so buffers must come from blkdev_buffer(). Every call
  * may block for as long as the device does.
- *
- * In tools a path may also name a witness (wire/witnessaddr.h) or a bucket (wire/bucketaddr.h).
- * The tool then connects to it.
  */
 #ifndef QARB_ARBITER_DISK_BLKDEV_H
 #define QARB_ARBITER_DISK_BLKDEV_H
@@ -34,8 +31,6 @@ struct blkdev_facts {
 	uint64_t dev;	       /* device number: of the device itself, or of a file's filesystem */
 	uint32_t block_size;   /* logical block size; BLKDEV_ALIGN for a file */
 	bool regular;	       /* a regular file */
-	bool witness;	       /* neither device nor file */
-	bool bucket;	       /* likewise */
 	enum blkdev_home home; /* of a regular file */
 	bool readonly;
 };
@@ -49,10 +44,6 @@ struct blkdev_facts {
  * support O_DIRECT | RC_IO. */
 RC_MUST_CHECK enum rc blkdev_open(const char *path, int *fd);
 RC_MUST_CHECK enum rc blkdev_open_reading(const char *path, int *fd);
-/* Open in order to create a quorum disk. in: force, lets a witness replace its existing disk.
- * returns: also RC_UNSAFE: the store of a bucket has failed its trial (arbiter/bucket/trial.h). */
-RC_MUST_CHECK enum rc blkdev_open_new(const char *path, bool force, int *fd);
-void blkdev_close(int fd);
 
 /* Is the device in use as a mounted filesystem, as swap, or as part of a device-mapper or md
  * device, in any mount namespace?
@@ -61,7 +52,7 @@ RC_MUST_CHECK enum rc blkdev_check_unused(const char *path);
 
 /* Check that the device is unused, and claim it. While fd is open, no other program can mount or
  * claim it, but a plain open() still works. A regular file is locked with flock().
- * out: fd, for the caller to close; -1 unless RC_OK, and for a witness or a bucket.
+ * out: fd, for the caller to close; -1 unless RC_OK.
  * returns: as blkdev_check_unused(). */
 RC_MUST_CHECK enum rc blkdev_hold(const char *path, int *fd);
 

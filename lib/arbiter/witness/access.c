@@ -1,49 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "arbiter/witness/blknet.h"
+/* Lets tools use a witness. There is one connection at a time, and nothing is retried. */
+#include "arbiter/access.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "arbiter/witness/witness.h"
+
 enum {
-	BLKNET_CONNECT_MS = 5000,
-	BLKNET_REPLY_MS = 10000,
+	WITNESS_CONNECT_MS = 5000,
+	WITNESS_REPLY_MS = 10000,
 };
 
-static struct witness blknet_witness;
-static bool blknet_in_use;
-static char blknet_text[WITNESS_WHY_SIZE];
-static enum arbiter_failure blknet_code;
-static const char *blknet_keys = CREDENTIALS_DIR;
-static const struct config *blknet_config;
+static struct witness connection;
+static bool in_use;
 
-const char *blknet_why(void)
-{
-	return blknet_text;
-}
-
-enum arbiter_failure blknet_failure(void)
-{
-	return blknet_code;
-}
-
-void blknet_use_keys(const char *dir)
-{
-	blknet_keys = dir;
-}
-
-void blknet_use_config(const struct config *c)
-{
-	blknet_config = c;
-}
-
-enum rc blknet_fault(enum rc rc, enum arbiter_failure failure, const char *why)
-{
-	blknet_code = failure;
-	(void)snprintf(blknet_text, sizeof(blknet_text), "%s", why);
-	return rc;
-}
-
-static bool blknet_same_machine(const struct witness_address *a, const struct witness_address *b)
+static bool witness_same_machine(const struct witness_address *a, const struct witness_address *b)
 {
 	for (uint32_t i = 0; i < a->host_count * b->host_count; i++) {
 		if (strcasecmp(a->host[i / b->host_count], b->host[i % b->host_count]) == 0)
@@ -55,84 +27,136 @@ static bool blknet_same_machine(const struct witness_address *a, const struct wi
 /* Find the arbiter that is on this witness, preferably with the same export.
  * in and out: a, which gets all the hosts of that arbiter.
  * returns: its key file, or an empty string. */
-static const char *blknet_find_arbiter(struct witness_address *a)
+static const char *witness_find_arbiter(struct witness_address *a)
 {
 	const struct witness_address given = *a;
+	const struct config *c = access_config();
 	const char *key = NULL;
 	struct witness_address b;
 
-	for (uint32_t i = 0; blknet_config != NULL && i < blknet_config->policy.arbiter_count;
-	     i++) {
-		if (witnessaddr_parse(blknet_config->arbiter[i].device, &b) != NULL ||
-		    !blknet_same_machine(&given, &b) ||
+	for (uint32_t i = 0; c != NULL && i < c->policy.arbiter_count; i++) {
+		if (witnessaddr_parse(c->arbiter[i].device, &b) != NULL ||
+		    !witness_same_machine(&given, &b) ||
 		    (key != NULL && strcmp(given.export, b.export) != 0))
 			continue;
-		key = blknet_config->arbiter[i].key;
+		key = c->arbiter[i].key;
 		a->host_count = b.host_count;
 		memcpy(a->host, b.host, sizeof(a->host));
 	}
 	return key != NULL ? key : "";
 }
 
-enum rc blknet_open(const char *path, enum export_role role, int *fd)
+static enum rc witness_access_open(struct access *io, const char *path, enum access_mode mode)
 {
+	static const enum export_role roles[] = {
+		[ACCESS_READ] = EXPORT_READ,
+		[ACCESS_REPAIR] = EXPORT_REPAIR,
+		[ACCESS_CREATE] = EXPORT_INIT,
+		[ACCESS_REPLACE] = EXPORT_INIT_FORCE,
+	};
+	char flaw[KEYFILE_WHY_SIZE];
 	struct net_hosts hosts = { 0 };
 	struct credentials credentials;
 	struct witness_address a;
-	struct export_name name = { .role = role };
+	struct export_name name = { .role = roles[mode] };
 	struct witness_params params = { .address = &a,
 					 .hosts = &hosts,
 					 .credentials = &credentials,
 					 .name = &name,
-					 .timeout_ms = BLKNET_CONNECT_MS };
+					 .timeout_ms = WITNESS_CONNECT_MS };
 	const char *why = witnessaddr_parse(path, &a);
 	const char *key_file;
 	enum rc rc;
 
-	*fd = -1;
-	if (blknet_in_use)
-		return blknet_fault(RC_IO, FAILURE_OTHER, "only one witness can be open at a time");
+	if (in_use)
+		return access_fail(RC_IO, FAILURE_OTHER, "only one witness can be open at a time");
 	if (why != NULL)
-		return blknet_fault(RC_SYNTAX, FAILURE_OTHER, why);
+		return access_fail(RC_SYNTAX, FAILURE_OTHER, why);
 	if (a.export[0] == 0)
-		return blknet_fault(RC_SYNTAX, FAILURE_OTHER,
-				    "the export is missing: use witness:HOST/EXPORT");
+		return access_fail(RC_SYNTAX, FAILURE_OTHER,
+				   "the export is missing: use witness:HOST/EXPORT");
 	witness_resolve(&a, &hosts);
 	if (hosts.count == 0)
-		return blknet_fault(RC_NOTFOUND, hosts.failure, hosts.why);
+		return access_fail(RC_NOTFOUND, hosts.failure, hosts.why);
 	memcpy(name.cluster, a.export, sizeof(name.cluster));
-	key_file = blknet_find_arbiter(&a);
-	if (a.tls && !credentials_load(&credentials, blknet_keys, key_file, &a, blknet_text)) {
-		blknet_code = credentials.failure;
-		return RC_REFUSED;
-	}
-	rc = witness_connect(&blknet_witness, &params);
+	key_file = witness_find_arbiter(&a);
+	if (a.tls && !credentials_load(&credentials, access_key_dir(io->ops), key_file, &a, flaw))
+		return access_fail(RC_REFUSED, credentials.failure, flaw);
+	rc = witness_connect(&connection, &params);
 	if (rc != RC_OK)
-		return blknet_fault(rc, blknet_witness.failure, blknet_witness.why);
-	blknet_text[0] = 0;
-	blknet_code = FAILURE_NONE;
-	blknet_in_use = true;
-	*fd = BLKNET_FD;
+		return access_fail(rc, connection.failure, connection.why);
+	in_use = true;
 	return RC_OK;
 }
 
-void blknet_close(void)
+static void witness_access_close(struct access *io)
 {
-	witness_close(&blknet_witness);
-	blknet_in_use = false;
+	(void)io;
+	witness_close(&connection);
+	in_use = false;
 }
 
-enum rc blknet_transfer(int part, struct transfer t)
+static enum rc witness_access_transfer(const struct access *io, struct transfer t, bool writing)
 {
+	int part = writing ? REQUEST_WRITE : REQUEST_READ;
 	enum rc rc;
 
-	if (blknet_witness.nbd == NULL)
+	(void)io;
+	if (connection.nbd == NULL)
 		return RC_IO;
-	rc = witness_transfer(&blknet_witness, part, t, BLKNET_REPLY_MS);
+	rc = witness_transfer(&connection, part, t, WITNESS_REPLY_MS);
 	if (rc == RC_TIMEOUT)
-		witness_close(&blknet_witness);
-	blknet_text[0] = 0;
-	blknet_code = FAILURE_NONE;
-	return rc == RC_OK ? RC_OK
-			   : blknet_fault(RC_IO, blknet_witness.failure, blknet_witness.why);
+		witness_close(&connection);
+	return rc == RC_OK ? RC_OK : access_fail(RC_IO, connection.failure, connection.why);
 }
+
+/* returns: the line of this node's key. Certificates are not copied. */
+static const char *witness_key_text(const struct arbiter_config *a, enum access_file file,
+				    access_loader *load)
+{
+	char why[KEYFILE_WHY_SIZE], line[KEYFILE_LINE_SIZE];
+	struct witness_address address;
+	struct credentials own;
+
+	(void)load;
+	if (file != ACCESS_KEY || witnessaddr_parse(a->device, &address) != NULL || !address.tls)
+		return NULL;
+	if (!credentials_load(&own, CREDENTIALS_DIR, a->key, &address, why) || own.key.size == 0)
+		return NULL;
+	keyfile_format(&own.key, line);
+	return strdup(line);
+}
+
+static bool witness_key_path(const char *device, enum access_file file, const char *dir,
+			     char path[ACCESS_PATH_SIZE])
+{
+	struct witness_address a;
+
+	if (file != ACCESS_KEY || witnessaddr_parse(device, &a) != NULL)
+		return false;
+	(void)snprintf(path, ACCESS_PATH_SIZE, "%s/%s.psk", dir, a.host[0]);
+	return true;
+}
+
+static bool witness_key_source(const char *device, struct access_key_source *s)
+{
+	struct witness_address a;
+
+	if (witnessaddr_parse(device, &a) != NULL || !a.tls)
+		return false;
+	(void)snprintf(s->host, sizeof(s->host), "%s", a.host[0]);
+	(void)snprintf(s->path, sizeof(s->path), "/var/lib/qarb-witness/tls/cluster-%s.psk",
+		       a.export);
+	(void)snprintf(s->command, sizeof(s->command), "qarb-witness add %s", a.export);
+	return true;
+}
+
+const struct access_ops witness_access_ops = {
+	.open = witness_access_open,
+	.close = witness_access_close,
+	.transfer = witness_access_transfer,
+	.key_dir = CREDENTIALS_DIR,
+	.key_text = witness_key_text,
+	.key_path = witness_key_path,
+	.key_source = witness_key_source,
+};
