@@ -103,7 +103,7 @@ static const char *device_key(const struct cluster_config *cfg, const char *key)
 /* With a qnetd, such a key is in the section net, whichever program is the device. */
 static const char *arbiter_key(const struct cluster_config *cfg, const char *key)
 {
-	if (config_uses_qnetd(cfg->corosync))
+	if (config_suits_qdevice(cfg->corosync))
 		return config_find(cfg->corosync, text_make("quorum.device.net.%s", key));
 	return device_key(cfg, key);
 }
@@ -111,7 +111,7 @@ static const char *arbiter_key(const struct cluster_config *cfg, const char *key
 /* With a qnetd, the file does not show which program is the device. Only a pair can have qarbd. */
 static bool device_is_qarb(const struct cluster_config *cfg)
 {
-	if (config_uses_qnetd(cfg->corosync))
+	if (config_suits_qdevice(cfg->corosync))
 		return corosync_key(cfg, QNETD_NODES_MAX, "nodeid") == NULL;
 	return config_model_is_supported(cfg->corosync);
 }

@@ -122,8 +122,8 @@ bool ranking_compute(const struct cluster_config *cfg, struct ranking *r)
 		if (r->count == RANKING_NODES_MAX || trial_is_too_large(cfg))
 			return false;
 		/* With lms, a qnetd counts nodes. */
-		r->votes[r->count] = config_uses_qnetd(cfg->corosync) && !cfg->halves ? 1
-										      : n->votes;
+		r->votes[r->count] = config_suits_qdevice(cfg->corosync) && !cfg->halves ? 1
+											 : n->votes;
 		r->node[r->count++] = n;
 	}
 	if (r->count != 0)

@@ -6,7 +6,7 @@
 static bool has_heuristic(const struct cluster_config *cfg)
 {
 	const char *mode = config_find(cfg->corosync, "quorum.device.heuristics.mode");
-	bool runs_execs = config_uses_qnetd(cfg->corosync) &&
+	bool runs_execs = config_suits_qdevice(cfg->corosync) &&
 			  text_is_one_of(mode, "on", "yes", "1", "sync");
 
 	for (uint32_t i = 0; i < cfg->corosync->count; i++) {

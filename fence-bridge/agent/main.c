@@ -33,7 +33,7 @@ static void agent_read_status(void)
 
 	if (error != NULL)
 		agent_fail("%s", error);
-	if (agent_status.arb.policy.qnetd)
+	if (!policy_has_slots(&agent_status.arb.policy))
 		agent_fail("no node can be fenced through the arbiter: " NEEDS_WITNESS);
 }
 

@@ -67,7 +67,7 @@ enum ipc_wake_result ipc_wake(uint32_t wait_ms)
 
 	if (s == NULL)
 		return IPC_WAKE_NO_ANSWER;
-	if (s->policy.qnetd)
+	if (!policy_has_slots(&s->policy))
 		return wake_for_echo(s, until_ms);
 	/* A node that is only awake may begin to rest at any moment. */
 	if (s->rest != REST_RESTING && s->rest != REST_AWAKE)

@@ -9,7 +9,8 @@
 static void config_take_tie_breaker(struct config_parser *p)
 {
 	struct policy *policy = &p->c->policy;
-	enum config_key_id key = policy->qnetd ? KEY_net_tie_breaker : KEY_tie_breaker;
+	enum config_key_id key = policy_suits_qdevice(policy) ? KEY_net_tie_breaker
+							      : KEY_tie_breaker;
 	const char *text = config_text(p, key);
 	uint64_t id = 0;
 
@@ -86,7 +87,7 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 	c->policy.workload_auto = config_workload_is_auto(items);
 	c->evict_action_is_set = config_find(items, config_keys[KEY_evict_action].name) != NULL;
 	c->model_net = config_model_is_net(items);
-	if (config_uses_qnetd(items))
+	if (config_suits_qdevice(items))
 		config_take_net(&p);
 	if (c->policy.end_consensus && !c->policy.poll_ahead)
 		config_complain(&p, KEY_end_consensus,

@@ -56,8 +56,8 @@ bool config_model_is_net(const struct config_items *items);
 /* returns: whether qarbd can run the device: its model is qarb or net. */
 bool config_model_is_supported(const struct config_items *items);
 /* returns: whether the model is net, and the section qarb names no arbiter. Then the arbiter is the
- * corosync-qnetd of the section net. */
-bool config_uses_qnetd(const struct config_items *items);
+ * corosync-qnetd of the section net, and either corosync-qdevice or qarbd can use the file. */
+bool config_suits_qdevice(const struct config_items *items);
 /* returns: whether `workload` is auto. With a qnetd that is the default, unless tie_breaker shows
  * that the owner has chosen a winner. crm writes `lowest` into every file. */
 bool config_workload_is_auto(const struct config_items *items);

@@ -284,7 +284,7 @@ void config_take_arbiters(struct config_parser *p)
 	struct config *c = p->c;
 	uint32_t at = 0;
 
-	if (config_uses_qnetd(p->items)) {
+	if (config_suits_qdevice(p->items)) {
 		config_take_qnetd(p);
 		return;
 	}

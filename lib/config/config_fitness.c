@@ -139,7 +139,7 @@ void config_take_fitness(struct config_parser *p)
 		else
 			config_take_check(p);
 	}
-	if (p->c->policy.qnetd)
+	if (policy_suits_qdevice(&p->c->policy))
 		config_take_execs(p);
 	config_sort(h->check, h->count, sizeof(h->check[0]));
 	for (uint32_t i = 0; i < h->count; i++) {

@@ -10,11 +10,9 @@
 
 #include "arbiter/disk/blkdev.h"
 #include "config/config_parser.h"
+#include "model/kind.h"
 #include "sys/checkrun.h"
 #include "sys/smallfile.h"
-#include "wire/bucketaddr.h"
-#include "wire/qnetlink.h"
-#include "wire/witnessaddr.h"
 
 static bool local_same_disk(const char *a, const char *b)
 {
@@ -32,8 +30,7 @@ static const char *local_disk_fault(const char *device)
 {
 	struct stat st;
 
-	if (device[0] == 0 || witnessaddr_is(device) || bucketaddr_is(device) ||
-	    qnetlink_is_device(device))
+	if (device[0] == 0 || kind_of(device)->is_remote)
 		return NULL;
 	if (stat(device, &st) == 0)
 		return S_ISBLK(st.st_mode) || S_ISREG(st.st_mode)

@@ -43,7 +43,7 @@ static bool net_key_names_arbiter(const char *key)
 	return strncmp(key, QARB "arbiter", strlen(QARB "arbiter")) == 0;
 }
 
-bool config_uses_qnetd(const struct config_items *items)
+bool config_suits_qdevice(const struct config_items *items)
 {
 	for (uint32_t i = 0; i < items->count; i++)
 		if (net_key_names_arbiter(items->item[i].key))
@@ -58,7 +58,7 @@ bool config_workload_is_auto(const struct config_items *items)
 
 	if (workload != NULL)
 		return strcmp(workload, "auto") == 0;
-	if (!config_uses_qnetd(items))
+	if (!config_suits_qdevice(items))
 		return false;
 	return tie_breaker == NULL || strcmp(tie_breaker, "lowest") == 0;
 }

@@ -43,7 +43,7 @@ const char *config_take_nodes(struct config_parser *p);
 void config_take_totem(struct config_parser *p);
 void config_take_arbiters(struct config_parser *p);
 void config_take_fitness(struct config_parser *p);
-/* Only if config_uses_qnetd(). */
+/* Only if config_suits_qdevice(). */
 void config_take_net(struct config_parser *p);
 void config_take_qnetd(struct config_parser *p);
 void config_take_execs(struct config_parser *p);

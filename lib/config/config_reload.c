@@ -14,7 +14,8 @@ enum {
 
 uint32_t config_watchdog_ms(const struct config *c)
 {
-	bool needs_disk = !arbiters_are_majority(c->policy.witnesses, c->policy.arbiter_count);
+	bool needs_disk = !arbiters_are_majority(policy_remote(&c->policy),
+						 c->policy.arbiter_count);
 	uint32_t default_ms = needs_disk ? CONFIG_FAILOVER_MS : CONFIG_WATCHDOG_MS;
 
 	return max_u32(2 * c->policy.dead_ms,
@@ -50,8 +51,10 @@ enum rc config_reload_check(const struct config *now, const struct config *next,
 					offsetof(struct arbiter_config, key)) == 0;
 	if (!same_arbiters)
 		config_needs_restart(problems,
-				     now->policy.qnetd && next->policy.qnetd ? DEVICE "net.host"
-									     : QARB "arbiter",
+				     policy_suits_qdevice(&now->policy) &&
+						     policy_suits_qdevice(&next->policy)
+					     ? DEVICE "net.host"
+					     : QARB "arbiter",
 				     "the votes depend on the arbiters in use");
 	return problems->count == 0 ? RC_OK : RC_REFUSED;
 }

@@ -157,7 +157,7 @@ static bool stray_is_of_model_net(const struct config_items *items, const char *
 {
 	if (stray_begins(key, DEVICE "net."))
 		return config_model_is_net(items);
-	return stray_begins(key, DEVICE "heuristics.") && config_uses_qnetd(items);
+	return stray_begins(key, DEVICE "heuristics.") && config_suits_qdevice(items);
 }
 
 static bool stray_is_written_by_qarbd(const char *key)

@@ -8,9 +8,7 @@
 #include "base/number.h"
 #include "config/config_parser.h"
 #include "rules/timing.h"
-#include "wire/bucketaddr.h"
 #include "wire/logline.h"
-#include "wire/witnessaddr.h"
 
 static void warn_of_votes(struct config_parser *p, const struct config *c)
 {
@@ -35,7 +33,8 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 		config_problem(p->problems,
 			       "nodelist.node.quorum_votes = (unequal): the partition with more "
 			       "votes wins, not the one with more nodes; see qarbctl explain");
-	if (c->policy.algorithm == ALGORITHM_FFSPLIT && total % 2 != 0 && !c->policy.qnetd)
+	if (c->policy.algorithm == ALGORITHM_FFSPLIT && total % 2 != 0 &&
+	    policy_has_slots(&c->policy))
 		config_complain(p, KEY_algorithm,
 				"%u votes cannot split into equal halves, so the device never "
 				"decides anything",
@@ -43,7 +42,7 @@ static void warn_of_votes(struct config_parser *p, const struct config *c)
 	if (config_text(p, KEY_expected_votes) != NULL)
 		config_complain(p, KEY_expected_votes, "leave it out, because corosync derives it");
 	/* With a qnetd, there is no cold_start to take its place. */
-	if (wait != NULL && strcmp(wait, "0") != 0 && !c->policy.qnetd)
+	if (wait != NULL && strcmp(wait, "0") != 0 && policy_has_slots(&c->policy))
 		config_complain(p, KEY_wait_for_all,
 				"after any loss of quorum, however short, a node has no quorum "
 				"until all others are up, and the cluster does not start while the "
@@ -182,7 +181,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			     struct config_problems *w)
 {
 	const char *tie = config_find(items, DEVICE "net.tie_breaker");
-	bool net_with_slots = c->model_net && !c->policy.qnetd;
+	bool net_with_slots = c->model_net && policy_has_slots(&c->policy);
 	bool bars_qdevice = tie != NULL && strcmp(tie, "qarb") == 0;
 	uint32_t count = c->policy.arbiter_count;
 
@@ -203,7 +202,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			"net.tie_breaker = %s: a node that runs corosync-qdevice could get a "
 			"second quorum from the qnetd; set it to qarb, which that program refuses",
 			tie != NULL ? tie : "(not given)");
-	if (c->policy.qnetd && warn_is_node(items, c->net.host))
+	if (policy_suits_qdevice(&c->policy) && warn_is_node(items, c->net.host))
 		config_problem(w,
 			       DEVICE
 			       "net.host = %s: this is a node of the cluster, so the other "
@@ -315,7 +314,7 @@ bool config_warn_failover(const struct policy *y, struct config_problems *warnin
 {
 	bool patient = y->consensus_ms >= 10000 && y->consensus_ms / 5 > y->token_ms;
 
-	if (y->qnetd)
+	if (!policy_has_slots(y))
 		return warn_of_late_qnetd(y, warnings);
 	if (warn_of_late_vote(y, warnings))
 		return true;
@@ -345,7 +344,7 @@ static void warn_of_times(const struct config_items *items, const struct config 
 	unsigned long long takeover = timing_own_takeover_ms(&c->policy);
 	unsigned long long detection = timing_detection_ms(&c->policy);
 
-	if (c->policy.qnetd) {
+	if (!policy_has_slots(&c->policy)) {
 		(void)config_warn_failover(&c->policy, w);
 		return;
 	}
@@ -392,7 +391,7 @@ static void warn_of_rest(struct config_parser *p, const struct config *c)
 
 	if (y->rest_ms == 0)
 		return;
-	if (y->qnetd)
+	if (!policy_has_slots(y))
 		config_complain(p, KEY_rest_ms, "has no effect with a qnetd; remove the key");
 	else if (y->outage_ms == 0)
 		config_complain(

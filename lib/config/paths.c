@@ -16,7 +16,6 @@
 #include <unistd.h>
 
 #include "arbiter/address.h"
-#include "wire/witnessaddr.h"
 
 enum { INTERFACES_MAX = 1024, PATHS_ANSWER_SIZE = 4096 }; /* a bridge has a port for each guest */
 

@@ -127,7 +127,7 @@ static bool watch_own_slot(struct step *st, struct arbiter *s, const struct even
 	const struct slot *shown = &io->slots[a->own_slot].slot;
 	bool same = shown->incarnation == s->watched_incarnation &&
 		    shown->sequence == s->watched_sequence;
-	bool raised = arbiter_is_witness(a, s) && slot_raised(shown) &&
+	bool raised = arbiter_is_remote(a, s) && slot_raised(shown) &&
 		      shown->sequence == sequence_ceiling(s->watched_sequence) &&
 		      RULE(a_raised_block_is_no_second_daemon);
 

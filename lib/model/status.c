@@ -39,7 +39,8 @@ bool arb_status_gone(const struct arb_status *s, uint32_t node_id)
 	uint32_t silent = 0;
 
 	/* A qnetd does not show whether a node outside the ring is alive. */
-	if (s->policy.qnetd || node_id == 0 || members_contain(&s->view.members, node_id))
+	if (!policy_has_slots(&s->policy) || node_id == 0 ||
+	    members_contain(&s->view.members, node_id))
 		return false;
 	for (uint32_t i = 0; i < s->arbiter_count; i++)
 		silent += shows_silence(&s->disk[i], node_id);

@@ -25,7 +25,7 @@ uint32_t recheck_time_ms(const struct policy *p, uint32_t run_ms, bool by_sbd)
 		return 0;
 	/* A slot publishes the check time only once the token is lost. Votequorum must have
 	 * forgotten a daemon that died before that, when the ring forms. */
-	if (!p->qnetd && p->timeout_ms + recheck_look_ms(p) > p->consensus_ms)
+	if (policy_has_slots(p) && p->timeout_ms + recheck_look_ms(p) > p->consensus_ms)
 		return 0;
 	return min_u32(run_ms, RECHECK_TIME_MS_MAX);
 }

@@ -94,7 +94,7 @@ static void timing_derive_qnetd(struct policy *p)
 
 void timing_derive(struct policy *p)
 {
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		timing_derive_qnetd(p);
 	if (p->dead_ms == 0)
 		p->dead_ms = timing_dead_default(p);
@@ -104,9 +104,9 @@ void timing_derive(struct policy *p)
 /* A disk is local, unless the cluster rests: only a far arbiter is worth that. */
 void timing_derive_line(struct policy *p)
 {
-	bool has_line = p->witnesses != 0 || p->rest_ms != 0;
+	bool has_line = policy_remote(p) != 0 || p->rest_ms != 0;
 
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		return;
 	p->rare_hello_ms = RARE_HELLO_MS;
 	p->slow_max_ms = has_line ? SLOW_ROUND_MS_MAX : 0;
@@ -285,7 +285,7 @@ enum timing_problem timing_check(const struct policy *p)
 		return TIMING_UP_BEATS_RANGE;
 	if (p->late_ms < p->hold_ms)
 		return TIMING_LATE_RANGE;
-	if (p->evict_after_ms < timing_own_takeover_ms(p) && !p->qnetd)
+	if (p->evict_after_ms < timing_own_takeover_ms(p) && policy_has_slots(p))
 		return TIMING_EVICT_RANGE;
 	return TIMING_OK;
 }

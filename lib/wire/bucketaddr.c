@@ -35,11 +35,6 @@ static bool take(const char **text, const char *ends, const char *allowed, char 
 	return true;
 }
 
-bool bucketaddr_is(const char *text)
-{
-	return skip(&text, "s3:") || skip(&text, "azure:");
-}
-
 bool bucketaddr_may_show(const char *text)
 {
 	for (const char *at = text + strcspn(text, "?&"); *at != 0; at += strcspn(at, "?&")) {

@@ -42,8 +42,6 @@ struct bucket_place {
 	char region[BUCKETADDR_NAME_SIZE];
 };
 
-/* returns: whether text is meant as the address of a bucket, valid or not. */
-bool bucketaddr_is(const char *text);
 /* returns: whether a message may repeat this text. It may not if a key or a SAS was pasted in. */
 bool bucketaddr_may_show(const char *text);
 

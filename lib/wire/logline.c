@@ -111,7 +111,7 @@ void sentence_of_event(char text[SENTENCE_SIZE], const struct log_event_record *
 {
 	const uint64_t values[LOG_EVENT_VALUES] = { r->log.a, r->log.b, r->log.c, r->log.d };
 	const struct log_event_type *type = logline_type(&r->log);
-	bool of_qnetd = c->policy.qnetd && type->qnetd_sentence != NULL;
+	bool of_qnetd = !policy_has_slots(&c->policy) && type->qnetd_sentence != NULL;
 	const char *from = of_qnetd ? type->qnetd_sentence : type->sentence;
 
 	for (const char *at; (at = strchr(from, '{')) != NULL; from = at + strcspn(at, "}") + 1) {

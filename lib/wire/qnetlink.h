@@ -22,14 +22,6 @@
 #include "model/failure.h"
 #include "wire/qnetwire.h"
 
-/* A qnetd is an arbiter whose device is qnetd://HOST:PORT. */
-#define QNETLINK_SCHEME "qnetd://"
-
-static inline bool qnetlink_is_device(const char *device)
-{
-	return strncmp(device, QNETLINK_SCHEME, strlen(QNETLINK_SCHEME)) == 0;
-}
-
 /* in: reply, a QNET_INIT_REPLY or a QNET_SERVER_ERROR.
  * returns: why this node cannot use the server, or FAILURE_NONE if it is logged in. */
 static inline enum arbiter_failure qnetlink_refusal(const struct qnet_reply *reply)

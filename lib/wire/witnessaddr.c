@@ -5,17 +5,13 @@
 #include <string.h>
 
 #include "base/util.h"
+#include "model/kind.h"
 #include "wire/exportname.h"
 
-static const char scheme[] = "witness:";
+static const char scheme[] = WITNESS_SCHEME;
 
 static const char bad_host[] = "a host must be a name or an address of up to 127 characters";
 static const char no_brackets[] = "an IPv6 address must be in brackets: [2001:db8::1]";
-
-bool witnessaddr_is(const char *text)
-{
-	return strncmp(text, scheme, sizeof(scheme) - 1) == 0;
-}
 
 /* Accept the characters of host names and of IPv4 and IPv6 addresses. */
 static bool host_allowed(const char *host, size_t length)
@@ -107,7 +103,7 @@ const char *witnessaddr_parse(const char *text, struct witness_address *a)
 	memset(a, 0, sizeof(*a));
 	a->port = WITNESSADDR_PORT;
 	a->tls = true;
-	if (!witnessaddr_is(text))
+	if (strncmp(text, scheme, sizeof(scheme) - 1) != 0)
 		return "must be witness:HOST[:PORT][/EXPORT]";
 	text += sizeof(scheme) - 1;
 	why = parse_hosts(&text, a);

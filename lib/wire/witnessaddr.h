@@ -28,9 +28,6 @@ struct witness_address {
 	bool tls;
 };
 
-/* returns: whether text is meant as a witness address, valid or not. */
-bool witnessaddr_is(const char *text);
-
 /* out: a. returns: NULL, or an error text. */
 const char *witnessaddr_parse(const char *text, struct witness_address *a);
 

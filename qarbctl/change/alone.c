@@ -243,7 +243,7 @@ static void alone_require_other_votes(const struct ipc_status *s)
 	if (!votes_suffice(&config, members, true))
 		COMMAND_FAIL(COMMAND_UNSAFE, "this partition would lose quorum, even with the vote "
 					     "of the device: first start more nodes");
-	if (config.policy.qnetd)
+	if (!policy_has_slots(&config.policy))
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum: first repair the qnetd "
 					     "or start the other node");
 	COMMAND_FAIL(COMMAND_UNSAFE,
@@ -282,7 +282,7 @@ static void alone_print_way_back(void)
 {
 	(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone --undo' "
 		   "here.");
-	if (config.policy.qnetd)
+	if (!policy_has_slots(&config.policy))
 		(void)puts(
 			"If the qnetd is gone for good, run 'qarbctl setup ARBITER' after that.");
 	else

@@ -54,7 +54,7 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 	uint32_t count = 0, gone = 0;
 
 	change_begin(&f);
-	if (config_uses_qnetd(&f.items))
+	if (config_suits_qdevice(&f.items))
 		return command_refuse(COMMAND_FAILED,
 				      "the arbiter is a qnetd: move to a witness or "
 				      "a disk with 'qarbctl setup ARBITER'");

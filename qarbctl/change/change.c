@@ -82,7 +82,8 @@ static bool change_is_taken_over(const struct conf *f)
 	static struct node_file file;
 
 	node_parse(&file, f->text);
-	return file.qnetd && file.cluster.nodes.count <= QNETD_NODES_MAX && unit_is_standin();
+	return file.suits_qdevice && file.cluster.nodes.count <= QNETD_NODES_MAX &&
+	       unit_is_standin();
 }
 
 void change_begin(struct conf *f)

@@ -170,6 +170,6 @@ bool conf_has_section(const struct conf *f, const char *section)
 bool conf_has_slots(const struct conf *f)
 {
 	if (config_model_is_net(&f->items))
-		return !config_uses_qnetd(&f->items);
+		return !config_suits_qdevice(&f->items);
 	return conf_has(f, DEVICE "model", "qarb");
 }

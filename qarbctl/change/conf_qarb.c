@@ -10,8 +10,6 @@
 #include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/disk/disk.h"
-#include "wire/bucketaddr.h"
-#include "wire/witnessaddr.h"
 
 void conf_set_times(struct conf *f, const struct policy *p)
 {
@@ -105,7 +103,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 
 bool conf_has_qarb(const struct conf *f)
 {
-	return conf_has_slots(f) || (config_uses_qnetd(&f->items) && f->taken_over);
+	return conf_has_slots(f) || (config_suits_qdevice(&f->items) && f->taken_over);
 }
 
 void conf_use_qarb(struct conf *f, bool pacemaker)
@@ -201,7 +199,7 @@ static void conf_add_arbiter(struct conf *f, const struct config *c, const char 
 static void conf_read_arbiters(const struct conf *f, struct config *c)
 {
 	config_arbiters(&f->items, c);
-	if (config_uses_qnetd(&f->items))
+	if (config_suits_qdevice(&f->items))
 		c->policy.arbiter_count = 0;
 }
 

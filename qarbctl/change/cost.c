@@ -9,7 +9,7 @@ static void cost_print_arbiters(const struct job *job)
 {
 	const struct config *old = &job->before.config;
 
-	if (job->before.qnetd && job->after.qnetd)
+	if (job->before.suits_qdevice && job->after.suits_qdevice)
 		return;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]))

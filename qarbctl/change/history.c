@@ -96,7 +96,7 @@ static bool history_is_setup(const struct job *job)
 {
 	/* The move from a qnetd is where `remove` returns to, however qarbd took over. */
 	if (job->flags.old_taken)
-		return job->after.device == NODE_QARB && !job->after.qnetd;
+		return job->after.device == NODE_QARB && !job->after.suits_qdevice;
 	if (job->before.device == NODE_QARB)
 		return false;
 	return !job->flags.reverts || history_find(HISTORY_SETUP).before == NULL;

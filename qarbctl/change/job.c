@@ -40,7 +40,7 @@ bool job_leaves(const struct job *job)
 
 bool job_keeps_file(const struct job *job)
 {
-	return job->before.qnetd && node_same(job->before.text, job->after.text);
+	return job->before.suits_qdevice && node_same(job->before.text, job->after.text);
 }
 
 bool job_outdates_absent(const struct job *job)
@@ -48,7 +48,7 @@ bool job_outdates_absent(const struct job *job)
 	if (job->flags.dropped || !node_same(job->before.text, job->after.text))
 		return true;
 	/* A witness that was reinstalled has a new key. */
-	return job->flags.initialise && job->after.config.policy.witnesses != 0;
+	return job->flags.initialise && policy_remote(&job->after.config.policy) != 0;
 }
 
 bool job_lowers_quorum(const struct job *job)

@@ -10,7 +10,6 @@
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/change/storefiles.h"
 #include "sys/child.h"
-#include "wire/bucketaddr.h"
 
 #define KEYS_DIGITS "0123456789abcdefABCDEF"
 

@@ -97,6 +97,6 @@ bool model_lacks_qnetd(const struct config_items *items)
 {
 	const char *host = config_find(items, DEVICE "net.host");
 
-	return config_model_is_net(items) && !config_uses_qnetd(items) && host != NULL &&
+	return config_model_is_net(items) && !config_suits_qdevice(items) && host != NULL &&
 	       strcmp(host, MODEL_NO_HOST) == 0;
 }

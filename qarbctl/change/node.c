@@ -22,7 +22,7 @@ static enum node_device node_device_of(const struct config_items *items, bool ta
 {
 	if (config_find(items, "quorum.device.model") == NULL)
 		return NODE_NO_DEVICE;
-	if (config_uses_qnetd(items))
+	if (config_suits_qdevice(items))
 		return taken_over ? NODE_QARB : NODE_QDEVICE;
 	return config_model_is_supported(items) ? NODE_QARB : NODE_QDEVICE;
 }
@@ -81,7 +81,7 @@ void node_parse_as(struct node_file *f, const char *text, bool taken_over)
 	free(f->text);
 	f->text = node_copy(parsed.text);
 	f->device = node_device_of(&parsed.items, taken_over);
-	f->qnetd = config_uses_qnetd(&parsed.items);
+	f->suits_qdevice = config_suits_qdevice(&parsed.items);
 	f->valid = f->device == NODE_QARB &&
 		   config_parse(&parsed.items, &f->config, &parsed.notes) == RC_OK;
 	if (!f->valid)
@@ -97,7 +97,7 @@ void node_parse(struct node_file *f, const char *text)
 
 bool node_is_taken_over(const struct node_file *f)
 {
-	return f->qnetd && f->device == NODE_QARB;
+	return f->suits_qdevice && f->device == NODE_QARB;
 }
 
 bool node_mark(const char *path, bool present)
@@ -226,7 +226,7 @@ bool node_reaches(const struct config *c, uint32_t arbiter)
 	char path[BLKDEV_PATH_SIZE];
 	struct access io;
 
-	if (c->policy.qnetd)
+	if (!policy_has_slots(&c->policy))
 		return false;
 	if (disk_locate(c, arbiter, path) != RC_OK || access_open(&io, path, ACCESS_READ) != RC_OK)
 		return false;

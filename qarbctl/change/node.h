@@ -25,7 +25,7 @@ enum node_device { NODE_NO_DEVICE, NODE_QARB, NODE_QDEVICE };
 struct node_file {
 	char *text;
 	enum node_device device;
-	bool qnetd;	      /* the arbiter is a qnetd, whichever program is the device */
+	bool suits_qdevice;   /* see config_suits_qdevice(), whichever program is the device */
 	bool valid;	      /* whether qarbd accepts the file */
 	struct config config; /* zero unless the file is valid */
 	/* The cluster's name, the node list and totem's times, which every file has. A node without

@@ -22,7 +22,7 @@ static bool plan_needs_initialise(const struct change *change)
 	/* A change that leaves the file as it is can only be a repair. */
 	bool repair = node_same(job->before.text, job->after.text);
 
-	if (job_leaves(job) || job->after.qnetd)
+	if (job_leaves(job) || job->after.suits_qdevice)
 		return false;
 	return change->options->initialise || repair ||
 	       !node_same_arbiters(&job->before.config, &job->after.config);

@@ -15,7 +15,7 @@
 #define ROTATIONS_KEY "totem.seqno_unchanged_const"
 #define ROTATIONS_AT_REST "5"
 
-static bool rest_is_for_bucket(const struct conf *f)
+static bool rest_is_metered(const struct conf *f)
 {
 	static struct config c;
 
@@ -27,7 +27,7 @@ static bool rest_is_for_bucket(const struct conf *f)
 static bool rest_is_on(const struct conf *f)
 {
 	if (config_find(&f->items, REST_KEY) == NULL)
-		return rest_is_for_bucket(f);
+		return rest_is_metered(f);
 	return !conf_has(f, REST_KEY, "0");
 }
 
@@ -48,7 +48,7 @@ void rest_switch_off(struct conf *f, const char *why)
 {
 	if (!rest_is_on(f))
 		return;
-	if (rest_is_for_bucket(f)) {
+	if (rest_is_metered(f)) {
 		config_problem(&f->notes,
 			       "the cluster keeps its rest, because requests to a bucket "
 			       "cost money. Without a bucket it would not: %s.",
@@ -70,15 +70,16 @@ static bool rest_suits(const struct config *c)
 void rest_follow_arbiters(struct conf *f)
 {
 	static struct node_file old, new;
-	bool had_bucket, had_witness, has_witness;
+	bool was_metered, was_remote, is_remote;
 
 	node_parse(&old, f->origin);
 	node_parse(&new, f->text);
-	had_bucket = old.device == NODE_QARB && kind_any_is_metered(&old.config);
-	had_witness = old.device == NODE_QARB && old.config.policy.witnesses != 0 && !had_bucket;
-	has_witness = new.config.policy.witnesses != 0;
+	was_metered = old.device == NODE_QARB && kind_any_is_metered(&old.config);
+	was_remote = old.device == NODE_QARB && policy_remote(&old.config.policy) != 0 &&
+		     !was_metered;
+	is_remote = policy_remote(&new.config.policy) != 0;
 	if (kind_any_is_metered(&new.config)) {
-		if (!had_bucket && conf_has(f, REST_KEY, REST_MS_OF_WITNESS)) {
+		if (!was_metered && conf_has(f, REST_KEY, REST_MS_OF_WITNESS)) {
 			conf_unset(f, REST_KEY);
 			config_problem(&f->notes,
 				       "rest_ms is removed: with a bucket, its default is %d.",
@@ -87,11 +88,11 @@ void rest_follow_arbiters(struct conf *f)
 		rest_fit_totem(f);
 		return;
 	}
-	if (had_witness && !has_witness && conf_has(f, REST_KEY, REST_MS_OF_WITNESS))
+	if (was_remote && !is_remote && conf_has(f, REST_KEY, REST_MS_OF_WITNESS))
 		rest_switch_off(f, "a disk gains nothing from it");
-	if (had_witness || !has_witness || !rest_suits(&new.config) ||
+	if (was_remote || !is_remote || !rest_suits(&new.config) ||
 	    config_find(&f->items, REST_KEY) != NULL) {
-		if (had_bucket)
+		if (was_metered)
 			rest_fit_totem(f);
 		return;
 	}

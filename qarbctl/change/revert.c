@@ -222,7 +222,7 @@ void revert_setup(struct conf *f, struct history_change setup, bool no_device)
 {
 	/* qarbd has taken over without a change of the file, so any history is about another one.
 	 */
-	if (!config_uses_qnetd(&f->items))
+	if (!config_suits_qdevice(&f->items))
 		revert_device(f, setup, no_device);
 	else if (no_device)
 		revert_device(f, (struct history_change){ 0 }, true);

@@ -100,7 +100,7 @@ static int setup_take_over(const struct change_options *o, struct conf *f)
 	static struct node_file file;
 
 	node_parse(&file, f->text);
-	if (!file.qnetd)
+	if (!file.suits_qdevice)
 		return setup_refuse_arguments();
 	if (file.cluster.nodes.count > QNETD_NODES_MAX)
 		return command_refuse(COMMAND_FAILED,

@@ -31,9 +31,9 @@ enum { STANDIN_LOOK_S = 2, STANDIN_RETRY_MS = 100 };
 struct standin_file {
 	struct conf conf;
 	struct config config;
-	bool qnetd;    /* it names no other arbiter */
-	bool too_many; /* and it has more than two nodes */
-	bool refused;  /* a qarbd that starts would not vote with it */
+	bool suits_qdevice; /* it names no other arbiter */
+	bool too_many;	    /* and it has more than two nodes */
+	bool refused;	    /* a qarbd that starts would not vote with it */
 	char why[CONFIG_LINE_SIZE];
 };
 
@@ -44,7 +44,7 @@ static const struct standin_file *standin_read(void)
 	char *text = node_load_conf(CTL_CONFIG);
 
 	conf_begin(&f.conf, text != NULL ? text : "");
-	f.qnetd = f.too_many = false;
+	f.suits_qdevice = f.too_many = false;
 	if (text == NULL) {
 		f.refused = access(CTL_CONFIG, F_OK) == 0;
 		(void)snprintf(f.why, sizeof(f.why), "it cannot be read: see 'qarbctl check'");
@@ -55,8 +55,8 @@ static const struct standin_file *standin_read(void)
 		    !config_only_votes(&problems) && config_has_device(&f.conf.items);
 	if (f.refused)
 		(void)snprintf(f.why, sizeof(f.why), "%s", problems.line[0]);
-	f.qnetd = config_uses_qnetd(&f.conf.items);
-	f.too_many = f.qnetd && f.config.nodes.count > QNETD_NODES_MAX;
+	f.suits_qdevice = config_suits_qdevice(&f.conf.items);
+	f.too_many = f.suits_qdevice && f.config.nodes.count > QNETD_NODES_MAX;
 	return &f;
 }
 
@@ -140,7 +140,8 @@ static bool standin_file_changed(void)
 /* A section qarb shows that the administrator wants qarbd, and not a silent return. */
 static bool standin_falls_back(const struct standin_file *f)
 {
-	return f->too_many || (f->qnetd && f->refused && !conf_has_key_in(&f->conf, DEVICE "qarb"));
+	return f->too_many ||
+	       (f->suits_qdevice && f->refused && !conf_has_key_in(&f->conf, DEVICE "qarb"));
 }
 
 /* returns: why the unit must become corosync-qdevice, or NULL. */
@@ -149,7 +150,7 @@ static const char *standin_hold_trial(const struct standin_file *f, bool serves)
 	const char *why;
 
 	/* corosync-qdevice cannot use another arbiter. */
-	if (!f->qnetd) {
+	if (!f->suits_qdevice) {
 		(void)node_mark(UNIT_TRIAL, false);
 		return NULL;
 	}
@@ -253,7 +254,7 @@ static bool standin_update(void)
 		return CHANGE_RUN("systemctl", "restart", QDEVICE);
 	if (!standin_unit_runs("corosync-qdevic"))
 		return true;
-	if (f->qnetd && !f->too_many)
+	if (f->suits_qdevice && !f->too_many)
 		return standin_take_over(f);
 	if (f->refused) {
 		(void)printf("qarbd does not take over, so " QDEVICE " goes on: %s\n", f->why);
@@ -274,7 +275,7 @@ static bool standin_leave(void)
 {
 	const struct standin_file *f = standin_read();
 	/* After `qarbctl setup`, qarbd also starts without this unit. */
-	bool runs = standin_unit_runs("qarbctl") || (f->qnetd && takeover_has_vote());
+	bool runs = standin_unit_runs("qarbctl") || (f->suits_qdevice && takeover_has_vote());
 
 	if (!node_mark(UNIT_TRIAL, false) || !unit_remove_dropin() ||
 	    !CHANGE_RUN("systemctl", "daemon-reload"))
@@ -282,11 +283,11 @@ static bool standin_leave(void)
 	if (unit_is_standin())
 		return true;
 	/* At the next start, it would take the place of corosync-qdevice. */
-	if (f->qnetd && !CHANGE_RUN("systemctl", "disable", "qarbd"))
+	if (f->suits_qdevice && !CHANGE_RUN("systemctl", "disable", "qarbd"))
 		return false;
 	if (!runs)
 		return true;
-	if (!f->qnetd)
+	if (!f->suits_qdevice)
 		return CHANGE_RUN("systemctl", "stop", QDEVICE);
 	if (quorumstate_ask().needs_device) {
 		(void)puts(
@@ -313,7 +314,7 @@ static bool standin_resume(void)
 {
 	const struct standin_file *f = standin_read();
 
-	if (f->qnetd || !config_has_device(&f->conf.items))
+	if (f->suits_qdevice || !config_has_device(&f->conf.items))
 		return true;
 	return CHANGE_RUN("systemctl", "--no-block", "start", "qarbd");
 }

@@ -30,7 +30,7 @@ static bool if_file_changes(const struct job *job)
 /* With a qnetd, the unit corosync-qdevice starts qarbd, and no arbiter needs to be emptied. */
 static bool if_qnetd_stays(const struct job *job)
 {
-	return job->before.qnetd && job->after.qnetd;
+	return job->before.suits_qdevice && job->after.suits_qdevice;
 }
 
 static bool if_qarbd_goes(const struct job *job)

@@ -8,7 +8,6 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/timing/timing.h"
-#include "wire/bucketaddr.h"
 
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */
 enum { STORE_ASSUMED_ROUND_MS = 300 };

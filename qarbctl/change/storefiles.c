@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "qarbctl/change/local.h"
-#include "wire/bucketaddr.h"
 
 /* The directory of the borrowed files, or NULL. */
 static char *borrowed;

@@ -19,7 +19,6 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
-#include "wire/witnessaddr.h"
 
 /* This file exists if the unfinished change has taken over the votes, and not `qarbctl alone`. */
 #define TOOK_VOTES NODE_SAVED "/took-votes"
@@ -61,7 +60,7 @@ static bool needs_retiring(const struct config *old, uint32_t arbiter)
 	enum disk_service service = disk_look(old, arbiter);
 
 	if (service == DISK_EMPTY)
-		return (old->policy.witnesses >> arbiter & 1) != 0;
+		return (policy_remote(&old->policy) >> arbiter & 1) != 0;
 	return service == DISK_IN_SERVICE;
 }
 

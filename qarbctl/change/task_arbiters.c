@@ -56,7 +56,7 @@ bool task_release(const struct job *job)
 	if (job->flags.others_off && !job->flags.back)
 		return true;
 	/* A qnetd stores nothing. */
-	if (source->policy.qnetd)
+	if (!policy_has_slots(&source->policy))
 		return true;
 	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
 		if (!node_has_arbiter(goal, &source->arbiter[i]))

@@ -19,7 +19,6 @@
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
 #include "qarbctl/timing/patient.h"
-#include "wire/bucketaddr.h"
 
 static bool file_is_of_cluster(const char *cluster)
 {
@@ -177,8 +176,9 @@ static void refuse_unfit_daemon(const struct job *job)
 {
 	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: %s",
-			     job->before.qnetd ? "run 'qarbctl setup' first" : "start it first");
-	if (job->flags.pause && job->before.qnetd && quorumstate_ask().needs_device)
+			     job->before.suits_qdevice ? "run 'qarbctl setup' first"
+						       : "start it first");
+	if (job->flags.pause && job->before.suits_qdevice && quorumstate_ask().needs_device)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node would lose quorum while the device is "
 					     "stopped: first add the second node");
 	if (job->flags.pause) {
@@ -238,7 +238,7 @@ static void measure_new_arbiters(const struct job *job, struct config_problems *
 {
 	const struct config *c = with_new_keys(job);
 
-	for (uint32_t i = 0; i < c->policy.arbiter_count && !c->policy.qnetd; i++) {
+	for (uint32_t i = 0; i < c->policy.arbiter_count && policy_has_slots(&c->policy); i++) {
 		if (node_has_arbiter(&job->before.config, &c->arbiter[i]) ||
 		    access_ops_of(c->arbiter[i].device)->trial != NULL)
 			continue;
@@ -275,7 +275,7 @@ bool task_check(const struct job *job)
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	survey_require_votequorum(job);
-	if (job->after.qnetd && job->flags.pause)
+	if (job->after.suits_qdevice && job->flags.pause)
 		refuse_unusable_qnetd(job);
 	else if (job->flags.pause && (model_has_pcs() || job->after.config.model_net))
 		unit_refuse_foreign_whole();

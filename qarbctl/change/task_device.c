@@ -50,7 +50,7 @@ bool task_enable(const struct job *job)
 	bool standin = unit_is_standin();
 
 	/* task_start() has done all that is needed. */
-	if (job_goal(job)->qnetd)
+	if (job_goal(job)->suits_qdevice)
 		return true;
 	/* The unit may be missing. corosync-qdevice sometimes fails when it is stopped. */
 	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
@@ -94,11 +94,11 @@ bool task_disable(const struct job *job)
 /* The mask keeps a node that drops out now from voting with a file that the others do not have. */
 bool task_stop(const struct job *job)
 {
-	bool has_qdevice = job->before.qnetd || job->after.qnetd ||
+	bool has_qdevice = job->before.suits_qdevice || job->after.suits_qdevice ||
 			   job->before.device == NODE_QDEVICE;
 
 	/* An earlier run may have come as far as task_disable(). */
-	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !job->before.qnetd &&
+	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !job->before.suits_qdevice &&
 	    !unit_is_standin())
 		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
 	if (has_qdevice && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
@@ -120,7 +120,7 @@ bool task_stop(const struct job *job)
 static bool start_with_qnetd(const struct job *job)
 {
 	/* task_enable() was for the arbiters of the other file. */
-	if (!job_source(job)->qnetd && !undo_enable(NODE_QDEVICE))
+	if (!job_source(job)->suits_qdevice && !undo_enable(NODE_QDEVICE))
 		return false;
 	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
 	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
@@ -136,7 +136,7 @@ static bool start_qdevice(const struct job *job)
 
 	if (!(is_pair ? unit_restore_original() : unit_remove_own()))
 		return false;
-	if (job_source(job)->qnetd) {
+	if (job_source(job)->suits_qdevice) {
 		conf_begin(&f, job_goal(job)->text);
 		unit_restore_times(&f.items);
 		(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge");
@@ -159,7 +159,7 @@ bool task_start(const struct job *job)
 		return CHANGE_RUN("systemctl", "start", "qarbd") &&
 		       (!job_leaves(job) || task_enable(job));
 	/* Only an earlier run can have come as far as task_enable(). */
-	if (job->flags.back && job->flags.resumed && !job->after.qnetd &&
+	if (job->flags.back && job->flags.resumed && !job->after.suits_qdevice &&
 	    !undo_enable(goal->device))
 		return false;
 	return goal->device != NODE_QDEVICE || start_qdevice(job);
@@ -189,7 +189,7 @@ static bool has_new_times(const struct arb_status *s, const struct policy *p)
 	    used->rest_ms != p->rest_ms || used->end_consensus != p->end_consensus)
 		return false;
 	/* With a qnetd, qarbd chooses votequorum's times while it runs. */
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		return true;
 	return used->timeout_ms == p->timeout_ms && used->sync_timeout_ms == p->sync_timeout_ms;
 }
@@ -240,7 +240,7 @@ static bool waits_in_vain(const struct job *job)
 uint64_t task_vote_limit_ms(const struct policy *p)
 {
 	/* Two members wait for no lease of a qnetd. */
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		return TASK_SPARE_MS;
 	return 2 * timing_own_takeover_ms(p) + TASK_SPARE_MS;
 }

@@ -10,7 +10,6 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/votes.h"
 #include "sys/clock.h"
-#include "wire/bucketaddr.h"
 
 #define TWO_NODE "quorum.two_node"
 

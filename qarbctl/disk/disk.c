@@ -8,8 +8,6 @@
 
 #include "arbiter/access.h"
 #include "config/confile.h"
-#include "wire/bucketaddr.h"
-#include "wire/witnessaddr.h"
 
 const char disk_help[] =
 	"Usage: qarbctl disk init --label NAME [OPTION]... DEVICE\n"

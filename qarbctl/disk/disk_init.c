@@ -13,8 +13,6 @@
 #include "qarbctl/disk/disk.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
-#include "wire/bucketaddr.h"
-#include "wire/witnessaddr.h"
 
 enum {
 	INTERVAL_MS_UNKNOWN = 1000, /* assumed for a slot that cannot be decoded */

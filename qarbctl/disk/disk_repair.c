@@ -5,10 +5,10 @@
 #include <time.h>
 
 #include "base/bytes.h"
+#include "model/kind.h"
 #include "qarbctl/disk/disk.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
-#include "wire/bucketaddr.h"
 
 enum { BYTES_SHOWN = 64, READS_PER_INTERVAL = 2, PAUSE_MS_MIN = 20, PAUSE_MS_MAX = 500 };
 enum { SLOT_SIZE = SLOTWIRE_COPIES * SLOTWIRE_SIZE };
@@ -198,7 +198,8 @@ static void check_ring(struct disk_device *dev, struct repair *r)
 
 	r->outage_ms = ring.outage_ms;
 	/* A cluster with a bucket rests without the key. */
-	r->rest_ms = max_u32(ring.rest_ms, bucketaddr_is(dev->path) ? REST_MS_WITH_BUCKET : 0);
+	r->rest_ms = max_u32(ring.rest_ms,
+			     kind_of(dev->path)->is_metered ? REST_MS_WITH_BUCKET : 0);
 	if (ring.runs && strcmp(ring.cluster_name, dev->seen.h.cluster_name) != 0)
 		disk_fail(dev, COMMAND_UNSAFE,
 			  "this node belongs to cluster '%s', but the disk belongs to '%s': run "

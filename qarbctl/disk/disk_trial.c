@@ -2,7 +2,6 @@
 /* `qarbctl disk test`: whether an object store can be an arbiter. */
 #include "arbiter/access.h"
 #include "qarbctl/disk/disk.h"
-#include "wire/bucketaddr.h"
 
 static const char *const step_words[] = { TRIAL_STEPS(ROW_WORD) };
 static const char *const step_texts[] = { TRIAL_STEPS(ROW_TEXT) };

@@ -122,7 +122,7 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
 	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
 	/* A qnetd does not show whether the loser still runs. */
-	if (!d->loses && fencing_works(&s->arb.evict) && !p->qnetd)
+	if (!d->loses && fencing_works(&s->arb.evict) && policy_has_slots(p))
 		expect(d, SIGN_DOWN, by_ms + DRILL_FENCING_MS);
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
@@ -134,7 +134,7 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 	uint32_t seconds = max_u32(p->evict_after_ms / 2000, 1);
 	/* A long lease may outlast the fault. */
-	bool keeps_vote = p->qnetd || (p->slow_max_ms != 0 && p->outage_ms != 0);
+	bool keeps_vote = !policy_has_slots(p) || (p->slow_max_ms != 0 && p->outage_ms != 0);
 
 	if (d->node_id != s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE, "drill arbiter affects the node on which you run it");
@@ -155,7 +155,7 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 	uint64_t after_ms = max_u64(p->evict_after_ms, timing_evict_earliest_ms(p));
 
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted: " NEEDS_WITNESS);
 	if (d->node_id == s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE,

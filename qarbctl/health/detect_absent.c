@@ -75,7 +75,8 @@ void health_mark_outdated(struct health *h)
 		suspect |= !d->shared && !others;
 		retired |= failure == FAILURE_RETIRED;
 	}
-	h->maybe_outdated = suspect && !retired && h->s->node_count > 1 && !h->s->arb.policy.qnetd;
+	h->maybe_outdated = suspect && !retired && h->s->node_count > 1 &&
+			    policy_has_slots(&h->s->arb.policy);
 }
 
 static enum problem_id problem_of_outdated(const struct health_node *n, bool member)

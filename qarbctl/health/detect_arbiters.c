@@ -3,10 +3,9 @@
  * dead addresses. A node knows only the cause of its own loss. */
 #include <inttypes.h>
 
+#include "model/kind.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/timing/timing.h"
-#include "wire/bucketaddr.h"
-#include "wire/qnetlink.h"
 
 /* The problem for a failure on this node, if no member reaches the arbiter and if one does.
  * PROBLEM_NONE: the path of this node is to blame. DISK_SILENT and DISK_SLOW stand for the problems
@@ -74,28 +73,28 @@ _Static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
 
 /* The same causes have other remedies with another kind of arbiter. */
 static const struct {
-	bool (*is)(const char *device);
+	enum arbiter_type type;
 	enum problem_id usual, own;
 } kinds[] = {
-	{ qnetlink_is_device, PROBLEM_DISK_SILENT, PROBLEM_QNETD_SILENT },
-	{ qnetlink_is_device, PROBLEM_DISK_SLOW, PROBLEM_QNETD_SLOW },
-	{ qnetlink_is_device, PROBLEM_WITNESS_STOPPED, PROBLEM_QNETD_STOPPED },
-	{ qnetlink_is_device, PROBLEM_WITNESS_SETTINGS, PROBLEM_QNETD_SETTINGS },
-	{ qnetlink_is_device, PROBLEM_WITNESS_KEY, PROBLEM_QNETD_CERTIFICATE },
-	{ qnetlink_is_device, PROBLEM_WITNESS_CERTIFICATE, PROBLEM_QNETD_CERTIFICATE },
-	{ qnetlink_is_device, PROBLEM_WITNESS_REFUSES, PROBLEM_QNETD_REFUSES },
-	{ witnessaddr_is, PROBLEM_DISK_SILENT, PROBLEM_WITNESS_SILENT },
-	{ witnessaddr_is, PROBLEM_DISK_SLOW, PROBLEM_WITNESS_SLOW },
-	{ bucketaddr_is, PROBLEM_DISK_SILENT, PROBLEM_BUCKET_SILENT },
-	{ bucketaddr_is, PROBLEM_DISK_SLOW, PROBLEM_BUCKET_SLOW },
-	{ bucketaddr_is, PROBLEM_WITNESS_STOPPED, PROBLEM_BUCKET_SILENT },
-	{ bucketaddr_is, PROBLEM_WITNESS_NAME, PROBLEM_BUCKET_NAME },
+	{ ARBITER_QNETD, PROBLEM_DISK_SILENT, PROBLEM_QNETD_SILENT },
+	{ ARBITER_QNETD, PROBLEM_DISK_SLOW, PROBLEM_QNETD_SLOW },
+	{ ARBITER_QNETD, PROBLEM_WITNESS_STOPPED, PROBLEM_QNETD_STOPPED },
+	{ ARBITER_QNETD, PROBLEM_WITNESS_SETTINGS, PROBLEM_QNETD_SETTINGS },
+	{ ARBITER_QNETD, PROBLEM_WITNESS_KEY, PROBLEM_QNETD_CERTIFICATE },
+	{ ARBITER_QNETD, PROBLEM_WITNESS_CERTIFICATE, PROBLEM_QNETD_CERTIFICATE },
+	{ ARBITER_QNETD, PROBLEM_WITNESS_REFUSES, PROBLEM_QNETD_REFUSES },
+	{ ARBITER_WITNESS, PROBLEM_DISK_SILENT, PROBLEM_WITNESS_SILENT },
+	{ ARBITER_WITNESS, PROBLEM_DISK_SLOW, PROBLEM_WITNESS_SLOW },
+	{ ARBITER_BUCKET, PROBLEM_DISK_SILENT, PROBLEM_BUCKET_SILENT },
+	{ ARBITER_BUCKET, PROBLEM_DISK_SLOW, PROBLEM_BUCKET_SLOW },
+	{ ARBITER_BUCKET, PROBLEM_WITNESS_STOPPED, PROBLEM_BUCKET_SILENT },
+	{ ARBITER_BUCKET, PROBLEM_WITNESS_NAME, PROBLEM_BUCKET_NAME },
 };
 
 enum problem_id problem_for_arbiter(enum problem_id id, const char *device)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(kinds); i++)
-		if (kinds[i].usual == id && kinds[i].is(device))
+		if (kinds[i].usual == id && kinds[i].type == kind_of(device)->type)
 			return kinds[i].own;
 	return id;
 }
@@ -180,8 +179,7 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 static void raise_paths(struct health *h, const struct health_node *n, uint32_t paths)
 {
 	const struct ipc_disk *d = &h->s->disk[slot_first(paths)];
-	bool remote = witnessaddr_is(d->device) || bucketaddr_is(d->device) ||
-		      qnetlink_is_device(d->device);
+	bool remote = kind_of(d->device)->is_remote;
 	struct problem_facts f = { .node = n,
 				   .arbiters = paths,
 				   .age_ms = n->lost_ms[slot_first(paths)],

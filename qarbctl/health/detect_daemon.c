@@ -27,7 +27,7 @@ static bool belongs_to_qdevice(const struct health_file *file)
 {
 	const char *one_too_many = status_text("nodelist.node.%d.nodeid", QNETD_NODES_MAX);
 
-	if (file->items == NULL || !config_uses_qnetd(file->items))
+	if (file->items == NULL || !config_suits_qdevice(file->items))
 		return false;
 	return config_find(file->items, one_too_many) != NULL || qdevice_is_locked(QDEVICE_DIR) ||
 	       !unit_is_standin();

@@ -30,7 +30,7 @@ static enum problem_id problem_of_missing(const struct health *h, const struct h
 	const struct policy *policy = &h->s->arb.policy;
 
 	/* A qarbd that has not met its peer logs in with ffsplit, but corosync-qdevice with lms. */
-	if (policy->qnetd && policy->algorithm == ALGORITHM_LMS &&
+	if (!policy_has_slots(policy) && policy->algorithm == ALGORITHM_LMS &&
 	    status_failure(h->s, 0) == FAILURE_SETTINGS_DIFFER)
 		return PROBLEM_SPLIT;
 	if (!status_current(h->s) || !p->classified)
@@ -43,9 +43,9 @@ static enum problem_id problem_of_missing(const struct health *h, const struct h
 	if (p->state == SLOT_LEAVING)
 		return PROBLEM_NODE_LEFT;
 	/* A qnetd shows the other node only by giving it the vote. */
-	if (policy->qnetd && h->s->arb.reason == REASON_NOT_GRANTED)
+	if (!policy_has_slots(policy) && h->s->arb.reason == REASON_NOT_GRANTED)
 		return PROBLEM_SPLIT;
-	if (policy->qnetd)
+	if (!policy_has_slots(policy))
 		return p->fenced ? PROBLEM_NODE_FENCED : PROBLEM_NODE_ABSENT;
 	if (p->at_work && ring_none(&p->ring))
 		return PROBLEM_PEER_WITHOUT_COROSYNC;
@@ -57,7 +57,7 @@ static const char *detail_of_split(const struct health *h, const struct health_n
 {
 	const struct arb_status *a = &h->s->arb;
 
-	if (a->policy.qnetd && a->reason == REASON_NOT_GRANTED)
+	if (!policy_has_slots(&a->policy) && a->reason == REASON_NOT_GRANTED)
 		return "the qnetd gives it the vote, but would do so until its lease ends if it "
 		       "has just died";
 	/* Until the split is decided, the other side shows the vote of the old membership. */

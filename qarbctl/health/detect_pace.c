@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what a slow line costs, and what keeps a cluster from its rest. */
+#include "model/kind.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/timing/timing.h"
-#include "wire/bucketaddr.h"
 
 enum { AWAKE_AFTER_DECISION_MS = 60000 };
 
@@ -89,7 +89,7 @@ static bool detect_bucket_cost(struct health *h, const struct hindrance *found)
 	double usd;
 
 	for (uint32_t k = 0; k < s->arb.arbiter_count; k++)
-		buckets += bucketaddr_is(s->disk[k].device);
+		buckets += kind_of(s->disk[k].device)->is_metered;
 	if (buckets == 0 || cure == NULL)
 		return false;
 	usd = buckets * times_month(s->node_count, s->arb.policy.interval_ms).usd;

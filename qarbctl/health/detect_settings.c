@@ -14,7 +14,7 @@ static bool weighs_without_heuristics(const struct health *h)
 		if (h->node[i].peer->weight != 0)
 			return true;
 	/* With a qnetd, that is the default even where there is no Pacemaker. */
-	return p->workload_auto && !p->qnetd;
+	return p->workload_auto && policy_has_slots(p);
 }
 
 /* A weight cannot help a node that would have no quorum with the device. */

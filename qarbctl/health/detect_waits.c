@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what qarbd waits for before it grants the vote, and for how long at most. Only the leader
  * knows the waits of a decision. */
+#include "model/kind.h"
 #include "qarbctl/health/health.h"
-#include "wire/bucketaddr.h"
-#include "wire/witnessaddr.h"
 
 static const enum problem_id problem_of[] = {
 	[WAIT_NONE] = PROBLEM_NONE,
@@ -44,7 +43,7 @@ uint64_t health_late_write_ms(const struct health *h, uint32_t k)
 {
 	const struct ipc_disk *d = &h->s->disk[k];
 
-	if (d->write_failed_ms == 0 || witnessaddr_is(d->device) || bucketaddr_is(d->device))
+	if (d->write_failed_ms == 0 || kind_of(d->device)->is_remote)
 		return 0;
 	return status_left(h->s, d->write_failed_ms + h->s->arb.policy.late_ms);
 }

@@ -44,7 +44,7 @@ static int evict_order(int argc, char **argv, enum ipc_type type, const char *he
 	ctl_parse(&line, &argc, &argv);
 	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 	q.u.evict.node_id = evict_find(s, argv[0]);
-	if (s->arb.policy.qnetd)
+	if (!policy_has_slots(&s->arb.policy))
 		return command_refuse(COMMAND_FAILED, "nothing was ordered: " NEEDS_WITNESS);
 	ctl_wake();
 	(void)ctl_answer(&q);

@@ -57,7 +57,7 @@ static const char *lease_text(const struct ipc_status *s, const struct disk_stat
 		return "";
 	if (status_votes_by_tenure(s))
 		return "";
-	if (s->arb.policy.qnetd && s->arb.view.members.count > 1)
+	if (!policy_has_slots(&s->arb.policy) && s->arb.view.members.count > 1)
 		return "";
 	if (status_shares_lease(s))
 		return " even if the arbiter fails, while the members stay the same";
@@ -74,7 +74,7 @@ static void print_grant(const struct ipc_status *s, const struct disk_status *d,
 		(void)printf("; may still have an old vote: %s",
 			     status_nodes(v->map.node_id, v->pending));
 	(void)printf("\n%sleader: ", indent);
-	if (s->arb.policy.qnetd)
+	if (!policy_has_slots(&s->arb.policy))
 		(void)printf("the qnetd decides\n");
 	else if (d->leading)
 		(void)printf("this node\n");
@@ -128,7 +128,8 @@ static void print_peer(const struct ipc_status *s, const struct disk_status *d, 
 	const char *state = slot_state_words[p->state], *cast = cast_kind_words[p->cast];
 
 	/* Do not show the last block of a slot as the present state of its node. */
-	if (!status_current(s) || (s->arb.policy.qnetd && !p->live && p->state != SLOT_LEAVING)) {
+	if (!status_current(s) ||
+	    (!policy_has_slots(&s->arb.policy) && !p->live && p->state != SLOT_LEAVING)) {
 		life = state = cast = "?";
 	} else if (!p->live && p->state == SLOT_RUNNING && !p->at_work) {
 		state = "silent";
@@ -158,7 +159,7 @@ static void print_decision(const struct ipc_status *s, const struct disk_status 
 		     d->decision.ring.seq, status_nodes(d->accepted.map.node_id, d->decision.set));
 	if (d->decision.kind == DECISION_GROWTH)
 		(void)printf("; node %u added a member to the grant\n", d->decision.by_node_id);
-	else if (s->arb.policy.qnetd)
+	else if (!policy_has_slots(&s->arb.policy))
 		(void)printf("; decided by the qnetd, probably by: %s (see 'qarbctl why')\n",
 			     status_rank(d->decision.step));
 	else

@@ -6,9 +6,8 @@
 
 #include "config/config.h"
 #include "model/config_key.h"
+#include "model/kind.h"
 #include "qarbctl/status/statustext.h"
-#include "wire/bucketaddr.h"
-#include "wire/witnessaddr.h"
 
 enum { LIST_WIDTH = 187 };
 
@@ -272,9 +271,9 @@ static void check_next_start(const struct scope *w)
 {
 	const char *warning = w->device->key_warning;
 
-	if (warning[0] != 0 && bucketaddr_is(w->device->device))
+	if (warning[0] != 0 && kind_of(w->device->device)->has_credentials)
 		ADD(w, CREDENTIALS_AT_RISK, w->s->arb.node_id, warning);
-	else if (warning[0] != 0 && w->s->arb.policy.qnetd)
+	else if (warning[0] != 0 && !policy_has_slots(&w->s->arb.policy))
 		ADD(w, QNETD_EXPIRED, 0, warning);
 	else if (warning[0] != 0)
 		ADD(w, KEY_UNUSABLE, 0, warning);
@@ -289,9 +288,9 @@ static void check_arbiter(const struct scope *w)
 	uint32_t hold_ms = w->s->arb.policy.hold_ms;
 	const char *failure = w->device->failure;
 	/* An older daemon sends no reason, and neither does one whose request is still running. */
-	const char *hint = failure[0] != 0		       ? status_text(": %s", failure)
-			   : witnessaddr_is(w->device->device) ? "; see the log"
-							       : "";
+	const char *hint = failure[0] != 0			    ? status_text(": %s", failure)
+			   : kind_of(w->device->device)->logs_waits ? "; see the log"
+								    : "";
 
 	check_next_start(w);
 	if (w->device->history[0] != 0)
@@ -334,7 +333,7 @@ static void check_wait(const struct scope *w)
 	switch (d->waiting) {
 	case WAIT_NONE:
 		if (d->phase == DISK_BEATING && !d->leading && d->leader_node_id == 0 &&
-		    !w->s->arb.policy.qnetd)
+		    policy_has_slots(&w->s->arb.policy))
 			ADD(w, ELECTING, 0);
 		break;
 	case WAIT_CLASSIFY:

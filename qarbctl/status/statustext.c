@@ -100,7 +100,7 @@ bool status_may_have_tenure(const struct ipc_status *s, const struct peer_status
 {
 	if (s->arb.bound_to != 0)
 		return p->node_id == s->arb.bound_to;
-	if (s->node_count != 2 || !s->fences_first || s->arb.policy.qnetd)
+	if (s->node_count != 2 || !s->fences_first || !policy_has_slots(&s->arb.policy))
 		return false;
 	/* A tenure by a fencing leaves no mark. */
 	return s->arb.reason == REASON_COLD_START && p->state == SLOT_RUNNING &&
@@ -133,7 +133,7 @@ uint32_t status_answer_limit_ms(const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 
 	/* A qnetd decides a split in three round trips, for which corosync must wait. */
-	if (p->qnetd)
+	if (!policy_has_slots(p))
 		return max_u32(p->hold_ms / 2,
 			       min_u32(p->sync_timeout_ms / 4, QNETD_HEAD_START_MS));
 	return p->hold_ms / 2;
@@ -173,7 +173,7 @@ enum arbiter_failure status_failure(const struct ipc_status *s, uint32_t index)
 
 uint64_t status_takeover_ms(const struct policy *p)
 {
-	return p->qnetd ? timing_qnetd_takeover_ms(p) : timing_own_takeover_ms(p);
+	return policy_has_slots(p) ? timing_own_takeover_ms(p) : timing_qnetd_takeover_ms(p);
 }
 
 uint64_t status_evict_after_ms(const struct ipc_response *r)
@@ -192,7 +192,7 @@ const char *status_phase(const struct ipc_status *s, uint32_t index)
 
 	if (d->phase != DISK_CLOSED && !d->shared)
 		return "NOT SHARED with the other nodes";
-	if (d->phase == DISK_CLOSED && rc == RC_OK && s->arb.policy.qnetd)
+	if (d->phase == DISK_CLOSED && rc == RC_OK && !policy_has_slots(&s->arb.policy))
 		return "not connected";
 	if (d->phase == DISK_CLOSED)
 		return rc == RC_OK ? "not in use yet" : rc_text(rc);
@@ -297,7 +297,8 @@ uint32_t status_slow_beat_ms(const struct ipc_status *s)
 
 bool status_shares_lease(const struct ipc_status *s)
 {
-	return !s->arb.policy.qnetd && __builtin_popcountll(s->arb.disk[0].accepted.grant.set) > 1;
+	return policy_has_slots(&s->arb.policy) &&
+	       __builtin_popcountll(s->arb.disk[0].accepted.grant.set) > 1;
 }
 
 const struct hindrance *status_hindrance(const struct ipc_status *s)

@@ -236,7 +236,7 @@ void why_print(const struct ipc_response *r)
 		(void)printf("%s:\n", s->disk[i].name);
 		if (s->arb.disk[i].decision.at_ms == 0)
 			(void)printf("  nothing was decided since this daemon started\n");
-		else if (s->arb.policy.qnetd)
+		else if (!policy_has_slots(&s->arb.policy))
 			print_qnetd_decision(s, &s->arb.disk[i].decision);
 		else
 			print_decision(s, &s->arb.disk[i]);

@@ -106,7 +106,7 @@ static void timing_view_complete(struct timing_view *v)
 	s->wait_ms = v->policy.wait_ms;
 	v->advance = timing_advance_here(v, &v->policy, takeover_ms);
 	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
-	if (v->policy.qnetd)
+	if (!policy_has_slots(&v->policy))
 		timing_qnetd_complete(v);
 }
 
@@ -181,7 +181,7 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 
 	(void)!config_parse(&f->items, &c, &ignored);
 	timing_require_pair(v->profile, c.nodes.count);
-	if (v->profile != NULL && v->profile->end_consensus != NULL && c.policy.qnetd)
+	if (v->profile != NULL && v->profile->end_consensus != NULL && !policy_has_slots(&c.policy))
 		COMMAND_FAIL(COMMAND_UNSAFE, "the profile %s cannot be used: " NEEDS_WITNESS,
 			     v->profile->name);
 	if (v->profile != NULL && v->profile->end_consensus != NULL && !c.policy.poll_ahead)
@@ -248,7 +248,7 @@ void timing_write(struct conf *f, struct timing_view *v)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this line needs --token=%u, and no totem.consensus",
 			     p->token_ms);
 	/* corosync-qdevice must find its own times if it comes back. */
-	if (!p->qnetd)
+	if (!policy_suits_qdevice(p))
 		conf_set_times(f, p);
 	else if (v->suggestion.bound == TIMES_BY_LINE)
 		conf_set_number(f, QARB "dead_ms", p->dead_ms);
@@ -256,8 +256,8 @@ void timing_write(struct conf *f, struct timing_view *v)
 		conf_remove(f, QARB "dead_ms");
 	config_problem(&f->notes, "token %u ms: dead_ms: %u%s, timeout: %u, sync_timeout: %u",
 		       p->token_ms, p->dead_ms,
-		       p->qnetd ? "" : status_text(" (now %u)", v->policy.dead_ms), p->timeout_ms,
-		       p->sync_timeout_ms);
+		       policy_has_slots(p) ? status_text(" (now %u)", v->policy.dead_ms) : "",
+		       p->timeout_ms, p->sync_timeout_ms);
 	timing_print_outlook(v);
 }
 

@@ -120,7 +120,7 @@ static const char *timing_advice(const struct timing_view *v, const struct polic
 	uint64_t more_ms = v->suggested.raise_ms;
 	const char *raise = "";
 
-	if (p->qnetd || is_lengthened(v))
+	if (!policy_has_slots(p) || is_lengthened(v))
 		return "";
 	if (p->heartbeat_ms != 0 && !a->in_time)
 		return "remove totem.heartbeat_failures_allowed";
@@ -162,7 +162,7 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 	warnings.count = 0;
 	if (config_warn_failover(p, &warnings))
 		(void)printf("warning: %s\n", warnings.line[0]);
-	if (a->takeover_ms > detection_ms && !p->qnetd)
+	if (a->takeover_ms > detection_ms && policy_has_slots(p))
 		(void)printf("warning: the takeover time is %" PRIu64
 			     " ms longer than corosync needs to notice a dead node, which delays "
 			     "each failover; %s\n",
@@ -298,7 +298,7 @@ static void print_line(const struct timing_view *v)
 
 static void print_suggested_timeouts(const struct policy *p)
 {
-	if (p->qnetd) {
+	if (!policy_has_slots(p)) {
 		print_time("timeout", p->timeout_ms, "at least the default of corosync-qdevice");
 		print_time("sync_timeout", p->sync_timeout_ms,
 			   "dead_ms, and at least 2 s; 30 s if Pacemaker fences first");
@@ -324,12 +324,12 @@ static void print_suggestion(const struct timing_view *v)
 			   ? "ends before corosync notices a dead node"
 			   : "longer than corosync needs to notice a dead node, which delays each "
 			     "failover");
-	if (!p->qnetd)
+	if (policy_has_slots(p))
 		print_advance(a);
 	timing_print_outlook(v);
 	if (v->round_trip_ms != 0)
 		print_line(v);
-	if (v->beat_ms_max == 0 && !p->qnetd)
+	if (v->beat_ms_max == 0 && policy_has_slots(p))
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, a);
 	if (p->consensus_ms < p->token_ms)
@@ -340,9 +340,9 @@ static void print_suggestion(const struct timing_view *v)
 		(void)printf("totem {\n  token: %" PRIu64 "\n%s}\n", v->token_ms,
 			     p->end_consensus ? status_text("  consensus: %u\n", p->consensus_ms)
 					      : "");
-	if (p->qnetd && v->suggestion.bound == TIMES_BY_LINE)
+	if (!policy_has_slots(p) && v->suggestion.bound == TIMES_BY_LINE)
 		(void)printf("run: qarbctl set dead_ms=%u\n", p->dead_ms);
-	else if (p->qnetd)
+	else if (!policy_has_slots(p))
 		(void)printf("qarbd derives these times by itself, unless dead_ms is set\n");
 	else
 		(void)printf(
@@ -366,7 +366,7 @@ void timing_print(const struct timing_view *v)
 			"program\n");
 		return;
 	}
-	if (v->policy.qnetd) {
+	if (!policy_has_slots(&v->policy)) {
 		timing_qnetd_print(v);
 	} else {
 		print_values(&v->policy);

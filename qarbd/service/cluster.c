@@ -95,7 +95,7 @@ static void cluster_put_extras(struct cluster *c, struct extras extras)
 /* returns: false if this must be tried again. */
 static bool cluster_set_times(struct cluster *c, const struct policy *y)
 {
-	if (!y->qnetd || pairmap_set(c->m, &c->items, y))
+	if (policy_has_slots(y) || pairmap_set(c->m, &c->items, y))
 		return true;
 	c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	return false;
@@ -104,7 +104,7 @@ static bool cluster_set_times(struct cluster *c, const struct policy *y)
 /* May the times in force stay, although the file was refused? The file of a qnetd has none. */
 static bool cluster_keeps_times(struct cluster *c)
 {
-	if (!c->now.policy.qnetd || !config_uses_qnetd(&c->items))
+	if (!policy_suits_qdevice(&c->now.policy) || !config_suits_qdevice(&c->items))
 		return false;
 	(void)cluster_set_times(c, &c->now.policy);
 	return true;
@@ -274,7 +274,7 @@ static void cluster_check_paths(struct cluster *c)
  * node its vote. The voter takes the lock only when it has a configuration. */
 static bool cluster_waits_for_qdevice(struct cluster *c)
 {
-	if (!c->next.policy.qnetd || !qdevice_is_locked(QDEVICE_DIR))
+	if (!policy_suits_qdevice(&c->next.policy) || !qdevice_is_locked(QDEVICE_DIR))
 		return false;
 	if (atomic_exchange(&c->m->waits_for, SHM_WAIT_QDEVICE) != SHM_WAIT_QDEVICE)
 		log_notice(QDEVICE_PROGRAM " runs on this node: qarbd waits until it ends");
@@ -306,7 +306,7 @@ static bool cluster_was_reloaded(const struct cluster *c)
 {
 	struct config before = c->now;
 
-	if (before.policy.qnetd) {
+	if (!policy_has_slots(&before.policy)) {
 		before.policy.timeout_ms = c->next.policy.timeout_ms;
 		before.policy.sync_timeout_ms = c->next.policy.sync_timeout_ms;
 	}
@@ -343,7 +343,7 @@ static bool cluster_resume(struct cluster *c, struct extras extras, bool partial
 	c->next = kept;
 	if (cluster_waits_for_qdevice(c))
 		return true;
-	if (kept.policy.qnetd)
+	if (!policy_has_slots(&kept.policy))
 		cluster_prepare_pair(c, false);
 	else
 		(void)config_follow_corosync(&c->items, &kept, partial, &c->next);
@@ -402,7 +402,7 @@ static void cluster_take_config(struct cluster *c)
 	}
 	if (!running && cluster_waits_for_qdevice(c))
 		return;
-	if (c->next.policy.qnetd)
+	if (!policy_has_slots(&c->next.policy))
 		cluster_prepare_pair(c, running);
 	if (!cluster_set_times(c, &c->next.policy))
 		return;

@@ -29,7 +29,7 @@ static void exchange_take_pair_hello(const struct pair_heard *heard, void *user)
 {
 	struct exchange *x = user;
 
-	if (!x->config->policy.qnetd)
+	if (policy_has_slots(&x->config->policy))
 		return;
 	queue_put(&x->m->pair_hellos.queue, heard, sizeof(*heard));
 	shm_wake(x->m, PROC_DECIDER);

@@ -152,7 +152,7 @@ static void ipc_bridge_fill(struct evict_answer *a)
 		memcpy(a->node[i].name, c.node_name[i], NAME_SIZE);
 	}
 	/* A qnetd does not show whether a node is down. */
-	if (!c.policy.qnetd)
+	if (policy_has_slots(&c.policy))
 		ipc_bridge_mark_nodes(a);
 	a->voting = bridge->voting = ipc_bridge_voting();
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);

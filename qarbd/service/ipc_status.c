@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/mutant.h"
+#include "model/kind.h"
 
 static const struct check_config *find_check(const struct heuristics *h, const char *name)
 {
@@ -46,8 +47,8 @@ static void fill_times(const struct shm_diskio *diskio, struct ipc_disk *d)
 
 	d->read = latency_summarize(&diskio->read_latency);
 	d->write = latency_summarize(&diskio->write_latency);
-	d->answer_ms = (witnessaddr_is(d->device) ? max_u64(write_us, read_us)
-						  : write_us + read_us) /
+	d->answer_ms = (kind_of(d->device)->pairs_requests ? max_u64(write_us, read_us)
+							   : write_us + read_us) /
 		       1000;
 	d->answered_ms = max_u64(diskio->write.end_ms, diskio->read.end_ms);
 	d->write_failed_ms = atomic_load(&diskio->write_failed_ms);

@@ -69,9 +69,9 @@ static void text_print_device(FILE *out, const struct qdevice_facts *f, bool ver
 static void text_print_hosts(FILE *out, const struct config *c)
 {
 	(void)fputs("QNetd host:\t\t", out);
-	if (c->policy.qnetd)
+	if (policy_suits_qdevice(&c->policy))
 		(void)fprintf(out, "%s:%u", c->net.host, c->net.port);
-	for (uint32_t i = 0; i < c->policy.arbiter_count && !c->policy.qnetd; i++)
+	for (uint32_t i = 0; i < c->policy.arbiter_count && !policy_suits_qdevice(&c->policy); i++)
 		(void)fprintf(out, "%s%s%s", i != 0 ? ", " : "", c->arbiter[i].device,
 			      c->arbiter[i].label);
 	(void)fputs("\n", out);
@@ -142,13 +142,13 @@ static void text_print_net(FILE *out, const struct qdevice_facts *f, bool verbos
 	text_print_hosts(out, c);
 	if (verbose && c->net.ip_version != 0)
 		(void)fprintf(out, "Force IP version:\t%u\n", c->net.ip_version);
-	if (verbose && c->policy.qnetd)
+	if (verbose && policy_suits_qdevice(&c->policy))
 		(void)fprintf(out, "Connect timeout:\t%ums\nTLS:\t\t\t%s\n",
 			      c->net.connect_timeout_ms, tls_words[c->net.tls]);
 	(void)fprintf(out, "Algorithm:\t\t%s\n",
 		      c->policy.algorithm == ALGORITHM_FFSPLIT ? "Fifty-Fifty split" : "LMS");
 	text_print_tie_breaker(out, &c->policy);
-	if (verbose && c->policy.qnetd)
+	if (verbose && policy_suits_qdevice(&c->policy))
 		(void)fprintf(out, "KAP Tie-breaker:\t%s\n", text_keep_active(&c->policy));
 	if (verbose)
 		(void)fprintf(out, "Poll timer running:\t%s\n", text_poll_timer(f));
@@ -156,7 +156,7 @@ static void text_print_net(FILE *out, const struct qdevice_facts *f, bool verbos
 		      text_is_connected(&f->arb) ? "Connected" : "Connect failed");
 	if (c->heuristics.count != 0)
 		(void)fprintf(out, "Heuristics result:\t%s\n", text_heuristics_result(&f->fitness));
-	if (verbose && c->policy.qnetd && text_is_connected(&f->arb))
+	if (verbose && policy_suits_qdevice(&c->policy) && text_is_connected(&f->arb))
 		text_print_connection(out, f);
 }
 

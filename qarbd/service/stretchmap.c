@@ -82,7 +82,7 @@ static uint32_t stretchmap_wait_max_ms(const struct policy *y)
 
 void stretchmap_limit(struct policy *y)
 {
-	if (y->qnetd)
+	if (!policy_has_slots(y))
 		return;
 	if (y->timeout_ms < GRACE_MS)
 		y->grace_max_ms = timing_grace_ms(y->outage_ms);

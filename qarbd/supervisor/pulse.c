@@ -16,7 +16,7 @@ uint32_t pulse_timeout_ms(const struct policy *policy, uint32_t hardware_ms)
 {
 	uint32_t timeout_ms = max_u32(PULSE_TIMEOUT_MS, 2 * policy->dead_ms);
 
-	if (!policy->qnetd && policy->grace_ms == 0)
+	if (policy_has_slots(policy) && policy->grace_ms == 0)
 		timeout_ms = max_u32(timeout_ms, policy->timeout_ms + policy->timeout_ms / 4);
 	/* The next daemon must feed the hardware watchdog in time. */
 	if (hardware_ms != 0)

@@ -224,7 +224,7 @@ static bool supervisor_ring_needs_vote(const struct supervisor *s, const struct 
 	struct config config;
 	uint64_t votes = 0;
 
-	if (LATEST_GET(&s->m->config, &config) == 0 || config.policy.qnetd)
+	if (LATEST_GET(&s->m->config, &config) == 0 || !policy_has_slots(&config.policy))
 		return false;
 	for (uint32_t i = 0; i < config.nodes.count; i++) {
 		if (members_contain(&r->members, config.nodes.node_id[i]))

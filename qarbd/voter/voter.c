@@ -281,7 +281,7 @@ static bool voter_leaves_its_yes(const struct voter *v)
 {
 	if (atomic_load(&v->m->leaving) != 0 || !vote_may_be_left(&v->pub, &v->state))
 		return false;
-	if (v->qnetd)
+	if (!v->has_slots)
 		return v->state.members.count == 1 && !atomic_load(&v->m->vote_ends_with_daemon);
 	return v->has_grace;
 }
@@ -349,7 +349,7 @@ static void voter_configure(struct voter *v, const struct policy *y)
 	v->poll_ms = y->poll_ms;
 	v->sync_timeout_ms = y->sync_timeout_ms;
 	v->has_grace = y->grace_ms != 0;
-	v->has_long_wait = !y->qnetd && y->wait_ms != 0;
+	v->has_long_wait = policy_has_slots(y) && y->wait_ms != 0;
 }
 
 void voter_run(struct shm *m)
@@ -371,7 +371,7 @@ void voter_run(struct shm *m)
 	endwatch_start(m);
 	v->start_ms = clock_now_ms();
 	v->node_id = config.own_node_id;
-	v->qnetd = config.policy.qnetd;
+	v->has_slots = policy_has_slots(&config.policy);
 	v->model_net = config.model_net;
 	voter_configure(v, &config.policy);
 	(void)LATEST_GET(&m->voter, &v->report);

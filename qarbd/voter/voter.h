@@ -42,7 +42,7 @@ struct voter {
 	uint64_t start_ms;
 	uint64_t pulse_ms; /* when to feed systemd's watchdog again */
 	uint32_t node_id;
-	bool qnetd;
+	bool has_slots;
 	bool model_net; /* as at the start: a reload cannot change it */
 	bool has_grace; /* votequorum's timeout is longer than the configured one */
 	bool has_long_wait;

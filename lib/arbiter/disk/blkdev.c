@@ -13,7 +13,6 @@
 #include <unistd.h>
 
 #include "base/util.h"
-#include "wire/bucketaddr.h"
 
 static enum rc rc_of_errno(int error)
 {

@@ -93,15 +93,15 @@ static inline uint32_t arbiter_bit(const struct arb *a, const struct arbiter *s)
 	return 1U << arbiter_index(a, s);
 }
 
-static inline bool arbiter_is_witness(const struct arb *a, const struct arbiter *s)
+static inline bool arbiter_is_remote(const struct arb *a, const struct arbiter *s)
 {
-	return (a->policy.witnesses & arbiter_bit(a, s)) != 0;
+	return (policy_remote(&a->policy) & arbiter_bit(a, s)) != 0;
 }
 
 /* Does s refuse a second daemon of a node while the first one runs? */
 static inline bool arbiter_refuses_twins(const struct arb *a, const struct arbiter *s)
 {
-	return arbiter_is_witness(a, s) && (a->policy.buckets & arbiter_bit(a, s)) == 0;
+	return (policy_refusing_twins(&a->policy) & arbiter_bit(a, s)) != 0;
 }
 
 /* --- nodes.c */

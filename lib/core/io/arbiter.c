@@ -48,7 +48,7 @@ static void next_sequence(const struct arb *a, struct arbiter *s)
 	uint64_t used = RULE(failed_writes_use_up_no_range) ? s->landed_sequence : s->sequence;
 
 	s->sequence++;
-	if (!arbiter_is_witness(a, s))
+	if (!arbiter_is_remote(a, s))
 		return;
 	if (s->changes != a->round.changes && RULE(a_change_begins_a_range) &&
 	    (RULE(skipped_changes_count) || s->round + 1 == a->round.number))
@@ -90,7 +90,7 @@ void arbiter_write(struct step *st, struct arbiter *s)
 	*block = a->round.written;
 	block->sequence = s->sequence;
 	add_extra(&block->timings, a->round.extra_ms);
-	if (arbiter_is_witness(a, s))
+	if (arbiter_is_remote(a, s))
 		block->reads |= READS_RANGES;
 }
 
@@ -330,7 +330,7 @@ static void resolve_failed_write(const struct arb *a, struct arbiter *s,
  * see it. Then the cycle does not count, and the block is written again in the next range. */
 static void resume_after_raise(const struct arb *a, struct arbiter *s, const struct slot_read *own)
 {
-	if (!arbiter_is_witness(a, s) || !slot_raised(&own->slot))
+	if (!arbiter_is_remote(a, s) || !slot_raised(&own->slot))
 		return;
 	if (RULE(a_raised_copy_is_kept))
 		s->copy_complete = own->copy;

@@ -97,7 +97,7 @@ static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p,
 	p->cut_off_incarnation = h->incarnation;
 	if (is_locked_out(h))
 		p->locked_out_ms = a->now_ms;
-	if (arbiter_is_witness(a, s) || s->phase != DISK_BEATING || s->lost_logged)
+	if (arbiter_is_remote(a, s) || s->phase != DISK_BEATING || s->lost_logged)
 		return;
 	if (begins)
 		p->disk_since_ms = a->now_ms;
