@@ -7,6 +7,7 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/rest.h"
+#include "qarbctl/health/accept.h"
 
 enum { SET_WORDS_MAX = 100 };
 
@@ -100,6 +101,8 @@ int set_main(int argc, char **argv)
 	for (int i = 0; i < argc; i++) {
 		set_require_syntax(argv[i]);
 		set_refuse_times(argv[i]);
+		if (strncmp(argv[i], "accept=", strlen("accept=")) == 0)
+			accept_require_valid("accept", strchr(argv[i], '=') + 1);
 	}
 	change_begin(&f);
 	if (!conf_has_qarb(&f))

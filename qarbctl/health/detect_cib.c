@@ -31,6 +31,11 @@ static enum problem_id problem_of(const struct crmcheck_finding *f)
 	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_NONE;
 }
 
+static bool is_known_from_bridge(const struct health *h, enum problem_id id)
+{
+	return (id == PROBLEM_NO_FENCING || id == PROBLEM_QUORUM_IGNORED) && health_has(h, id);
+}
+
 /* In an emergency the answer must not wait for Pacemaker, and would come last anyway. */
 bool health_may_ask_pacemaker(const struct health *h)
 {
@@ -120,7 +125,7 @@ void detect_cib(struct health *h)
 	     f++) {
 		const struct problem_facts facts = { .what = f->reason, .value = f->remedy };
 
-		if (problem_of(f) != PROBLEM_NONE)
+		if (problem_of(f) != PROBLEM_NONE && !is_known_from_bridge(h, problem_of(f)))
 			problem_raise(h, problem_of(f), &facts);
 		by_watchdogs = by_watchdogs || strcmp(f->rule, "fence-qarb-alone") == 0;
 	}

@@ -26,7 +26,7 @@ static bool is_explained(const struct health *h, enum problem_id id, const struc
 			return true;
 		if (problem_types[p->id].severity < BY_SURVIVAL && p->id != id)
 			continue;
-		if (id == PROBLEM_NO_VOTE || id == PROBLEM_NO_CONTENDER)
+		if (!p->accepted && (id == PROBLEM_NO_VOTE || id == PROBLEM_NO_CONTENDER))
 			return true;
 		if (about_arbiter && (p->arbiters & f->arbiters) != 0)
 			return true;

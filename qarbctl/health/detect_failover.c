@@ -125,12 +125,24 @@ static void check_node(struct health *h, uint32_t i, const struct node_answer *a
 	}
 }
 
+/* An accepted problem must not hide a new one. */
+static bool alarm_voids_failover(const struct health *h)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+
+		if (!p->accepted && problem_types[p->id].voids >= VOIDS_FAILOVER)
+			return true;
+	}
+	return false;
+}
+
 /* returns: the members for which an answer could make the verdict or the promises worse. */
 static struct members nodes_in_question(const struct health *h)
 {
 	struct members nodes = { 0 };
 
-	if (h->voids >= VOIDS_FAILOVER || health_has(h, PROBLEM_CIB_UNSAFE))
+	if (alarm_voids_failover(h))
 		return nodes;
 	FOR_EACH_SLOT (i, h->members)
 		if (!h->exposed || (h->fatal_nodes & slot_bit(i)) == 0)

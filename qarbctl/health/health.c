@@ -191,6 +191,8 @@ bool health_has(const struct health *of, enum problem_id id)
 
 enum health_verdict health_verdict_of(const struct health *of, const struct problem *p)
 {
+	if (p->accepted)
+		return HEALTH_HEALTHY;
 	switch (problem_types[p->id].severity) {
 	case ADVICE:
 		return HEALTH_HEALTHY;
@@ -256,10 +258,11 @@ static bool explains_lost_quorum(void)
 	return false;
 }
 
-const struct health *health_judge(const struct ipc_response *r)
+static const struct health *judge(const struct ipc_response *r, bool may_accept)
 {
 	health_file_forget();
 	*h = (struct health){ .r = r, .s = &r->status, .problem = "", .advice = "" };
+	h->may_accept = may_accept && h->s->arb.quorate;
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
 		if (h->s->disk[k].storage != STORAGE_WORKS && !h->s->arb.disk[k].idle)
 			h->without_storage |= 1U << k;
@@ -275,9 +278,14 @@ const struct health *health_judge(const struct ipc_response *r)
 	return conclude();
 }
 
+const struct health *health_judge(const struct ipc_response *r)
+{
+	return judge(r, false);
+}
+
 const struct health *health_examine(const struct ipc_response *r)
 {
-	(void)health_judge(r);
+	(void)judge(r, true);
 	for (size_t i = 0; i < ARRAY_SIZE(slow_detectors); i++)
 		slow_detectors[i](h);
 	return conclude();
@@ -285,7 +293,7 @@ const struct health *health_examine(const struct ipc_response *r)
 
 const struct health *health_glance(const struct ipc_response *r)
 {
-	(void)health_judge(r);
+	(void)judge(r, true);
 	PROBLEM_RAISE(h, UNEXAMINED, 0);
 	return conclude();
 }

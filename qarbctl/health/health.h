@@ -49,14 +49,16 @@ struct health {
 	bool survives_split;			/* certainly, however it splits in two */
 	bool exposed;	     /* by the votes alone, the loss of one node or arbiter is fatal */
 	bool maybe_outdated; /* this node may have missed a change of the arbiters */
+	bool may_accept;     /* what the owner has accepted counts */
 	enum problem_voids voids;
 };
 
-/* returns: the health, which points into r and is valid until the next call. */
+/* Nothing counts as accepted here, so a command can base its safety on the result.
+ * returns: the health, which points into r and is valid until the next call. */
 const struct health *health_judge(const struct ipc_response *r);
-/* Like health_judge(), with the detectors that may take long. */
+/* Like health_judge(), with the detectors that may take long, and with what is accepted. */
 const struct health *health_examine(const struct ipc_response *r);
-/* Like health_judge(), with an advice that those detectors were left out. */
+/* Like health_examine(), with an advice that those detectors were left out. */
 const struct health *health_glance(const struct ipc_response *r);
 /* The health of a node whose qarbd has given no status. It knows no node and no arbiter. */
 const struct health *health_without_status(const struct ctl_reply *reply);

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "qarbctl/explain/explain.h"
+#include "qarbctl/health/accept.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
@@ -24,6 +25,7 @@ static const char health_help[] =
 	"      --check           exit with 0 only if HEALTHY: 11 AT RISK, 12 UNPROTECTED,\n"
 	"                        13 NO QUORUM; do not wake a cluster that rests\n"
 	"      --wait[=SECONDS]  like --check, but first wait for HEALTHY; default: no limit\n"
+	"      --accept=CODES    these problems, between commas, do not decide the verdict\n"
 	"  -o, --output-as=FORM  text (default), xml, json or env\n";
 
 static const char monitor_help[] =
@@ -168,7 +170,7 @@ static void print_problems(const struct health *h)
 	while (count < h->problem_count &&
 	       health_verdict_of(h, h->problems[count]) != HEALTH_HEALTHY)
 		count++;
-	if (count == 0 && h->problem_count != 0)
+	if (count == 0 && h->problem_count != 0 && !h->problems[0]->accepted)
 		(void)printf("advice:  %s\ndo:      %s\n", h->problems[0]->text,
 			     h->problems[0]->remedy.text);
 	if (count == 0)
@@ -185,6 +187,16 @@ static void print_problems(const struct health *h)
 		(void)printf("last resort, only if the missing nodes are certainly off (they may "
 			     "have newer data):\n         %s\n",
 			     health_last_resort(h));
+}
+
+static void print_accepted(const struct health *h)
+{
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+
+		if (p->accepted)
+			(void)printf("accepted: %s (%s)\n", p->text, problem_types[p->id].code);
+	}
 }
 
 /* returns: what follows the verdict in the first line. */
@@ -209,6 +221,7 @@ void health_print(const struct health *h, uint32_t rows)
 	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
 	(void)printf("%s\n", reservation(h));
 	print_problems(h);
+	print_accepted(h);
 	if (h->s->arb.tenure)
 		(void)printf("tenure:  %s\n", status_tenure(h->s));
 	if (h->s->arb.rest == REST_RESTING)
@@ -270,9 +283,11 @@ int health_main(int argc, char **argv)
 	enum command_form form = FORM_TEXT;
 	bool check = false, wait = false;
 	uint64_t seconds = UINT32_MAX, end_ms;
+	const char *accepted = "";
 	const struct command_option options[] = {
 		{ "check", 0, .flag = &check },
 		{ "wait", 0, .flag = &wait, .number = &seconds, .most = WAIT_SECONDS_MAX },
+		{ "accept", 0, .text = &accepted },
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or env" },
 		{ 0 },
 	};
@@ -283,6 +298,8 @@ int health_main(int argc, char **argv)
 	int exit_code;
 
 	ctl_parse(&line, &argc, &argv);
+	accept_require_valid("--accept", accepted);
+	accept_add(accepted);
 	end_ms = wait ? clock_now_ms() + 1000 * seconds : 0;
 	/* Monitoring calls --check again and again. */
 	if (!check)

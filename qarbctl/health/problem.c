@@ -9,6 +9,7 @@
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/votes.h"
+#include "qarbctl/health/accept.h"
 #include "qarbctl/health/health.h"
 #include "sys/leftout.h"
 
@@ -172,6 +173,7 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 	if (p == NULL)
 		return;
 	p->id = id;
+	p->accepted = h->may_accept && accept_covers(id);
 	p->node = facts->node;
 	p->arbiters = facts->arbiters;
 	p->left_ms = facts->left_ms;
@@ -180,6 +182,14 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 	if (remedy->place == ON_THAT_NODE && facts->node != NULL)
 		p->remedy.node = facts->node;
 	make_texts(h, p, facts);
+}
+
+enum problem_id problem_find(const char *code)
+{
+	for (enum problem_id id = 0; id < PROBLEM_COUNT; id++)
+		if (strcmp(problem_types[id].code, code) == 0)
+			return id;
+	return PROBLEM_NONE;
 }
 
 bool problem_is_gap(enum problem_id id)
@@ -238,6 +248,8 @@ static bool is_ready(const struct health *h, const struct problem *p)
 
 static uint32_t rank(const struct problem *p)
 {
+	if (p->accepted)
+		return 3 * PROBLEM_COUNT + p->id;
 	if (problem_types[p->id].severity == ADVICE)
 		return 2 * PROBLEM_COUNT + p->id;
 	return p->remedy.ready ? p->id : PROBLEM_COUNT + p->id;

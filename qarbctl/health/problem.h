@@ -89,6 +89,7 @@ enum { REMEDY_WORDS_MAX = 12 };
 
 struct problem {
 	enum problem_id id;
+	bool accepted;			/* it does not decide the verdict */
 	const struct health_node *node; /* NULL if it concerns no single node */
 	uint32_t arbiters;
 	uint64_t left_ms; /* 0: it is no wait, or the end is not known */
@@ -110,10 +111,12 @@ struct problem {
 void problem_raise(struct health *h, enum problem_id id, const struct problem_facts *facts);
 /* in: id, a problem of a disk or a witness.  returns: the one for the kind of this arbiter. */
 enum problem_id problem_for_arbiter(enum problem_id id, const char *device);
+/* returns: the problem with this code, or PROBLEM_NONE. */
+enum problem_id problem_find(const char *code);
 /* Whether the problem only says that something was not checked. */
 bool problem_is_gap(enum problem_id id);
 /* Put the problems in the order in which to cure them. Those whose remedy is not ready follow the
- * others, and advice comes last. */
+ * others. Then comes advice, and last what is accepted. */
 void problem_sort(struct health *h);
 
 /* The detectors, in the order in which health.c calls them. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` with the real crm_simulate. */
-#include "fixture_cluster.h"
+#include "fixture_causes.h"
 #include "fixture_scheduler.h"
 #include "qarbctl/health/health.h"
 
@@ -11,6 +11,7 @@
 		"_last_failure_0' operation='start' call-id='90' op-status='0' interval='0' "      \
 		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 #define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
+#define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
 
 static uint64_t skipped_ms;
 
@@ -159,12 +160,41 @@ static void a_broken_drbd_link_shows_without_a_change_of_the_cib(void **state)
 	free(l);
 }
 
+static void an_accepted_problem_hides_no_other_one_and_no_lost_quorum(void **state)
+{
+	const struct health *h;
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ NULL }));
+	shown.status.arb.evict.fencing_enabled = false;
+	files.corosync_conf = ACCEPTING("no-fenc,no-fencing-at-all");
+	assert_int_equal(examine()->verdict, HEALTH_UNPROTECTED);
+	files.corosync_conf = ACCEPTING("of-a-later-release, no-fencing,too-few-votes");
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_UNPROTECTED);
+	h = examine();
+	assert_int_equal(h->verdict, HEALTH_HEALTHY);
+	assert_true(h->problems[0]->accepted);
+	assert_int_equal(h->fatal_nodes, h->members);
+	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ BY_DRBD, NULL }));
+	assert_non_null(strstr(examine()->problem, "DRBD lets only node1"));
+	shown.status.arb.quorate = false;
+	assert_int_equal(examine()->verdict, HEALTH_NO_QUORUM);
+	assert_string_equal(examine()->problem, "corosync counts too few votes");
+	files.corosync_conf = NULL;
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover),
 		cmocka_unit_test(the_scheduler_runs_again_only_after_a_change_or_a_failure),
 		cmocka_unit_test(a_broken_drbd_link_shows_without_a_change_of_the_cib),
+		cmocka_unit_test(an_accepted_problem_hides_no_other_one_and_no_lost_quorum),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
