@@ -46,6 +46,7 @@ static void report_peer(const struct arb *a, uint8_t i, uint64_t now_ms, struct 
 	if (!p->read || p->slot.node_id != s->node_id)
 		return;
 	s->evict_takeover_ms = gate_takeover_ms(a, i);
+	s->older = !slot_reads(&p->slot, READS_TENURE);
 	s->state = p->slot.state;
 	s->live = peer_live(a, i);
 	/* at_work must be certain. It is false after a pause in reading, because the node may have

@@ -298,6 +298,7 @@
 	X(MEMBER, 28, 10, bool, fenced) /* since its last hello; only with a qnetd */ \
 	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
 	X(MEMBER, 30, 10, bool, no_successor) /* as in struct node_facts */ \
+	X(MEMBER, 31, 11, bool, older) /* it runs release 0.4.0 or an earlier one */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \

@@ -89,6 +89,7 @@ static void report_qarbd(const struct pair *p, uint64_t now_ms, struct peer_stat
 	s->state = h->goodbye ? SLOT_LEAVING : SLOT_RUNNING;
 	s->live = s->at_work = s->available = qarbd_is_live(p, now_ms);
 	s->fenced = p->peer.fenced;
+	s->older = hello_is_older(h);
 	s->incarnation = h->incarnation;
 	s->ring = h->ring;
 	s->fit = h->fit;
