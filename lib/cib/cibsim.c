@@ -44,6 +44,19 @@ void cibsim_prepare_child(void)
 	(void)unsetenv("CIB_shadow");
 }
 
+char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms)
+{
+	const struct child_options options = { .prepare = cibsim_prepare_child,
+					       .drop_stderr = true,
+					       .timeout_ms = timeout_ms };
+	char *output = NULL;
+
+	if (child_run(argv, &options, &output) == 0)
+		return output;
+	free(output);
+	return NULL;
+}
+
 static void cibsim_prepare_simulation(void)
 {
 	cibsim_prepare_child();

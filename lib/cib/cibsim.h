@@ -14,6 +14,8 @@ struct cibsim_command {
 struct cibsim_command cibsim_command(const char *from, const char *to, bool report);
 /* For child_options.prepare: let the child find Pacemaker's tools, and no shadow CIB. */
 void cibsim_prepare_child(void);
+/* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
+char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms);
 /* Simulate one transition. in: deadline_ms, by clock_now_ms().
  * returns: the resulting CIB, which the caller frees; or NULL, with a sentence in *failure. */
 xmlNode *cibsim_next(const xmlNode *cib, uint64_t deadline_ms, const char **failure);

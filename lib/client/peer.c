@@ -7,6 +7,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+enum { PEER_GROUPS_MAX = 1024 };
+
 /* Judge the listener by its credentials. For an unconnected socket the uid is -1. */
 static enum rc peer_judge(int fd, int32_t *pid)
 {
@@ -22,6 +24,23 @@ static enum rc peer_judge(int fd, int32_t *pid)
 bool peer_trusted(int fd)
 {
 	return peer_judge(fd, &(int32_t){ 0 }) == RC_OK;
+}
+
+bool peer_has_group(int fd, gid_t wanted)
+{
+	gid_t groups[PEER_GROUPS_MAX];
+	struct ucred peer;
+	socklen_t size = sizeof(peer);
+
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.gid == wanted)
+		return true;
+	size = sizeof(groups);
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups, &size) != 0)
+		return false;
+	for (size_t i = 0; i < size / sizeof(groups[0]); i++)
+		if (groups[i] == wanted)
+			return true;
+	return false;
 }
 
 /* libqb listens on the name in the abstract namespace, padded with zeros to the full size. */

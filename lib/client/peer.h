@@ -9,11 +9,14 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "base/rc.h"
 
 /* A trusted listener runs as root or as the same user as this process. fd may be -1. */
 RC_MUST_CHECK bool peer_trusted(int fd);
+/* Was the process at the other end in this group when it connected? */
+RC_MUST_CHECK bool peer_has_group(int fd, gid_t wanted);
 /* Find the process that listens on a libqb service name. *pid is 0 if it is unknown.
  * returns: RC_OK: trusted | RC_REFUSED: another user | RC_NOTFOUND: no listener | RC_AGAIN. */
 RC_MUST_CHECK enum rc peer_find(const char *name, int32_t *pid);

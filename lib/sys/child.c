@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -188,6 +189,18 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 		(void)close(c.fd);
 	errno = error;
 	return code;
+}
+
+bool child_find_sibling(const char *name, char path[PATH_MAX])
+{
+	size_t size = strlen(name) + 1;
+	ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - size);
+	char *slash = length > 0 ? memrchr(path, '/', (size_t)length) : NULL;
+
+	if (slash == NULL)
+		return false;
+	memcpy(slash + 1, name, size);
+	return true;
 }
 
 void child_close_from(int first)

@@ -6,6 +6,7 @@
 #ifndef QARB_SYS_CHILD_H
 #define QARB_SYS_CHILD_H
 
+#include <limits.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -45,6 +46,10 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
  * returns: the pid, or -1 with errno set and nothing left open. */
 pid_t child_start(const char *const argv[], const struct child_options *o, int *output_fd,
 		  int *failed_fd);
+
+/* Make the path of a program that is installed beside this one. The PATH of a monitoring system
+ * often lacks that place. */
+bool child_find_sibling(const char *name, char path[PATH_MAX]);
 
 /* Close this descriptor and all higher ones, as a child does after a fork. */
 void child_close_from(int first);

@@ -24,19 +24,6 @@ static const char *const rules[] = {
 	"fencing-delay",    "fence-qarb-alone",
 };
 
-/* It is installed beside this program. The PATH of a monitoring system often lacks that place. */
-static bool find_program(char path[PATH_MAX])
-{
-	static const char name[] = "qarb-crm";
-	ssize_t length = readlink("/proc/self/exe", path, PATH_MAX - sizeof(name));
-	char *slash = length > 0 ? memrchr(path, '/', (size_t)length) : NULL;
-
-	if (slash == NULL)
-		return false;
-	memcpy(slash + 1, name, sizeof(name));
-	return true;
-}
-
 /* in: line, of `qarb-crm check --brief`. */
 static void take_line(struct crmcheck *c, char *line)
 {
@@ -75,7 +62,7 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 
 	c->count = 0;
 	c->result = CRMCHECK_FAILED;
-	if (!find_program(path))
+	if (!child_find_sibling("qarb-crm", path))
 		return;
 	if (config != NULL) {
 		argv[argc++] = "--config";
@@ -103,19 +90,6 @@ bool crmcheck_controller_hangs(const char *node, uint32_t timeout_ms)
 	return code == CHILD_TIMED_OUT;
 }
 
-static char *output_of(const char *const argv[], uint32_t timeout_ms)
-{
-	const struct child_options options = { .prepare = cibsim_prepare_child,
-					       .drop_stderr = true,
-					       .timeout_ms = timeout_ms };
-	char *output = NULL;
-
-	if (child_run(argv, &options, &output) == 0)
-		return output;
-	free(output);
-	return NULL;
-}
-
 char *crmcheck_state(uint32_t timeout_ms)
 {
 	static const char *const argv[] = {
@@ -123,12 +97,12 @@ char *crmcheck_state(uint32_t timeout_ms)
 		NULL
 	};
 
-	return output_of(argv, timeout_ms);
+	return cibsim_output_of(argv, timeout_ms);
 }
 
 char *crmcheck_cib(uint32_t timeout_ms)
 {
 	static const char *const argv[] = { "cibadmin", "--query", NULL };
 
-	return output_of(argv, timeout_ms);
+	return cibsim_output_of(argv, timeout_ms);
 }

@@ -16,6 +16,7 @@
 #include <pwd.h>
 #include <sys/socket.h>
 
+#include "client/peer.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
@@ -25,8 +26,7 @@
 
 enum {
 	IPC_ACL_REFRESH_MS = 60000,
-	IPC_ACL_REFUSED_MS = 60000, /* between log lines about refused clients */
-	IPC_ACL_GROUPS_MAX = 1024,
+	IPC_ACL_REFUSED_MS = 60000,  /* between log lines about refused clients */
 	IPC_ACL_STACK = 1024 * 1024, /* for the modules of the name service switch */
 };
 
@@ -69,26 +69,12 @@ bool ipc_acl_may_order(uid_t uid)
 	return uid == 0 || (uint64_t)uid + 1 == atomic_load(&ipc_acl_user);
 }
 
-/* The kernel knows the groups that a process had when it connected. */
-static bool ipc_acl_has_group(int fd, uint64_t wanted)
-{
-	gid_t groups[IPC_ACL_GROUPS_MAX];
-	socklen_t size = sizeof(groups);
-
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERGROUPS, groups, &size) != 0)
-		return false;
-	for (size_t i = 0; i < size / sizeof(groups[0]); i++)
-		if ((uint64_t)groups[i] + 1 == wanted)
-			return true;
-	return false;
-}
-
 static bool ipc_acl_may_read(uid_t uid, gid_t gid, int fd)
 {
 	uint64_t wanted = atomic_load(&ipc_acl_group);
 
 	return ipc_acl_may_order(uid) || (uint64_t)gid + 1 == wanted ||
-	       (wanted != 0 && ipc_acl_has_group(fd, wanted));
+	       (wanted != 0 && peer_has_group(fd, (gid_t)(wanted - 1)));
 }
 
 /* ---- pending connections ---- */
