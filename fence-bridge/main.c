@@ -25,6 +25,7 @@
 #include "fence-bridge/qarbd_link.h"
 #include "fence-bridge/fencer.h"
 #include "fence-bridge/forecast.h"
+#include "fence-bridge/relay.h"
 #include "fence-bridge/ring.h"
 #include "model/status.h"
 #include "sys/clock.h"
@@ -463,6 +464,7 @@ int main(int argc, char **argv)
 		return command_refuse(COMMAND_FAILED, "cannot become a daemon: %s",
 				      strerror(errno));
 	(void)signal(SIGPIPE, SIG_IGN);
+	relay_start();
 	/* Pacemaker's libraries write to Pacemaker's log, but use syslog only for daemons, so we
 	 * call syslog ourselves. Under systemd, also logging to standard error would duplicate each
 	 * line. */

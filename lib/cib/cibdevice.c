@@ -15,7 +15,9 @@ struct target {
 	const xmlNode *node;
 	const char *name;
 	const struct cibusage_cluster *live; /* NULL if only the configuration counts */
-	const char **failed; /* with `live`: gets the id of a device that has failed */
+	const char **failed;	/* with `live`: gets the id of a device that has failed */
+	cibdevice_trial *works; /* if set, it alone judges a device */
+	void *user;
 };
 
 /* Any other agent is assumed to reset the node or to switch it off. */
@@ -132,8 +134,11 @@ static enum cibdevice_effect cibdevice_effect_of(const struct target *t, const x
 {
 	const char *unsafe;
 
-	if (!cibdevice_is(t->ids, device) || !cibdevice_covers(t, device) ||
-	    !cibdevice_is_usable(t, device))
+	if (!cibdevice_is(t->ids, device))
+		return CIBDEVICE_FAILS;
+	if (t->works != NULL)
+		return t->works(device, t->user) ? CIBDEVICE_STOPS : CIBDEVICE_FAILS;
+	if (!cibdevice_covers(t, device) || !cibdevice_is_usable(t, device))
 		return CIBDEVICE_FAILS;
 	if (cibvalue_is(cibdevice_meta(t, device, "provides"), "unfencing"))
 		return CIBDEVICE_LEAVES_RUNNING;
@@ -197,6 +202,11 @@ static enum cibdevice_effect cibdevice_either(enum cibdevice_effect a, enum cibd
 	return a > b ? a : b;
 }
 
+static bool cibdevice_trial_is_over(const struct target *t, enum cibdevice_effect effect)
+{
+	return t->works != NULL && effect != CIBDEVICE_FAILS;
+}
+
 static enum cibdevice_effect cibdevice_effect_of_all(const struct target *t)
 {
 	const xmlNode *resources = cibxml_child(t->configuration, "resources");
@@ -205,7 +215,7 @@ static enum cibdevice_effect cibdevice_effect_of_all(const struct target *t)
 
 	for (CIBXML_EACH(level, cibxml_child(t->configuration, "fencing-topology"),
 			 "fencing-level")) {
-		if (!cibdevice_level_applies(t, level))
+		if (!cibdevice_level_applies(t, level) || cibdevice_trial_is_over(t, effect))
 			continue;
 		has_levels = true;
 		effect = cibdevice_either(effect, cibdevice_effect_of_level(t, level));
@@ -213,7 +223,8 @@ static enum cibdevice_effect cibdevice_effect_of_all(const struct target *t)
 	if (has_levels)
 		return effect;
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
-		effect = cibdevice_either(effect, cibdevice_effect_of(t, n));
+		if (!cibdevice_trial_is_over(t, effect))
+			effect = cibdevice_either(effect, cibdevice_effect_of(t, n));
 	return effect;
 }
 
@@ -234,12 +245,41 @@ const char *cibdevice_find_failed(const struct cibusage_cluster *c, uint32_t nod
 
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
 		const char *name = cibxml_attribute(node, "uname");
-		const struct target t = { c->ids, c->configuration, node, name, c, &failed };
+		const struct target t = { .ids = c->ids,
+					  .configuration = c->configuration,
+					  .node = node,
+					  .name = name,
+					  .live = c,
+					  .failed = &failed };
 
 		if (name != NULL && cibvalue_number(cibxml_id(node), 0) == node_id)
 			return cibdevice_effect_of_all(&t) == CIBDEVICE_FAILS ? failed : NULL;
 	}
 	return NULL;
+}
+
+static bool cibdevice_watchdog_fences(const struct cibusage_cluster *c)
+{
+	static const char set[] = "cluster_property_set";
+	const char *timeout = cibxml_property(c->properties, set, "fencing-watchdog-timeout");
+
+	if (timeout == NULL)
+		timeout = cibxml_property(c->properties, set, "stonith-watchdog-timeout");
+	return cibvalue_number(timeout, 0) != 0 &&
+	       cibvalue_truth(cibxml_property(c->properties, set, "have-watchdog")) == 1;
+}
+
+bool cibdevice_try(const struct cibusage_cluster *c, const xmlNode *node, cibdevice_trial *works,
+		   void *user)
+{
+	const struct target t = { .ids = c->ids,
+				  .configuration = c->configuration,
+				  .node = node,
+				  .name = cibxml_attribute(node, "uname"),
+				  .works = works,
+				  .user = user };
+
+	return cibdevice_watchdog_fences(c) || cibdevice_effect_of_all(&t) != CIBDEVICE_FAILS;
 }
 
 enum cibdevice_use cibdevice_use_for(xmlHashTable *ids, const xmlNode *configuration,

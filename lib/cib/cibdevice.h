@@ -36,4 +36,11 @@ struct cibusage_cluster;
  * level for this node; otherwise NULL. */
 const char *cibdevice_find_failed(const struct cibusage_cluster *c, uint32_t node_id);
 
+typedef bool cibdevice_trial(const xmlNode *device, void *user);
+
+/* Try the devices or levels of a node until one works. None is needed if sbd's watchdog fences.
+ * in: node, as above. returns: whether the node can be fenced. */
+bool cibdevice_try(const struct cibusage_cluster *c, const xmlNode *node, cibdevice_trial *works,
+		   void *user);
+
 #endif

@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "fence-bridge/readiness.h"
+
+#include <unistd.h>
+
+#include "cib/cibactive.h"
+#include "cib/cibsim.h"
+#include "client/inquiry.h"
+#include "fence-bridge/fencetrial.h"
+#include "sys/child.h"
+#include "sys/clock.h"
+
+#define OCF_AGENTS "/usr/lib/ocf/resource.d"
+
+/* The rest of the time is for the way back. */
+enum { READINESS_WAIT_MS = INQUIRY_WAIT_MS * 4 / 5 };
+
+struct question {
+	uint32_t own_node_id;
+	uint64_t age_ms, deadline_ms;
+	char *trials; /* " TESTER:TARGET" for each */
+};
+
+/* ---- the software of the services ---- */
+
+static bool readiness_lacks_unit(const char *unit)
+{
+	const char *const argv[] = {
+		"systemctl", "show", "--property=LoadState", "--", unit, NULL
+	};
+	char *state = cibsim_output_of(argv, READINESS_WAIT_MS);
+	bool lacks = cibvalue_is(state, "LoadState=not-found\n") ||
+		     cibvalue_is(state, "LoadState=masked\n");
+
+	free(state);
+	return lacks;
+}
+
+static bool readiness_lacks_agent(const xmlNode *agent)
+{
+	const char *type = cibxml_attribute(agent, "type");
+	const char *provider = cibxml_attribute(agent, "provider");
+	char path[PATH_MAX];
+
+	if (type == NULL)
+		return false;
+	if (cibxml_has(agent, "class", "systemd"))
+		return readiness_lacks_unit(type);
+	if (cibxml_has(agent, "class", "lsb") && type[0] != '/')
+		(void)snprintf(path, sizeof(path), "/etc/init.d/%s", type);
+	else if (provider != NULL && access(OCF_AGENTS "/pacemaker", F_OK) == 0)
+		(void)snprintf(path, sizeof(path), OCF_AGENTS "/%s/%s", provider, type);
+	else
+		return false;
+	return access(path, X_OK) != 0;
+}
+
+static bool readiness_mounts_filesystem(const xmlNode *resources)
+{
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+		if (cibxml_has(n, "type", "Filesystem") || cibxml_has(n, "type", "ZFS"))
+			return true;
+	return false;
+}
+
+/* Since Pacemaker 2.1.3 the scheduler takes the result "not installed" of a probe for "stopped",
+ * because a filesystem may bring the software along. */
+static bool readiness_probe_missed(const xmlNode *state, const xmlNode *rsc)
+{
+	const xmlNode *history = cibusage_child_with(cibusage_histories(state), "lrm_resource",
+						     "id", cibxml_id(rsc));
+
+	for (CIBXML_EACH(op, history, "lrm_rsc_op"))
+		if (!cibxml_has(op, "operation", "monitor") || !cibxml_has(op, "rc-code", "5"))
+			return false;
+	return cibxml_child(history, "lrm_rsc_op") != NULL;
+}
+
+/* in: state, of this node. */
+static void readiness_check_services(const struct cibusage_cluster *c, const xmlNode *state,
+				     FILE *out)
+{
+	const xmlNode *resources = cibxml_child(c->configuration, "resources");
+	bool trusts_probes = !readiness_mounts_filesystem(resources);
+
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		if (!cibxml_is(n, "primitive") || cibxml_is(n->parent, "bundle"))
+			continue;
+		if (readiness_lacks_agent(cibxml_agent(c->ids, n)) ||
+		    (trusts_probes && readiness_probe_missed(state, n)))
+			(void)fprintf(out, "lacks %s\n", cibxml_id(n));
+	}
+}
+
+/* ---- the answer ---- */
+
+static bool readiness_is_target(const struct question *q, const xmlNode *node)
+{
+	uint32_t node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	char *at = q->trials;
+
+	if (node_id == q->own_node_id || cibxml_attribute(node, "uname") == NULL)
+		return false;
+	for (;;) {
+		unsigned long tester = strtoul(at, &at, 10);
+
+		if (at[0] != ':')
+			return false;
+		if (strtoul(at + 1, &at, 10) == node_id &&
+		    (tester == 0 || tester == q->own_node_id))
+			return true;
+	}
+}
+
+static void readiness_ask_qarbctl(FILE *out)
+{
+	char path[PATH_MAX], *lines;
+	const char *argv[] = { "qarbctl", "own-problems", NULL };
+
+	if (child_find_sibling(argv[0], path) && access(path, X_OK) == 0)
+		argv[0] = path;
+	lines = cibsim_output_of(argv, READINESS_WAIT_MS);
+	(void)fputs(lines != NULL ? lines : "unchecked its qarbctl gets no status\n", out);
+	free(lines);
+}
+
+static void readiness_check(const struct question *q, const xmlNode *cib, FILE *out)
+{
+	struct cibusage_cluster c;
+	const xmlNode *nodes;
+
+	cibusage_open(&c, cib);
+	nodes = cibxml_child(c.configuration, "nodes");
+	for (CIBXML_EACH(node, nodes, "node"))
+		if (readiness_is_target(q, node))
+			fencetrial_begin(&c, node, q->age_ms);
+	readiness_ask_qarbctl(out);
+	for (CIBXML_EACH(node, nodes, "node"))
+		if (readiness_is_target(q, node))
+			fencetrial_report(node, q->deadline_ms, out);
+	/* These lines come last, because a message that is too long is cut off. */
+	for (CIBXML_EACH(state, c.status, "node_state"))
+		if (cibactive_node_id(state) == q->own_node_id)
+			readiness_check_services(&c, state, out);
+	cibusage_close(&c);
+}
+
+char *readiness_answer(const char *question, uint32_t own_node_id)
+{
+	static const char *const query[] = { "cibadmin", "--query", NULL };
+	struct question q = { .own_node_id = own_node_id,
+			      .deadline_ms = clock_now_ms() + READINESS_WAIT_MS };
+	int tag_length = (int)strcspn(question, " ");
+	char *text = cibsim_output_of(query, READINESS_WAIT_MS), *answer;
+	xmlNode *cib = cibxml_parse(text != NULL ? text : "");
+	size_t size;
+	FILE *out = open_memstream(&answer, &size);
+
+	if (out == NULL)
+		abort();
+	q.age_ms = strtoul(question + tag_length, &q.trials, 10);
+	(void)fprintf(out, "answer %.*s %u\n", tag_length, question, own_node_id);
+	if (cib == NULL)
+		(void)fputs("unchecked its CIB manager does not answer\n", out);
+	else if (!fencetrial_has_fencer())
+		(void)fputs("unchecked its fencer does not answer\n", out);
+	else
+		readiness_check(&q, cib, out);
+	if (fclose(out) != 0)
+		abort();
+	cibxml_free(cib);
+	free(text);
+	return answer;
+}
