@@ -22,6 +22,7 @@ static const struct command_choice main_commands[] = {
 #define COMMAND_GROUP(heading)
 #define COMMAND(name, help) { #name, name##_main },
 #include "qarbctl/commands.def"
+	{ "own-problems", own_problems_main },
 	{ "standin", standin_main },
 	{ "step", step_main },
 	{ NULL, NULL },

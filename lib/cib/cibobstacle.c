@@ -6,6 +6,8 @@
 #include "cib/cibdevice.h"
 #include "cib/cibscore.h"
 
+#define MISSING_PREFIX "qarb-not-installed-"
+
 /* If n is an obstacle of one kind, remove its effect, describe it in o and return true. */
 typedef bool remover(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o);
 
@@ -62,6 +64,34 @@ static bool remove_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibo
 	if (!cibobstacle_clear(c, n, "cli-ban-"))
 		return false;
 	cibobstacle_describe(o, OBSTACLE_BAN, cibxml_attribute(n, "rsc"), NULL);
+	return true;
+}
+
+void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id)
+{
+	char ban_id[2 * CIBUSAGE_ID_SIZE];
+
+	(void)snprintf(ban_id, sizeof(ban_id), MISSING_PREFIX "%u-%s", node_id, id);
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		xmlNode *ban;
+
+		if (cibactive_node_id(state) != node_id || cibxml_find(c->ids, id) == NULL)
+			continue;
+		ban = xmlNewChild(cibxml_child(c->configuration, "constraints"), NULL,
+				  (const xmlChar *)"rsc_location", NULL);
+		cibxml_set(ban, "id", ban_id);
+		cibxml_set(ban, "rsc", id);
+		cibxml_set(ban, "node", cibxml_attribute(state, "uname"));
+		cibxml_set(ban, "score", "-INFINITY");
+	}
+}
+
+static bool remove_missing(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	if (!cibobstacle_clear(c, n, MISSING_PREFIX))
+		return false;
+	cibobstacle_describe(o, OBSTACLE_MISSING, cibxml_attribute(n, "rsc"),
+			     cibxml_attribute(n, "node"));
 	return true;
 }
 
@@ -136,8 +166,9 @@ static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, stru
 
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)
 {
-	static remover *const removers[] = { remove_drbd_ban, remove_score,   remove_ban,
-					     remove_failure,  remove_setting, remove_constraint };
+	static remover *const removers[] = { remove_drbd_ban,  remove_score,   remove_ban,
+					     remove_failure,   remove_missing, remove_setting,
+					     remove_constraint };
 	struct cibusage_cluster c;
 	uint32_t count = 0;
 

@@ -11,6 +11,7 @@ enum cibobstacle_kind {
 	OBSTACLE_DRBD,	     /* its handler's constraint, or its agent's score */
 	OBSTACLE_SCORE,	     /* another promotion score */
 	OBSTACLE_BAN,	     /* as `crm_resource --ban` writes it */
+	OBSTACLE_MISSING,    /* the software is not installed on `owner` */
 	OBSTACLE_FAILURE,    /* a fail count; `owner` is its node */
 	OBSTACLE_SETTING,    /* `name` is an attribute of `owner`, or a cluster property */
 	OBSTACLE_CONSTRAINT, /* `name` is its id */
@@ -22,6 +23,8 @@ struct cibobstacle {
 	char owner[CIBUSAGE_ID_SIZE];
 };
 
+/* Ban a primitive from a node on which it is not installed. Unknown ids are ignored. */
+void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id);
 /* Remove the first `limit` obstacles. Those that are meant to end come first.
  * out: last, the last one that was removed. returns: how many were removed. */
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last);

@@ -4,11 +4,11 @@
 #include "cib/cibdevice.h"
 #include "cib/cibloss.h"
 #include "cib/cibsim.h"
-#include "qarbctl/health/health.h"
+#include "qarbctl/health/inquiry.h"
 #include "sys/clock.h"
 
 enum {
-	FAILOVER_WAIT_MS = 5000,   /* for all simulations together */
+	FAILOVER_WAIT_MS = 15000,  /* for all simulations together */
 	FAILOVER_RETRY_MS = 60000, /* after a simulation has failed */
 };
 
@@ -16,6 +16,7 @@ enum {
 static struct answers {
 	uint64_t digest, drbd_digest;
 	uint64_t until_ms;
+	const char *failure; /* of any simulation, or NULL */
 	struct members asked;
 	char down[CIBUSAGE_ID_SIZE]; /* a service that runs nowhere, or empty */
 	struct node_answer {
@@ -29,9 +30,27 @@ static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
 	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
 }
 
-static void renew_answers(const char *cib, const struct members *nodes, uint32_t own_node_id)
+/* Ban each resource from the nodes that lack it.  in: c, or NULL for only the result.
+ * returns: a number that changes with these bans. */
+static uint64_t ban_missing(const struct health *h, const struct cibusage_cluster *c)
 {
-	uint64_t digest = cibsim_digest(cib), drbd_digest;
+	uint64_t digest = 0;
+
+	FOR_EACH_SLOT (i, h->members) {
+		const char *at = inquiry_known()->answer[i], *id;
+
+		while ((id = inquiry_next_line(&at, "lacks ")) != NULL) {
+			digest += cibsim_digest(id) * (i + 1U);
+			if (c != NULL)
+				cibobstacle_add_missing(c, id, h->node[i].node_id);
+		}
+	}
+	return digest;
+}
+
+static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
+{
+	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL), drbd_digest;
 	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
 			     clock_now_ms() < answers.until_ms;
 	struct cibloss_cluster cluster;
@@ -39,11 +58,12 @@ static void renew_answers(const char *cib, const struct members *nodes, uint32_t
 	if (same_question && answers.drbd_digest == 0)
 		return;
 	cibloss_open(&cluster, cib, FAILOVER_WAIT_MS);
-	drbd_digest = cibloss_ask_drbd(&cluster, own_node_id);
+	drbd_digest = cibloss_ask_drbd(&cluster, h->s->arb.node_id);
 	if (same_question && drbd_digest == answers.drbd_digest) {
 		cibloss_close(&cluster);
 		return;
 	}
+	(void)ban_missing(h, &cluster.live.c);
 	for (uint32_t k = 0; k < nodes->count; k++) {
 		struct cibloss_question q = { .explain = true };
 
@@ -55,6 +75,7 @@ static void renew_answers(const char *cib, const struct members *nodes, uint32_t
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
+	answers.failure = cluster.failure;
 	answers.asked = *nodes;
 	answers.until_ms = cluster.failure == NULL ? UINT64_MAX
 						   : clock_now_ms() + FAILOVER_RETRY_MS;
@@ -88,6 +109,10 @@ static void raise_loss(struct health *h, const struct health_node *n, const stru
 		id = PROBLEM_RESOURCE_FAILED;
 		facts.detail = status_text("%s has failed on %s", o->name, o->owner);
 		break;
+	case OBSTACLE_MISSING:
+		id = PROBLEM_NOT_INSTALLED;
+		facts.detail = status_text("%s is not installed on %s", o->name, o->owner);
+		break;
 	case OBSTACLE_SETTING:
 		facts.detail = setting_text(o);
 		break;
@@ -117,9 +142,7 @@ static void check_node(struct health *h, uint32_t i, const struct node_answer *a
 		health_depends_on(slot_bit(i));
 		h->exposed = true;
 	}
-	if (!a->loss.known) {
-		raise_unchecked(h, a->loss.failure);
-	} else if (a->loss.down > a->loss.intended) {
+	if (a->loss.down > a->loss.intended) {
 		raise_loss(h, &h->node[i], &a->loss);
 		health_depends_on(slot_bit(i));
 	}
@@ -152,7 +175,15 @@ static struct members nodes_in_question(const struct health *h)
 
 static void check_cib(struct health *h, const char *cib, const struct members *nodes)
 {
-	renew_answers(cib, nodes, h->s->arb.node_id);
+	uint64_t missing = ban_missing(h, NULL);
+
+	/* The nodes seldom have news, so the scheduler works while they do. */
+	renew_answers(h, cib, nodes);
+	(void)inquiry_await(h);
+	if (ban_missing(h, NULL) != missing)
+		renew_answers(h, cib, nodes);
+	if (answers.failure != NULL)
+		raise_unchecked(h, answers.failure);
 	if (answers.down[0] != 0)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
 	for (uint32_t k = 0; k < nodes->count; k++)

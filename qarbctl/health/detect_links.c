@@ -2,6 +2,7 @@
 /* Finds the links of corosync from this node to other members that are down. */
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
+#include "qarbctl/health/inquiry.h"
 #include "qarbctl/shared/links.h"
 
 /* With only one link, the membership shows that it is down. But in a ring of four or more, the
@@ -55,7 +56,9 @@ void detect_links(struct health *h)
 	if (h->verdict > HEALTH_AT_RISK || !can_hide_dead_link(h))
 		return;
 	if (!links_ask(&h->s->arb.view.members, links)) {
-		PROBLEM_RAISE(h, LINKS_UNCHECKED, 0);
+		/* corosync refuses most users, but the fence bridge has asked it as root. */
+		if ((inquiry_await(h)->bridges & h->self) == 0)
+			PROBLEM_RAISE(h, LINKS_UNCHECKED, 0);
 		return;
 	}
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {

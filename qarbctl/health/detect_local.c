@@ -16,13 +16,15 @@ enum { SYSTEMD_WAIT_MS = 1000 };
 
 static void check_bridge(struct health *h)
 {
-	const struct policy *p = &h->s->arb.policy;
+	const struct evict_status *e = &h->s->arb.evict;
 	int32_t pid;
 
-	if (h->s->arb.evict.bridge || (!p->evict && !p->workload_auto))
+	if ((e->bridge && e->known) || peer_find(FENCER_IPC_NAME, &pid) != RC_OK)
 		return;
-	if (peer_find(FENCER_IPC_NAME, &pid) == RC_OK)
+	if (!e->bridge)
 		PROBLEM_RAISE(h, NO_BRIDGE, .node = h->this_node);
+	else if (h->verdict == HEALTH_HEALTHY)
+		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "the fence bridge cannot read the CIB");
 }
 
 static const struct child_options systemd_options = { .drop_stderr = true,

@@ -3,6 +3,7 @@
 #include "qarbctl/health/health.h"
 
 #include "qarbctl/health/healthfile.h"
+#include "qarbctl/health/inquiry.h"
 #include "rules/timing.h"
 
 const char *const health_words[] = { "healthy", "at-risk", "unprotected", "no-quorum" };
@@ -13,10 +14,10 @@ static void (*const detectors[])(struct health *) = {
 	detect_absent,	 detect_fencing,  detect_pacemaker, detect_waits,
 	detect_settings, detect_facts,	  detect_slow_line, detect_rest,
 };
-static void (*const slow_detectors[])(struct health *) = { detect_local,     detect_taker,
-							   detect_paths,     detect_votequorum,
-							   detect_links,     detect_cib,
-							   detect_resources, detect_failover };
+static void (*const slow_detectors[])(struct health *) = {
+	inquiry_ask, detect_local,     detect_taker,	detect_paths, detect_votequorum,
+	detect_cib,  detect_resources, detect_failover, detect_links, detect_peers,
+};
 
 static struct health health, *const h = &health;
 
@@ -288,6 +289,15 @@ const struct health *health_examine(const struct ipc_response *r)
 	(void)judge(r, true);
 	for (size_t i = 0; i < ARRAY_SIZE(slow_detectors); i++)
 		slow_detectors[i](h);
+	return conclude();
+}
+
+const struct health *health_examine_node(const struct ipc_response *r)
+{
+	(void)judge(r, true);
+	detect_local(h);
+	detect_votequorum(h);
+	detect_links(h);
 	return conclude();
 }
 

@@ -60,6 +60,8 @@ const struct health *health_judge(const struct ipc_response *r);
 const struct health *health_examine(const struct ipc_response *r);
 /* Like health_examine(), with an advice that those detectors were left out. */
 const struct health *health_glance(const struct ipc_response *r);
+/* Like health_examine(), but it asks neither Pacemaker nor other nodes. */
+const struct health *health_examine_node(const struct ipc_response *r);
 /* The health of a node whose qarbd has given no status. It knows no node and no arbiter. */
 const struct health *health_without_status(const struct ctl_reply *reply);
 /* Print that health. form is not FORM_TEXT. */

@@ -194,8 +194,7 @@ enum problem_id problem_find(const char *code)
 
 bool problem_is_gap(enum problem_id id)
 {
-	return id == PROBLEM_UNEXAMINED || id == PROBLEM_CIB_UNCHECKED ||
-	       id == PROBLEM_LINKS_UNCHECKED;
+	return id == PROBLEM_UNEXAMINED || id == PROBLEM_NODE_UNASKED;
 }
 
 static bool runs_pacemaker(const struct health *h)

@@ -113,7 +113,7 @@ void problem_raise(struct health *h, enum problem_id id, const struct problem_fa
 enum problem_id problem_for_arbiter(enum problem_id id, const char *device);
 /* returns: the problem with this code, or PROBLEM_NONE. */
 enum problem_id problem_find(const char *code);
-/* Whether the problem only says that something was not checked. */
+/* Whether the problem is an advice that something was not checked. */
 bool problem_is_gap(enum problem_id id);
 /* Put the problems in the order in which to cure them. Those whose remedy is not ready follow the
  * others. Then comes advice, and last what is accepted. */
@@ -137,7 +137,6 @@ void detect_local(struct health *h);
 void detect_taker(struct health *h);
 void detect_paths(struct health *h);
 void detect_votequorum(struct health *h);
-void detect_links(struct health *h);
 /* A part of detect_resources(). in: names, Pacemaker's name of each member; empty if offline. */
 void detect_controllers(struct health *h, const char *const names[NODES_MAX]);
 void detect_cib(struct health *h);
@@ -146,6 +145,8 @@ void detect_primary(struct health *h, uint64_t primaries);
 
 void detect_resources(struct health *h);
 void detect_failover(struct health *h);
+void detect_links(struct health *h);
+void detect_peers(struct health *h);
 /* This one replaces all others if qarbd has given no status. */
 void detect_no_status(struct health *h, const struct ctl_reply *reply);
 

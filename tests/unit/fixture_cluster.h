@@ -249,6 +249,15 @@ static inline void cluster_ask(struct lab *l, uint32_t i, uint32_t version)
 	assert_int_equal(ipcwire_decode_response(message, size, &shown), RC_OK);
 }
 
+struct health;
+void __wrap_inquiry_ask(struct health *h);
+
+/* These nodes have no fence bridge that could be asked. */
+void __wrap_inquiry_ask(struct health *h)
+{
+	(void)h;
+}
+
 /* What cibadmin answers. */
 static const char *cluster_cib = "<cib><configuration/><status/></cib>";
 

@@ -141,7 +141,7 @@ static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **s
 	free(l);
 }
 
-static void a_corosync_that_does_not_answer_gives_an_advice(void **state)
+static void a_corosync_that_does_not_answer_is_a_risk(void **state)
 {
 	struct lab *l = begin(2, ONE_LINK);
 
@@ -149,7 +149,7 @@ static void a_corosync_that_does_not_answer_gives_an_advice(void **state)
 	host.refuses = true;
 	assert_problems(l, "");
 	host.conf = TWO_LINKS;
-	assert_int_equal(assert_problems(l, "links-unchecked ")->verdict, HEALTH_HEALTHY);
+	assert_int_equal(assert_problems(l, "links-unchecked ")->verdict, HEALTH_AT_RISK);
 	host.refuses = false;
 	host.hangs = true;
 	assert_problems(l, "links-unchecked ");
@@ -162,7 +162,7 @@ int main(void)
 		cmocka_unit_test(one_dead_link_of_two_is_a_risk),
 		cmocka_unit_test(a_node_that_is_off_is_reported_once),
 		cmocka_unit_test(a_ring_of_four_goes_on_without_the_only_link_of_two_members),
-		cmocka_unit_test(a_corosync_that_does_not_answer_gives_an_advice),
+		cmocka_unit_test(a_corosync_that_does_not_answer_is_a_risk),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -78,7 +78,7 @@ static void a_file_that_the_next_start_would_refuse_is_a_risk(void **state)
 	assert_only(PROBLEM_CONFIG_REFUSED, "reload");
 }
 
-static void the_bridge_is_missed_only_where_it_has_work(void **state)
+static void the_bridge_is_missed_wherever_pacemaker_runs(void **state)
 {
 	(void)state;
 	ask_without_bridge();
@@ -87,7 +87,10 @@ static void the_bridge_is_missed_only_where_it_has_work(void **state)
 	fencer = RC_OK;
 	assert_only(PROBLEM_NO_BRIDGE, "node1");
 	shown.status.arb.policy.evict = shown.status.arb.policy.workload_auto = false;
-	assert_int_equal(health_examine(&shown)->problem_count, 0);
+	assert_only(PROBLEM_NO_BRIDGE, "node1");
+	shown.status.arb.evict.bridge = true;
+	shown.status.arb.evict.known = false;
+	assert_only(PROBLEM_CIB_UNCHECKED, "cannot read the CIB");
 }
 
 static void a_qarbd_that_no_unit_starts_is_a_risk(void **state)
@@ -157,7 +160,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_file_that_the_next_start_would_refuse_is_a_risk),
-		cmocka_unit_test(the_bridge_is_missed_only_where_it_has_work),
+		cmocka_unit_test(the_bridge_is_missed_wherever_pacemaker_runs),
 		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),
 		cmocka_unit_test(a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics),
 		cmocka_unit_test(a_disabled_standin_does_not_start_qarbd_at_boot),

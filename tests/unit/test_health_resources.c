@@ -96,8 +96,8 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1") MANAGED("web", "2")) },
 		{ 3, HEALTH_UNPROTECTED, 1, "node-unmanaged",
 		  STATE(NODE1_IN_MAINTENANCE, UNMANAGED("db", "1")) },
-		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", NULL },
-		{ 2, HEALTH_HEALTHY, 0, "cib-unchecked", "<result>" },
+		{ 2, HEALTH_AT_RISK, 3, "cib-unchecked", NULL },
+		{ 2, HEALTH_AT_RISK, 3, "cib-unchecked", "<result>" },
 	};
 
 	(void)state;
@@ -139,10 +139,9 @@ static struct lab *cluster_without_successor(void)
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
 	struct event e = { .type = EVENT_BRIDGE, .u.bridge = l->node[0].arb.evictor.facts };
 
-	e.u.bridge.node[e.u.bridge.count++] = (struct node_facts){ .node_id = 2,
-								   .known = true,
-								   .lost = true,
-								   .no_successor = true };
+	e.u.bridge.node[e.u.bridge.count++] = (struct node_facts){
+		.node_id = 2, .known = true, .lost = true, .no_successor = true
+	};
 	lab_step(l, &l->node[0], &e);
 	lab_step(l, &l->node[1], &e);
 	lab_run(l, 1000);

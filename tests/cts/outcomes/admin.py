@@ -274,6 +274,8 @@ class Admin:
         repaired = self.repair("fence-device")
         if "this node's cable" in health.advice and self.world.suffers(self.desk, "cable"):
             repaired = self.repair("cable")
+        if "run '" not in health.advice:
+            return repaired
         if repaired and "; or " in health.advice:
             return True
         if "is powered off" in health.advice:

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Raises what the members have found on their own nodes, and prints this node's part of that. */
+#include <string.h>
+
+#include "qarbctl/health/accept.h"
+#include "qarbctl/health/inquiry.h"
+#include "qarbctl/shared/ctl.h"
+
+/* The lasting problems that no other node sees in a slot or in the CIB. */
+static const enum problem_id own_problems[] = {
+	PROBLEM_NO_WATCHDOG,	   PROBLEM_CONFIG_REFUSED,
+	PROBLEM_FILE_INVALID,	   PROBLEM_NOT_ENABLED,
+	PROBLEM_DEAD_LINK,	   PROBLEM_DEAD_ADDRESS,
+	PROBLEM_KEY_UNUSABLE,	   PROBLEM_BUCKET_CREDENTIALS_AT_RISK,
+	PROBLEM_KEPT_WAIT_FOR_ALL, PROBLEM_LINKS_UNCHECKED,
+};
+
+int own_problems_main(int argc, char **argv)
+{
+	const struct health *h;
+
+	(void)argc;
+	(void)argv;
+	h = health_examine_node(ctl_answer(&(struct ipc_request){ .type = IPC_STATUS }));
+	for (uint32_t i = 0; i < h->problem_count; i++)
+		for (size_t k = 0; k < ARRAY_SIZE(own_problems); k++)
+			if (h->problems[i]->id == own_problems[k])
+				(void)printf("problem %s %s\n", problem_types[own_problems[k]].code,
+					     h->problems[i]->text);
+	return COMMAND_DONE;
+}
+
+static void raise_reported(struct health *h, const struct health_node *n, const char *answer)
+{
+	const char *line;
+
+	while ((line = inquiry_next_line(&answer, "problem ")) != NULL) {
+		int length = (int)strcspn(line, " ");
+		enum problem_id id = problem_find(status_text("%.*s", length, line));
+
+		if (id != PROBLEM_NONE && (health_has(h, id) || accept_covers(id)))
+			continue;
+		PROBLEM_RAISE(h, NODE_REPORTS, .node = n,
+			      .detail = line + length + (line[length] != 0));
+	}
+}
+
+static bool is_too_old_to_answer(const struct health *h, const struct health_node *n)
+{
+	if (h->r->version < IPCWIRE_0_5)
+		return true;
+	return n != h->this_node && (n->peer->older || h->s->arb.peer_client == CLIENT_STOCK);
+}
+
+static void check_answer(struct health *h, const struct inquiry *p, uint8_t i)
+{
+	const struct health_node *n = &h->node[i];
+	const char *at = p->answer[i];
+	const char *gap = inquiry_next_line(&at, "unchecked ");
+
+	if (p->answer[i] != NULL)
+		raise_reported(h, n, p->answer[i]);
+	else if ((p->bridges & slot_bit(i)) != 0)
+		gap = "its fencer or its fence bridge does not answer";
+	else if (is_too_old_to_answer(h, n))
+		PROBLEM_RAISE(h, NODE_UNASKED, .node = n);
+	else if (n == h->this_node || (p->bridges & h->self) != 0)
+		PROBLEM_RAISE(h, BRIDGE_UNREACHED, .node = n);
+	if (gap != NULL)
+		PROBLEM_RAISE(h, NODE_UNCHECKED, .node = n, .detail = gap);
+}
+
+static void check_fencing(struct health *h, const struct inquiry *p, uint8_t i)
+{
+	const struct health_node *n = &h->node[i];
+	uint64_t failed = inquiry_testers(p, n, false);
+	const char *at;
+
+	if (failed == 0 || failed != (p->asked & ~slot_bit(i)))
+		return;
+	at = p->answer[slot_first(failed)];
+	PROBLEM_RAISE(h, FENCE_TRIAL_FAILED, .node = n, .nodes = failed,
+		      .detail = inquiry_next_line(&at,
+						  status_text("cannot-fence %u ", n->node_id)));
+	health_depends_on(slot_bit(i));
+	h->exposed = true;
+}
+
+void detect_peers(struct health *h)
+{
+	const struct inquiry *p = inquiry_await(h);
+
+	FOR_EACH_SLOT (i, p->asked) {
+		check_answer(h, p, i);
+		check_fencing(h, p, i);
+	}
+}

@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/health/inquiry.h"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include "cib/cibxml.h"
+#include "client/inquiry.h"
+#include "client/peer.h"
+#include "qarbctl/health/accept.h"
+#include "sys/clock.h"
+
+/* Monitoring tries a device as often as the monitor that pcs gives it. */
+enum { INQUIRY_TRIAL_AGE_MS = 60000 };
+
+static struct inquiry inquiry;
+static uint32_t trial_age_ms = INQUIRY_TRIAL_AGE_MS;
+static uint64_t keep_until_ms;
+
+static struct {
+	bool pending;
+	int fd; /* -1 if it could not be sent */
+	char tag[48];
+	uint64_t deadline_ms;
+} question;
+
+void inquiry_demand_trials(bool always)
+{
+	trial_age_ms = always ? 0 : INQUIRY_TRIAL_AGE_MS;
+}
+
+const struct inquiry *inquiry_known(void)
+{
+	return &inquiry;
+}
+
+const char *inquiry_next_line(const char **at, const char *words)
+{
+	while (*at != NULL && (*at = strchr(*at, '\n')) != NULL) {
+		const char *rest = cibvalue_after(++*at, words);
+
+		if (rest != NULL)
+			return status_text("%.*s", (int)strcspn(rest, "\n"), rest);
+	}
+	return NULL;
+}
+
+uint64_t inquiry_testers(const struct inquiry *p, const struct health_node *target, bool works)
+{
+	const char *line = status_text(works ? "\nfences %u\n" : "\ncannot-fence %u ",
+				       target->node_id);
+	uint64_t testers = 0;
+
+	FOR_EACH_SLOT (i, p->asked)
+		if (p->answer[i] != NULL && strstr(p->answer[i], line) != NULL)
+			testers |= slot_bit(i);
+	return testers;
+}
+
+/* ---- the question ---- */
+
+static bool tries_devices(const struct health *h)
+{
+	return h->s->arb.evict.fencing_enabled && !accept_covers(PROBLEM_FENCE_TRIAL_FAILED);
+}
+
+/* A device allows few sessions, so only the next node tries it, unless the target is in doubt. */
+static void write_question(const struct health *h, uint64_t doubted, FILE *out)
+{
+	/* The trials for the first question also serve the second one. */
+	uint32_t age_ms = max_u32(trial_age_ms, doubted != 0 ? INQUIRY_WAIT_MS : 0);
+
+	(void)fprintf(out, "ask %s %u", question.tag, age_ms);
+	if (!tries_devices(h))
+		return;
+	FOR_EACH_SLOT (i, inquiry.asked) {
+		uint8_t next = slot_next(inquiry.asked, i);
+		uint32_t tester = h->node[next < NODES_MAX ? next : slot_first(inquiry.asked)]
+					  .node_id;
+
+		(void)fprintf(out, " %u:%u", (doubted & slot_bit(i)) != 0 ? 0 : tester,
+			      h->node[i].node_id);
+	}
+}
+
+static int connect_to_bridge(void)
+{
+	int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+
+	if (fd < 0)
+		return -1;
+	if (connect(fd, (const struct sockaddr *)&inquiry_address, sizeof(inquiry_address)) == 0 &&
+	    peer_trusted(fd))
+		return fd;
+	(void)close(fd);
+	return -1;
+}
+
+static void send_question(const struct health *h, uint64_t doubted)
+{
+	static char text[INQUIRY_SIZE];
+	static uint32_t count;
+	FILE *out = fmemopen(text, sizeof(text), "w");
+
+	if (out == NULL)
+		abort();
+	(void)snprintf(question.tag, sizeof(question.tag), "%u.%d.%u", h->s->arb.node_id,
+		       (int)getpid(), ++count);
+	write_question(h, doubted, out);
+	(void)fclose(out);
+	question.pending = true;
+	question.deadline_ms = clock_now_ms() + INQUIRY_WAIT_MS;
+	question.fd = connect_to_bridge();
+	if (question.fd >= 0)
+		(void)send(question.fd, text, strlen(text), MSG_NOSIGNAL);
+}
+
+/* returns: the members that run Pacemaker, or 0 if a trial could hold up a real fencing. */
+static uint64_t nodes_to_ask(const struct health *h)
+{
+	bool unsettled = health_unfenced(h) != 0 || h->voters != h->members;
+	uint64_t nodes = 0;
+
+	if (!health_may_ask_pacemaker(h) || (unsettled && h->verdict != HEALTH_HEALTHY))
+		return 0;
+	FOR_EACH_SLOT (i, h->members) {
+		enum unable unable = h->node[i].peer->unable;
+
+		if (unable != UNABLE_SHUTDOWN && unable != UNABLE_STOPPED &&
+		    unable != UNABLE_HALTED)
+			nodes |= slot_bit(i);
+	}
+	return nodes;
+}
+
+static void forget_answers(void)
+{
+	for (uint32_t i = 0; i < NODES_MAX; i++) {
+		free(inquiry.answer[i]);
+		inquiry.answer[i] = NULL;
+	}
+	inquiry.bridges = 0;
+}
+
+void inquiry_ask(struct health *h)
+{
+	uint64_t nodes = nodes_to_ask(h);
+
+	if (nodes == inquiry.asked && clock_now_ms() < keep_until_ms)
+		return;
+	if (nodes != inquiry.asked)
+		forget_answers();
+	inquiry.asked = nodes;
+	if (nodes != 0)
+		send_question(h, 0);
+}
+
+/* ---- the answers ---- */
+
+static void take_message(const struct health *h, const char *text)
+{
+	FOR_EACH_SLOT (i, inquiry.asked) {
+		uint32_t id = h->node[i].node_id;
+		const char *head = status_text("answer %s %u\n", question.tag, id);
+
+		if (cibvalue_after(text, "members ") != NULL &&
+		    strstr(text, status_text(" %u ", id)) == NULL)
+			inquiry.bridges &= ~slot_bit(i);
+		if (cibvalue_after(text, head) != NULL && inquiry.answer[i] == NULL)
+			inquiry.answer[i] = strdup(text);
+	}
+}
+
+static bool lacks_an_answer(void)
+{
+	FOR_EACH_SLOT (i, inquiry.bridges)
+		if (inquiry.answer[i] == NULL)
+			return true;
+	return false;
+}
+
+static void receive_answers(const struct health *h)
+{
+	static char text[INQUIRY_SIZE];
+	struct pollfd p = { .fd = question.fd, .events = POLLIN };
+
+	forget_answers();
+	question.pending = false;
+	inquiry.bridges = question.fd >= 0 ? inquiry.asked : 0;
+	if (question.fd < 0)
+		return;
+	while (lacks_an_answer()) {
+		uint64_t now_ms = min_u64(clock_now_ms(), question.deadline_ms);
+		ssize_t size;
+
+		(void)poll(&p, 1, (int)(question.deadline_ms - now_ms));
+		size = recv(question.fd, text, sizeof(text) - 1, 0);
+		if (size <= 0)
+			break;
+		text[size] = 0;
+		take_message(h, text);
+	}
+	(void)close(question.fd);
+}
+
+/* returns: the targets that their tester cannot fence, if there are other nodes to try it. */
+static uint64_t find_doubted(const struct health *h)
+{
+	uint64_t doubted = 0;
+
+	if (__builtin_popcountll(inquiry.bridges) <= 2)
+		return 0;
+	FOR_EACH_SLOT (i, inquiry.asked)
+		if (inquiry_testers(&inquiry, &h->node[i], false) != 0)
+			doubted |= slot_bit(i);
+	return doubted;
+}
+
+const struct inquiry *inquiry_await(const struct health *h)
+{
+	uint64_t doubted;
+
+	if (!question.pending)
+		return &inquiry;
+	receive_answers(h);
+	doubted = find_doubted(h);
+	if (doubted != 0) {
+		send_question(h, doubted);
+		receive_answers(h);
+	}
+	keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+	return &inquiry;
+}
