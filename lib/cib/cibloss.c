@@ -115,7 +115,8 @@ static bool cibloss_is_down(const struct cibloss_cluster *l, const struct cibact
 	uint32_t count = cibactive_count(after, i->rsc, i->role);
 	bool may_be_unique = cibxml_has(cibxml_agent(l->settled.c.ids, i->rsc), "class", "ocf");
 
-	if (may_be_unique && cibusage_is_set(&l->settled.c, i->rsc, "globally-unique"))
+	if (count != 0 && may_be_unique &&
+	    cibusage_is_set(&l->settled.c, i->rsc, "globally-unique"))
 		return count < cibactive_count(&l->settled, i->rsc, i->role);
 	return count == 0;
 }
@@ -335,6 +336,45 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 	}
 	cibactive_close(&after);
 	return r;
+}
+
+/* in: rsc, any element of the live CIB. */
+static bool cibloss_stays_stopped(const struct cibloss_cluster *l, const xmlNode *rsc)
+{
+	const struct cibusage_cluster *c = &l->live.c;
+
+	if (!cibxml_is(rsc, "primitive") || cibusage_weight(c, rsc) < 0)
+		return false;
+	if (cibvalue_is(cibusage_meta(c, rsc, "target-role"), "Stopped") ||
+	    cibusage_unmanaged(c, rsc))
+		return false;
+	return cibactive_count(&l->settled, rsc, ROLE_STARTED) == 0;
+}
+
+const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found)
+{
+	static const struct cibloss_question no_loss = { .copies = COPIES_ALL };
+	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources");
+	struct cibactive freed = { 0 };
+	const char *id = NULL;
+
+	memset(found, 0, sizeof(*found));
+	if (l->settled.cib == NULL)
+		return NULL;
+	for (const xmlNode *n = resources; n != NULL && id == NULL; n = cibxml_walk(resources, n)) {
+		const struct cibinstance i = { .rsc = n, .role = ROLE_STARTED };
+
+		if (!cibloss_stays_stopped(l, n))
+			continue;
+		if (freed.cib == NULL && !cibloss_recover(l, &no_loss, UINT32_MAX, &freed))
+			break;
+		if (cibactive_count(&freed, n, ROLE_STARTED) != 0) {
+			id = cibxml_id(n);
+			cibloss_explain(l, &no_loss, &i, found);
+		}
+	}
+	cibactive_close(&freed);
+	return id;
 }
 
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)

@@ -51,6 +51,9 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
+/* Find a service that runs nowhere, but would run without the obstacles.
+ * out: found, the one that matters. returns: the service's id, or NULL. */
+const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found);
 /* Would obstacles keep all services from this node if it were alone, even with current data?
  * returns: false if that is not known. */
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id);

@@ -134,6 +134,7 @@ static bool remove_setting(const struct cibusage_cluster *c, xmlNode *n, struct 
 	} settings[] = {
 		{ "standby", "false" },
 		{ "maintenance", "false" },
+		{ "stop-all-resources", "false" },
 		{ "is-managed", "true" },
 		{ "symmetric-cluster", "true" },
 		{ "placement-strategy", "default" },

@@ -18,7 +18,9 @@ static struct answers {
 	uint64_t until_ms;
 	const char *failure; /* of any simulation, or NULL */
 	struct members asked;
-	char down[CIBUSAGE_ID_SIZE]; /* a service that runs nowhere, or empty */
+	char down[CIBUSAGE_ID_SIZE];	/* a service that has failed everywhere, or empty */
+	char stopped[CIBUSAGE_ID_SIZE]; /* a service that the obstacle stops, or empty */
+	struct cibobstacle obstacle;
 	struct node_answer {
 		struct cibloss loss;
 		char failed_device[CIBUSAGE_ID_SIZE];
@@ -73,6 +75,7 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 			cibdevice_find_failed(&cluster.live.c, nodes->node_id[k]));
 	}
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
+	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
 	answers.failure = cluster.failure;
@@ -82,46 +85,47 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	cibloss_close(&cluster);
 }
 
-static const char *setting_text(const struct cibobstacle *o)
+/* returns: NULL if there is nothing to add to the sentence of its problem. */
+static const char *obstacle_text(const struct cibobstacle *o)
 {
-	if (o->owner[0] == 0)
-		return status_text("the cause is the setting %s", o->name);
-	return status_text("the cause is the attribute %s of %s", o->name, o->owner);
+	switch (o->kind) {
+	case OBSTACLE_FAILURE:
+		return status_text("%s has failed on %s", o->name, o->owner);
+	case OBSTACLE_MISSING:
+		return status_text("%s is not installed on %s", o->name, o->owner);
+	case OBSTACLE_SETTING:
+		if (o->owner[0] == 0)
+			return status_text("the cause is the setting %s", o->name);
+		return status_text("the cause is the attribute %s of %s", o->name, o->owner);
+	case OBSTACLE_CONSTRAINT:
+		return status_text("the cause is the constraint %s", o->name);
+	case OBSTACLE_DRBD:
+	case OBSTACLE_SCORE:
+	case OBSTACLE_BAN:
+	case OBSTACLE_UNKNOWN:
+		break;
+	}
+	return NULL;
 }
 
 static void raise_loss(struct health *h, const struct health_node *n, const struct cibloss *loss)
 {
+	static const enum problem_id problem_of[] = {
+		[OBSTACLE_UNKNOWN] = PROBLEM_NO_FAILOVER,
+		[OBSTACLE_DRBD] = PROBLEM_REPLICA_OUTDATED,
+		[OBSTACLE_SCORE] = PROBLEM_NO_SUCCESSOR,
+		[OBSTACLE_BAN] = PROBLEM_RESOURCE_BANNED,
+		[OBSTACLE_MISSING] = PROBLEM_NOT_INSTALLED,
+		[OBSTACLE_FAILURE] = PROBLEM_RESOURCE_FAILED,
+		[OBSTACLE_SETTING] = PROBLEM_NO_FAILOVER,
+		[OBSTACLE_CONSTRAINT] = PROBLEM_NO_FAILOVER,
+	};
 	const struct cibobstacle *o = &loss->obstacle;
-	struct problem_facts facts = { .node = n, .what = o->name, .value = loss->names };
-	enum problem_id id = PROBLEM_NO_FAILOVER;
+	struct problem_facts facts = {
+		.node = n, .what = o->name, .value = loss->names, .detail = obstacle_text(o)
+	};
+	enum problem_id id = problem_of[o->kind];
 
-	switch (o->kind) {
-	case OBSTACLE_DRBD:
-		id = PROBLEM_REPLICA_OUTDATED;
-		break;
-	case OBSTACLE_SCORE:
-		id = PROBLEM_NO_SUCCESSOR;
-		break;
-	case OBSTACLE_BAN:
-		id = PROBLEM_RESOURCE_BANNED;
-		break;
-	case OBSTACLE_FAILURE:
-		id = PROBLEM_RESOURCE_FAILED;
-		facts.detail = status_text("%s has failed on %s", o->name, o->owner);
-		break;
-	case OBSTACLE_MISSING:
-		id = PROBLEM_NOT_INSTALLED;
-		facts.detail = status_text("%s is not installed on %s", o->name, o->owner);
-		break;
-	case OBSTACLE_SETTING:
-		facts.detail = setting_text(o);
-		break;
-	case OBSTACLE_CONSTRAINT:
-		facts.detail = status_text("the cause is the constraint %s", o->name);
-		break;
-	case OBSTACLE_UNKNOWN:
-		break;
-	}
 	problem_raise(h, id, &facts);
 	/* A lasting limit on some services is no emergency while others fail over. */
 	if (id != PROBLEM_NO_FAILOVER || loss->primary || !loss->some_move)
@@ -186,6 +190,9 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 		raise_unchecked(h, answers.failure);
 	if (answers.down[0] != 0)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
+	else if (answers.stopped[0] != 0)
+		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
+			      .detail = obstacle_text(&answers.obstacle));
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])
