@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* No stickiness outweighs a score of INFINITY, and bans on all other nodes prevent a failover. */
+#include "cib/cibobstacle.h"
 #include "crm-snippets/rules/rules.h"
 
 static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)
@@ -33,7 +34,7 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc)
 
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)
 {
-	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other, *more = "";
+	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other;
 	const struct finding *x;
 
 	if (only == NULL || !cluster_is_service(cfg, rsc))
@@ -49,22 +50,21 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 		return;
 	}
 	scores_add_ids(cfg, rsc, false, out);
-	for (ARRAY_EACH(xml_id, x->xml_id))
-		if (cibxml_has(cibxml_find(cfg->by_id, *xml_id), "resource-discovery", "exclusive"))
-			more = " and resource-discovery=exclusive";
-	finding_remedy(out, "add a location constraint for %s on %s, with a score of 0 or more%s",
-		       id, other, more);
+	finding_remedy(out, "add a location constraint for %s on %s, with a score of 0 or more", id,
+		       other);
 }
 
 void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *trial = trial_of(cfg);
+	const struct cibusage_cluster cluster = { .configuration = cfg->configuration };
 
 	for (size_t i = 0; i < array_count(cfg->service); i++) {
 		xmlNode *rsc = cfg->service[i];
 		const char *id = cibxml_id(rsc), *wanted = infinity_wanted_node(cfg, rsc);
 
-		infinity_check_service(cfg, rsc, out);
+		if (!cibobstacle_is_pinned(&cluster, rsc))
+			infinity_check_service(cfg, rsc, out);
 		if (trial == NULL || wanted == NULL || only_node(cfg, rsc) != NULL)
 			continue;
 		for (ARRAY_EACH(s, trial->step)) {
