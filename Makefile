@@ -49,7 +49,7 @@ LIBS.qarbctl           := tool $(SHARED)
 LIBS.qarb-check        := check cli sys model base
 LIBS.qarb-fence-bridge := bridge cib client cli sys wire model base
 LIBS.fence_qarb        := agent client cli sys wire rules model base
-LIBS.qarb-crm          := crm bridge cib config arbiter cli sys wire rules model base
+LIBS.qarb-crm          := crm bridge cib client config arbiter cli sys wire rules model base
 LIBS.qarb-witness      := witness cli sys wire rules model base
 
 # The pkg-config packages that a directory and its subdirectories need.

@@ -72,6 +72,8 @@ int check_main(int argc, char **argv)
 	if (cfg->corosync == NULL)
 		crm_message("corosync.conf not found: skipping the rules about tie_breaker and "
 			    "node names");
+	else
+		cluster_read_times(cfg, cib == NULL && config == NULL);
 	for (size_t i = 0; i < CHECK_RULES; i++) {
 		all.rule = check_rules[i].id;
 		if (argc == 0 || text_is_in(all.rule, (const char *const *)argv))

@@ -7,8 +7,6 @@
 
 #include "base/number.h"
 
-enum { CLUSTER_SYNC_TIMEOUT_MS = 30000 }; /* votequorum's default */
-
 bool cluster_same_name(const char *a, const char *b)
 {
 	/* Pacemaker's node names are case-insensitive. */
@@ -119,11 +117,8 @@ static bool device_is_qarb(const struct cluster_config *cfg)
 static void read_device(struct cluster_config *cfg)
 {
 	const char *tie;
-	uint32_t timeout_ms = number_of(config_find(cfg->corosync, "quorum.device.sync_timeout"));
 
 	cfg->model = config_find(cfg->corosync, "quorum.device.model");
-	cfg->sync_timeout_ms = cfg->model != NULL && timeout_ms != 0 ? timeout_ms
-								     : CLUSTER_SYNC_TIMEOUT_MS;
 	if (cfg->model == NULL)
 		return;
 	cfg->halves = text_is_one_of(arbiter_key(cfg, "algorithm"), "ffsplit");

@@ -44,12 +44,16 @@ struct cluster_config {
 	bool watchdog_resets;	  /* a poisoned node reboots, and its watchdog proves that */
 	bool halves;		  /* ffsplit: a winner needs half of all votes */
 	uint32_t sync_timeout_ms; /* the quorum device's sync_timeout */
+	uint32_t detection_ms;	  /* totem's token + consensus */
 	uint32_t sbd_watchdog_ms; /* SBD_WATCHDOG_TIMEOUT; 0 if unknown */
 	bool sbd_disk;		  /* sbd has a disk, whose header sets its timeouts */
 };
 
 /* Derive all other members from cfg->cib and cfg->corosync, also after a change to the CIB. */
 void cluster_load(struct cluster_config *cfg);
+/* Set sync_timeout_ms and detection_ms. This needs cfg->corosync.
+ * in: live, whether the files are those of this node, so that its qarbd knows better. */
+void cluster_read_times(struct cluster_config *cfg, bool live);
 /* Read SBD_WATCHDOG_TIMEOUT and SBD_DEVICE of sbd's file. returns: whether it could be opened. */
 bool cluster_read_sbd(struct cluster_config *cfg, const char *path);
 

@@ -19,16 +19,6 @@ struct timeouts {
 	xmlNode **op;
 };
 
-/* returns: token + consensus, as corosync derives them from its file. */
-static uint32_t timeouts_stall_ms(const struct cluster_config *cfg)
-{
-	struct config *c = memory_keep(sizeof(*c));
-	struct config_problems *problems = memory_keep(sizeof(*problems));
-
-	config_totem(cfg->corosync, c, problems);
-	return c->policy.token_ms + c->policy.consensus_ms;
-}
-
 /* in: op, NULL for an operation that is not configured. */
 static long long timeouts_of(const struct cluster_config *cfg, const xmlNode *op)
 {
@@ -111,13 +101,10 @@ static bool timeouts_is_promotable(const struct cluster_config *cfg, const xmlNo
 
 void end_consensus_timeouts_check(struct cluster_config *cfg, struct findings *out)
 {
-	uint32_t stall_ms;
-
 	if (!cfg->end_consensus)
 		return;
-	stall_ms = timeouts_stall_ms(cfg);
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
-		struct timeouts t = { .cfg = cfg, .stall_ms = stall_ms, .text = "" };
+		struct timeouts t = { .cfg = cfg, .stall_ms = cfg->detection_ms, .text = "" };
 
 		if (timeouts_is_promotable(cfg, rsc))
 			timeouts_check_primitive(&t, rsc, out);

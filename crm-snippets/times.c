@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The times that are in force. With a qnetd, qarbd replaces those of corosync.conf. */
+#include "client/ipc.h"
+#include "crm-snippets/cluster_config.h"
+#include "model/config_key.h"
+
+enum { TIMES_WAIT_MS = 1000 };
+
+/* returns: NULL if no qarbd answers. */
+static const struct policy *times_of_daemon(void)
+{
+	static const struct ipc_request request = { .type = IPC_STATUS };
+	static struct ipc_response r;
+	struct ipc_result result = ipc_request_send(&request, TIMES_WAIT_MS, &r);
+
+	if (result.connect != IPC_CONNECT_DONE || result.error != 0 || result.rc != RC_OK)
+		return NULL;
+	return r.rc == RC_OK ? &r.status.arb.policy : NULL;
+}
+
+static struct policy times_of_file(const struct config_items *items, bool by_qarbd)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	const struct config_key *key = &config_keys[KEY_sync_timeout_ms];
+
+	if (config_parse(items, &c, &ignored) != RC_OK || !by_qarbd)
+		c.policy.sync_timeout_ms = (uint32_t)cibvalue_number(config_find(items, key->name),
+								     key->fallback);
+	return c.policy;
+}
+
+void cluster_read_times(struct cluster_config *cfg, bool live)
+{
+	const struct policy *running = live && cfg->qarb ? times_of_daemon() : NULL;
+	/* If no qarbd runs on a live node, its device may be corosync-qdevice. */
+	struct policy p = running != NULL ? *running : times_of_file(cfg->corosync, !live);
+
+	cfg->sync_timeout_ms = p.sync_timeout_ms;
+	cfg->detection_ms = p.token_ms + p.consensus_ms;
+}
