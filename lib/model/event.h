@@ -7,7 +7,9 @@
 #define QARB_MODEL_EVENT_H
 
 #include "model/config.h"
+#include "model/pair.h"
 #include "model/publication.h"
+#include "model/qnet.h"
 #include "model/tenure.h"
 
 /* Each type with its word in the trace. */

@@ -55,13 +55,6 @@ enum reach {
 	REACH_SILENT,  /* it does not write there, and gives no reason */
 };
 
-/* With a qnetd: the program that serves the quorum device on the other node. */
-enum peer_client {
-	CLIENT_UNKNOWN = 0,
-	CLIENT_QARBD, /* each node has heard the other's hello */
-	CLIENT_STOCK, /* corosync-qdevice */
-};
-
 /* Whether a node rests, and why not. */
 enum rest_state {
 	REST_OFF = 0,

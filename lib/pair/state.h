@@ -4,22 +4,8 @@
 #define QARB_PAIR_STATE_H
 
 #include "model/status.h"
-#include "pair/hello.h"
 #include "rules/recheck.h"
 #include "wire/qnetlink.h"
-
-struct pair_peer {
-	enum peer_client client;
-	struct pair_hello hello; /* the last one in a common ring */
-	uint64_t heard_ms;	 /* when that arrived */
-	uint64_t reserved[2];	 /* for the layout of struct pair_memory */
-	bool left;		 /* its last hello was a goodbye */
-	bool fenced;		 /* since its last hello */
-	/* Since when this node's own hellos have shown that the peer has no qarbd, and that
-	 * something polls there nevertheless. */
-	uint64_t absent_ms;
-	uint64_t strange_ms;
-};
 
 /* The settings of a connection. */
 struct pair_login {
@@ -69,44 +55,12 @@ struct pair_link {
 	uint64_t peer_waits_ms; /* checks_peer_waits_ms() at won_ms */
 };
 
-struct pair_lease {
-	uint64_t vote_until_ms;
-	/* Alone: a peer that has to wait long cannot begin to vote before then. */
-	uint64_t claim_until_ms;
-	uint32_t length_ms; /* of the last renewal */
-};
-
 /* Which times votequorum should have (doc/qnetd-protocol.md#times). */
 enum pair_timeouts {
 	PAIR_TIMEOUTS_AS_THEY_ARE = 0,
 	PAIR_TIMEOUTS_LONG,
 	PAIR_TIMEOUTS_SHORT_SYNC,
 	PAIR_TIMEOUTS_SHORT_TIMEOUT,
-};
-
-/* What votequorum shows in addition to the ring. */
-struct pair_votequorum {
-	bool waits_for_all; /* wait_for_all is set, and this node has seen its peer */
-	bool peer_polls;    /* the peer's quorum device is alive */
-	bool peer_votes;    /* and gives it the vote; only for the status */
-};
-
-/* Valid only in the same lone ring of the same corosync instance. The layout is that of release
- * 0.4.0, so that the last node keeps its vote through an upgrade. */
-struct pair_memory {
-	uint64_t host_life;
-	struct ring_id ring;
-	struct pair_peer peer;
-	struct pair_lease lease;
-	bool preferred;
-	bool held;
-};
-
-/* What earlier deciders have left. All zero if there was none. */
-struct pair_past {
-	struct pair_memory memory; /* since this machine booted */
-	uint64_t silent_until_ms;  /* belongs to that memory */
-	bool peer_is_older;	   /* also from before the boot */
 };
 
 /* The last vote for a lone ring, for `qarbctl why`. */

@@ -36,28 +36,4 @@ static inline enum arbiter_failure qnetlink_refusal(const struct qnet_reply *rep
 	return reply->knows_keep_active_partition ? FAILURE_NONE : FAILURE_OLD_SERVER;
 }
 
-enum qnet_order_type {
-	QNET_OPEN,  /* also ends the previous connection, or the attempt to open it */
-	QNET_SEND,  /* request */
-	QNET_CLOSE, /* has no news */
-};
-
-struct qnet_order {
-	enum qnet_order_type type;
-	uint64_t connection;
-	struct qnet_request request;
-};
-
-enum qnet_news_type {
-	QNET_OPENED,
-	QNET_RECEIVED, /* reply */
-	QNET_CLOSED,   /* it could not be opened, or has ended, or its worker has died */
-};
-
-struct qnet_news {
-	enum qnet_news_type type;
-	uint64_t connection;
-	struct qnet_reply reply;
-};
-
 #endif

@@ -19,7 +19,6 @@
 #include "model/sight.h"
 #include "model/status.h"
 #include "model/weight.h"
-#include "pair/hello.h"
 #include "qarbd/service/throttle.h"
 #include "qarbd/shared/latest.h"
 #include "qarbd/shared/queue.h"

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A pair with a qnetd: the hellos of its nodes (doc/qnetd-protocol.md#the-peer), and what a decider
+ * leaves for the next one. */
+#ifndef QARB_MODEL_PAIR_H
+#define QARB_MODEL_PAIR_H
+
+#include "model/node.h"
+
+struct pair_times {
+	uint32_t short_ms;   /* only release 0.4.0 has a lease that differs from long_ms */
+	uint32_t long_ms;    /* the lease of a lone holder */
+	uint32_t counted_ms; /* how long votequorum may count a yes after the lease */
+	uint32_t young_ms;   /* 0, except in release 0.4.0 */
+};
+
+struct pair_hello {
+	uint32_t node_id;
+	uint64_t incarnation;
+	struct ring_id ring;
+	uint64_t stamp_ms; /* when it was sent, by the sender's clock */
+	/* Of the last hello that the sender has heard in this ring. */
+	uint64_t heard_incarnation;
+	uint64_t heard_stamp_ms;
+	struct pair_times times;
+	uint64_t config_hash;
+	uint32_t weight;
+	uint32_t score;
+	uint32_t score_max;
+	enum unable unable;
+	bool fit;
+	bool connected; /* to the server */
+	bool votes;
+	bool goodbye; /* the sender's vote has ended, and it is about to exit */
+	bool asks;    /* it wants a hello in return; release 0.4.0 lacks this field */
+};
+
+static inline bool hello_is_older(const struct pair_hello *h)
+{
+	return h->times.young_ms != 0;
+}
+
+/* A hello of either node, as it was delivered. */
+struct pair_heard {
+	struct pair_hello hello;
+	bool peer_listens; /* a qarbd of another node is in the CPG group, or has just been */
+};
+
+/* With a qnetd: the program that serves the quorum device on the other node. */
+enum peer_client {
+	CLIENT_UNKNOWN = 0,
+	CLIENT_QARBD, /* each node has heard the other's hello */
+	CLIENT_STOCK, /* corosync-qdevice */
+};
+
+struct pair_peer {
+	enum peer_client client;
+	struct pair_hello hello; /* the last one in a common ring */
+	uint64_t heard_ms;	 /* when that arrived */
+	uint64_t reserved[2];	 /* for the layout of struct pair_memory */
+	bool left;		 /* its last hello was a goodbye */
+	bool fenced;		 /* since its last hello */
+	/* Since when this node's own hellos have shown that the peer has no qarbd, and that
+	 * something polls there nevertheless. */
+	uint64_t absent_ms;
+	uint64_t strange_ms;
+};
+
+struct pair_lease {
+	uint64_t vote_until_ms;
+	/* Alone: a peer that has to wait long cannot begin to vote before then. */
+	uint64_t claim_until_ms;
+	uint32_t length_ms; /* of the last renewal */
+};
+
+/* What votequorum shows in addition to the ring. */
+struct pair_votequorum {
+	bool waits_for_all; /* wait_for_all is set, and this node has seen its peer */
+	bool peer_polls;    /* the peer's quorum device is alive */
+	bool peer_votes;    /* and gives it the vote; only for the status */
+};
+
+/* Valid only in the same lone ring of the same corosync instance. The layout is that of release
+ * 0.4.0, so that the last node keeps its vote through an upgrade. */
+struct pair_memory {
+	uint64_t host_life;
+	struct ring_id ring;
+	struct pair_peer peer;
+	struct pair_lease lease;
+	bool preferred;
+	bool held;
+};
+
+/* What earlier deciders have left. All zero if there was none. */
+struct pair_past {
+	struct pair_memory memory; /* since this machine booted */
+	uint64_t silent_until_ms;  /* belongs to that memory */
+	bool peer_is_older;	   /* also from before the boot */
+};
+
+#endif
