@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "wire/traceline.h"
 
-#include <stdio.h>
 #include <string.h>
 
-#include "model/config_key.h"
 #include "model/status.h"
-
-#define NAMES(array) (array), ARRAY_SIZE(array)
+#include "wire/tracefield.h"
 
 static const char *const tracename_event[EVENT_TYPE_COUNT] = { EVENT_TYPES(ROW_WORD) };
 
@@ -47,102 +44,6 @@ static const char *const tracename_why[EVICT_WHY_COUNT] = { EVICT_WHYS(ROW_WORD)
 static const char *const tracename_progress[EVICT_PROGRESS_COUNT] = { EVICT_STATES(ROW_WORD) };
 static const char *const tracename_gate[EVICT_GATE_COUNT] = { EVICT_GATES(ROW_WORD) };
 
-/* Write or read an enum by the names of its values.  returns: the value. */
-static uint32_t walk_enum(struct line_codec *l, const char *key, const char *const *names,
-			  uint32_t count, uint32_t v)
-{
-	line_codec_key(l, key);
-	return line_codec_name(l, names, count, v);
-}
-
-static void walk_ring(struct line_codec *l, struct ring_id *r)
-{
-	line_codec_u64(l, "ring", &r->seq);
-	line_codec_text(l, ".");
-	r->node_id = line_codec_small(l, r->node_id, UINT32_MAX);
-}
-
-/* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1.
- * in: ascending, whether the list must be sorted. A slot map is not, and has 0 for a free slot. */
-static void walk_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
-		       uint32_t *votes, bool ascending)
-{
-	uint32_t last = 0;
-	uint32_t i = 0;
-
-	line_codec_key(l, key);
-	if (line_codec_option(l, "-", *count == 0)) {
-		*count = 0;
-		return;
-	}
-	if (!l->reading && *count > NODES_MAX)
-		l->failed = true;
-	while (!l->failed) {
-		node_id[i] = line_codec_small(l, node_id[i], UINT32_MAX);
-		if (ascending && node_id[i] <= last)
-			l->failed = true;
-		last = node_id[i];
-		if (votes) {
-			line_codec_text(l, ":");
-			votes[i] = line_codec_small(l, votes[i], UINT32_MAX);
-		}
-		i++;
-		if (!line_codec_option(l, ",", i < *count))
-			break;
-		if (i == NODES_MAX)
-			l->failed = true;
-	}
-	*count = i;
-}
-
-static void trace_member(struct line_codec *l, const struct config_key *k, struct policy *p)
-{
-	uint32_t value = config_key_get(k, p);
-
-	if (k->size == sizeof(bool) || k->words == NULL)
-		value = line_codec_small(l, value, k->size == sizeof(bool) ? 1 : UINT32_MAX);
-	else
-		value = line_codec_name(l, k->words, k->word_count, value);
-	config_key_set(k, p, value);
-}
-
-/* A member that was added after the first release is omitted while it is 0, so that old traces stay
- * valid. A bool that is true is written as its name alone. */
-static void trace_later_member(struct line_codec *l, const struct config_key *k, struct policy *p)
-{
-	bool flag = k->size == sizeof(bool);
-	char name[NAME_SIZE];
-
-	(void)snprintf(name, sizeof(name), " %s%s", k->trace != NULL ? k->trace : k->member,
-		       flag ? "" : "=");
-	if (!line_codec_option(l, name, config_key_get(k, p) != 0))
-		config_key_set(k, p, 0);
-	else if (flag)
-		config_key_set(k, p, true);
-	else
-		trace_member(l, k, p);
-}
-
-void traceline_walk_policy(struct line_codec *l, struct policy *p)
-{
-	FOR_EACH_KEY (k) {
-		if (!k->in_policy || k->since != 0 || k == &config_keys[KEY_hash])
-			continue;
-		line_codec_key(l, k->trace != NULL ? k->trace : k->member);
-		trace_member(l, k, p);
-		if (k != &config_keys[KEY_arbiter_count])
-			continue;
-		/* The format has a type for each arbiter. To the core a witness is a disk, too. */
-		l->failed |= p->arbiter_count > ARBITERS_MAX;
-		for (uint32_t i = 0; i < p->arbiter_count && !l->failed; i++)
-			line_codec_text(l, " type=disk");
-	}
-	line_codec_hex(l, "hash", &p->hash);
-	FOR_EACH_KEY (k)
-		if (k->since != 0 && !(k->flags & KEY_NOT_TRACED))
-			trace_later_member(l, k, p);
-}
-
 static void walk_facts(struct line_codec *l, struct disk_facts *f)
 {
 	line_codec_key(l, "uuid");
@@ -152,21 +53,21 @@ static void walk_facts(struct line_codec *l, struct disk_facts *f)
 	line_codec_u32(l, "poll", &f->timings.poll_ms);
 	line_codec_u32(l, "d", &f->timings.counted_ms);
 	line_codec_u32(l, "interval", &f->timings.interval_ms);
-	walk_nodes(l, "map", &f->map.count, f->map.node_id, NULL, false);
+	tracefield_nodes(l, "map", &f->map.count, f->map.node_id, NULL, false);
 }
 
 static void walk_publication(struct line_codec *l, struct publication *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
-	p->answer = walk_enum(l, "answer", NAMES(answer_words), p->answer);
-	walk_ring(l, &p->ring);
+	p->answer = tracefield_enum(l, "answer", NAMES(answer_words), p->answer);
+	tracefield_ring(l, &p->ring);
 	line_codec_hex(l, "life", &p->host_life);
 	line_codec_u64(l, "until", &p->until_ms);
 	line_codec_u32(l, "poll", &p->poll_ms);
 	line_codec_u32(l, "repeat", &p->repeat_ms);
 	if (line_codec_option(l, " ahead", p->next.count != 0)) {
 		line_codec_u32(l, "for", &p->ahead_ms);
-		walk_nodes(l, "next", &p->next.count, p->next.node_id, NULL, true);
+		tracefield_nodes(l, "next", &p->next.count, p->next.node_id, NULL, true);
 	}
 	if (line_codec_option(l, " turn_on", p->turn_on_ms != 0))
 		line_codec_u32(l, "needs", &p->turn_on_ms);
@@ -175,8 +76,8 @@ static void walk_publication(struct line_codec *l, struct publication *p)
 static void walk_poll(struct line_codec *l, struct event_poll *p)
 {
 	line_codec_u64(l, "generation", &p->generation);
-	walk_ring(l, &p->ring);
-	p->answer = walk_enum(l, "answer", NAMES(answer_words), p->answer);
+	tracefield_ring(l, &p->ring);
+	p->answer = tracefield_enum(l, "answer", NAMES(answer_words), p->answer);
 	line_codec_bool(l, "ok", &p->ok);
 	line_codec_u64(l, "start", &p->start_ms);
 	line_codec_u64(l, "end", &p->end_ms);
@@ -197,10 +98,10 @@ static void walk_hello(struct line_codec *l, struct event_hello *h)
 
 static void walk_note(struct line_codec *l, struct tenure_note *n)
 {
-	n->kind = walk_enum(l, "kind", NAMES(tracename_note), n->kind);
+	n->kind = tracefield_enum(l, "kind", NAMES(tracename_note), n->kind);
 	line_codec_u32(l, "node", &n->node_id);
 	line_codec_u32(l, "to", &n->to_node_id);
-	walk_ring(l, &n->ring);
+	tracefield_ring(l, &n->ring);
 	line_codec_hex(l, "life", &n->host_life);
 	line_codec_hex(l, "asker", &n->asker);
 	line_codec_hex(l, "read_life", &n->read_life);
@@ -251,7 +152,7 @@ static void walk_bridge(struct line_codec *l, struct bridge_facts *f)
 		f->node[i].lost = line_codec_option(l, " lost", f->node[i].lost);
 	}
 	if (line_codec_option(l, " own", f->unable != UNABLE_NO || f->weight != 0)) {
-		f->unable = walk_enum(l, "unable", NAMES(unable_words), f->unable);
+		f->unable = tracefield_enum(l, "unable", NAMES(unable_words), f->unable);
 		line_codec_u32(l, "weight", &f->weight);
 	}
 	f->fences_first = line_codec_option(l, " fences_first", f->fences_first);
@@ -264,15 +165,15 @@ static void walk_report(struct line_codec *l, struct evict_report *r)
 	line_codec_u64(l, "id", &r->id);
 	line_codec_u32(l, "node", &r->node_id);
 	line_codec_hex(l, "incarnation", &r->incarnation);
-	r->progress = walk_enum(l, "progress", NAMES(tracename_progress), r->progress);
+	r->progress = tracefield_enum(l, "progress", NAMES(tracename_progress), r->progress);
 	line_codec_u32(l, "attempts", &r->attempts);
 }
 
 static void walk_fencing(struct line_codec *l, struct fencing_seen *f)
 {
 	line_codec_u32(l, "node", &f->node_id);
-	f->action = walk_enum(l, "action", NAMES(fence_action_words), f->action);
-	f->result = walk_enum(l, "result", NAMES(tracename_fencing), f->result);
+	f->action = tracefield_enum(l, "action", NAMES(fence_action_words), f->action);
+	f->result = tracefield_enum(l, "result", NAMES(tracename_fencing), f->result);
 	line_codec_u64(l, "at", &f->at_ms);
 }
 
@@ -287,14 +188,14 @@ static void walk_order(struct line_codec *l, struct action *a)
 	line_codec_u32(l, "node", &o->node_id);
 	line_codec_hex(l, "incarnation", &o->incarnation);
 	line_codec_u64(l, "deadline", &o->deadline_ms);
-	o->action = walk_enum(l, "action", NAMES(fence_action_words), o->action);
-	o->why = walk_enum(l, "why", NAMES(tracename_why), o->why);
+	o->action = tracefield_enum(l, "action", NAMES(fence_action_words), o->action);
+	o->why = tracefield_enum(l, "why", NAMES(tracename_why), o->why);
 	line_codec_bool(l, "withdrawn", &o->withdrawn);
 }
 
 static void walk_log_event(struct line_codec *l, struct log_event *n)
 {
-	n->id = walk_enum(l, "id", NAMES(tracename_log_event), n->id);
+	n->id = tracefield_enum(l, "id", NAMES(tracename_log_event), n->id);
 	line_codec_u64(l, "a", &n->a);
 	line_codec_u64(l, "b", &n->b);
 	line_codec_u64(l, "c", &n->c);
@@ -307,7 +208,7 @@ static void walk_io(struct traceline *t, struct line_codec *l, struct event *e)
 	bool read = e->type == EVENT_READ_DONE;
 
 	line_codec_u64(l, "token", &io->token);
-	io->outcome = walk_enum(l, "outcome", NAMES(tracename_outcome), io->outcome);
+	io->outcome = tracefield_enum(l, "outcome", NAMES(tracename_outcome), io->outcome);
 	line_codec_u64(l, "start", &io->start_ms);
 	line_codec_u64(l, "end", &io->end_ms);
 	if (line_codec_option(l, " reconnect=", io->reconnect_ms != 0))
@@ -353,8 +254,8 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		traceline_walk_policy(l, &e->u.policy);
 		return;
 	case EVENT_NODELIST:
-		walk_nodes(l, "nodes", &e->u.nodelist.count, e->u.nodelist.node_id,
-			   e->u.nodelist.votes, true);
+		tracefield_nodes(l, "nodes", &e->u.nodelist.count, e->u.nodelist.node_id,
+				 e->u.nodelist.votes, true);
 		if (line_codec_option(l, " device", e->u.nodelist.device_votes != 0))
 			line_codec_u32(l, "votes", &e->u.nodelist.device_votes);
 		return;
@@ -362,9 +263,9 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		line_codec_hex(l, "life", &e->u.host_life);
 		return;
 	case EVENT_VIEW:
-		walk_ring(l, &e->u.view.ring);
-		walk_nodes(l, "members", &e->u.view.members.count, e->u.view.members.node_id, NULL,
-			   true);
+		tracefield_ring(l, &e->u.view.ring);
+		tracefield_nodes(l, "members", &e->u.view.members.count, e->u.view.members.node_id,
+				 NULL, true);
 		return;
 	case EVENT_PEER_DEVICE:
 		line_codec_u32(l, "node", &e->u.device.node_id);
@@ -385,7 +286,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 		walk_facts(l, &e->u.facts);
 		return;
 	case EVENT_DISK_CLOSED:
-		e->u.rc = walk_enum(l, "rc", NAMES(tracename_rc), e->u.rc);
+		e->u.rc = tracefield_enum(l, "rc", NAMES(tracename_rc), e->u.rc);
 		return;
 	case EVENT_WRITE_DONE:
 	case EVENT_READ_DONE:
@@ -412,7 +313,7 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 	case EVENT_ASK:
 		line_codec_u64(l, "number", &e->u.ask.number);
 		line_codec_u32(l, "node", &e->u.ask.node_id);
-		e->u.ask.ask = walk_enum(l, "ask", NAMES(tracename_ask), e->u.ask.ask);
+		e->u.ask.ask = tracefield_enum(l, "ask", NAMES(tracename_ask), e->u.ask.ask);
 		return;
 	case EVENT_WATCHDOG:
 		line_codec_u32(l, "watchdog", &e->u.watchdog_ms);
@@ -495,10 +396,11 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 		return;
 	case ACTION_VERDICT:
 		line_codec_u64(l, "number", &a->u.verdict.number);
-		a->u.verdict.gate = walk_enum(l, "gate", NAMES(tracename_gate), a->u.verdict.gate);
+		a->u.verdict.gate = tracefield_enum(l, "gate", NAMES(tracename_gate),
+						    a->u.verdict.gate);
 		return;
 	case ACTION_SELF:
-		a->u.self = walk_enum(l, "self", NAMES(self_act_words), a->u.self);
+		a->u.self = tracefield_enum(l, "self", NAMES(self_act_words), a->u.self);
 		return;
 	case ACTION_LOG:
 		walk_log_event(l, &a->u.log);

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The fields of a line of the trace. Each function writes or reads, as line_codec.h describes. */
+#ifndef QARB_WIRE_TRACEFIELD_H
+#define QARB_WIRE_TRACEFIELD_H
+
+#include "wire/traceline.h"
+
+#define NAMES(array) (array), ARRAY_SIZE(array)
+
+/* An enum, by the names of its values.  returns: the value. */
+uint32_t tracefield_enum(struct line_codec *l, const char *key, const char *const *names,
+			 uint32_t count, uint32_t v);
+void tracefield_ring(struct line_codec *l, struct ring_id *r);
+/* A list of node ids as 1,2,3 or "-"; with votes as 1:1,2:1.
+ * in: ascending, whether the list must be sorted. A slot map is not, and has 0 for a free slot. */
+void tracefield_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
+		      uint32_t *votes, bool ascending);
+
+#endif
