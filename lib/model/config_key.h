@@ -20,7 +20,6 @@ enum config_key_type { KEY_CUSTOM = 0, KEY_NUMBER, KEY_WORD, KEY_PATH, KEY_PROGR
 
 enum config_key_flag {
 	KEY_NOT_HASHED = 1 << 0,  /* the value may differ between nodes */
-	KEY_NOT_TRACED = 1 << 1,  /* the core does not use it */
 	KEY_PUBLIC = 1 << 2,	  /* a report shows all words of the value, not only the first */
 	KEY_RESERVED = 1 << 3,	  /* reserved for a later version */
 	KEY_OF_DISK = 1 << 4,	  /* only for an arbiter of type disk */

@@ -94,6 +94,6 @@ void traceline_walk_policy(struct line_codec *l, struct policy *p)
 	}
 	line_codec_hex(l, "hash", &p->hash);
 	FOR_EACH_KEY (k)
-		if (k->since != 0 && !(k->flags & KEY_NOT_TRACED))
+		if (k->since != 0)
 			trace_later_member(l, k, p);
 }

@@ -189,8 +189,6 @@ static void each_member_of_the_policy_survives_ipc_and_the_trace(void **state)
 		size = codec_encode(&format, IPCWIRE_VERSION, 0, &sent, bytes, sizeof(bytes));
 		assert_int_equal(codec_decode(&format, bytes, size, &version, &got), RC_OK);
 		assert_memory_equal(&got, &sent, sizeof(sent));
-		if (k->flags & KEY_NOT_TRACED)
-			continue;
 		memset(&got, 0, sizeof(got));
 		line = line_codec_writer(text, sizeof(text));
 		traceline_walk_policy(&line, &sent);
