@@ -250,6 +250,11 @@ static void take_event(struct step *st, const struct event *e)
 	case EVENT_TOKEN_LOST:
 		checks_token_lost(a);
 		break;
+	case EVENT_PAIR_PAST:
+	case EVENT_PAIR_HELLO:
+	case EVENT_QNETD:
+	case EVENT_VOTEQUORUM:
+		break;
 	case EVENT_TYPE_COUNT:
 		CHECK(false);
 		break;

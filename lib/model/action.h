@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Everything that the core may ask for. The actions of one batch have no order. If B needs A
- * to be durable, the core emits B only after A's completion event. The comment of each type names
- * the fields that it uses.
+ * Everything that a decider may ask for. The core's actions of one batch have no order. If B needs
+ * A to be durable, the core emits B only after A's completion event. Those of lib/pair must be
+ * carried out in order. The comment of each type names the fields that it uses.
  */
 #ifndef QARB_MODEL_ACTION_H
 #define QARB_MODEL_ACTION_H
@@ -24,7 +24,9 @@
 	X(ACTION_VERDICT, "verdict") /* verdict: the answer to EVENT_ASK */ \
 	X(ACTION_SELF, "self") /* self: the self-fencing action to carry out */ \
 	X(ACTION_TENURE_NOTE, "tenure_note") /* note: send it */ \
-	X(ACTION_PLEDGE, "pledge") /* pledge: store it in the place of the last one */
+	X(ACTION_PLEDGE, "pledge") /* pledge: store it in the place of the last one */ \
+	X(ACTION_QNETD, "qnetd") /* order, for the connection to the server */ \
+	X(ACTION_PAIR_HELLO, "pair_hello") /* pair_hello: send it to both nodes */
 /* clang-format on */
 enum action_type { ACTION_TYPES(ROW_ID) ACTION_TYPE_COUNT };
 
@@ -49,6 +51,8 @@ struct action {
 		struct log_event log;
 		struct tenure_note note;
 		struct pledge pledge;
+		struct qnet_order order;
+		struct pair_hello pair_hello;
 	} u;
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Everything that the core learns. Time and randomness enter the core only here. Times are
+ * Everything that a decider learns. Time and randomness enter its rules only here. Times are
  * CLOCK_BOOTTIME milliseconds of this node. The comment of each type names the fields that it uses.
  */
 #ifndef QARB_MODEL_EVENT_H
@@ -51,15 +51,26 @@
 	X(EVENT_TENURE_NOTE, "tenure_note") /* note of another node */ \
 	X(EVENT_PLEDGE_STORED, "pledge_stored") /* pledge: it is on stable storage */ \
 	X(EVENT_ALONE, "alone") /* an administrator declares that the missing nodes are off */ \
-	X(EVENT_TOKEN_LOST, "token_lost") /* totem has begun to form a ring; only with checks */
+	X(EVENT_TOKEN_LOST, "token_lost") /* totem has begun to form a ring; only with checks */ \
+	/* The following are only for PROTOCOL_PAIR. */ \
+	X(EVENT_PAIR_PAST, "pair_past") /* pair_past: comes first, if at all */ \
+	X(EVENT_PAIR_HELLO, "pair_hello") /* heard */ \
+	X(EVENT_QNETD, "qnetd") /* news of the connection to the server */ \
+	X(EVENT_VOTEQUORUM, "votequorum") /* votequorum */
 /* clang-format on */
 enum event_type { EVENT_TYPES(ROW_ID) EVENT_TYPE_COUNT };
 
-/* What a core knows before its first event. */
+enum protocol_kind {
+	PROTOCOL_SLOTS = 0, /* lib/core */
+	PROTOCOL_PAIR,	    /* lib/pair */
+};
+
+/* What a decider knows before its first event. */
 struct identity {
 	uint32_t node_id;
 	uint64_t incarnation; /* random, new at each start of the decider, not 0 */
 	uint64_t now_ms;      /* start of the process */
+	enum protocol_kind protocol;
 };
 
 enum io_outcome {
@@ -139,6 +150,10 @@ struct event {
 		struct tenure_past past;
 		struct tenure_note note;
 		struct pledge pledge;
+		struct pair_past pair_past;
+		struct pair_heard heard;
+		struct qnet_news news;
+		struct pair_votequorum votequorum;
 	} u;
 };
 

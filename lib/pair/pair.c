@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The entry points. Each takes its input, and then runs all rules in order. */
+/* The entry points. A step takes its event, and then runs all rules in order. */
 #include <string.h>
 
 #include "pair/rules.h"
 
 enum { GOODBYE_MS = 1000 }; /* a broken ring does not delay a shutdown for longer */
 
-void pair_init(struct pair *p, const struct identity *me, const struct pair_past *past)
+void pair_init(struct pair *p, const struct identity *me)
 {
 	memset(p, 0, sizeof(*p));
 	p->node_id = me->node_id;
@@ -15,8 +15,6 @@ void pair_init(struct pair *p, const struct identity *me, const struct pair_past
 	p->deadline_ms = UINT64_MAX;
 	p->fitness.fit = true;
 	p->fit = true;
-	p->recalled = *past;
-	p->peer_is_older = past->peer_is_older;
 }
 
 struct pair_past pair_remember(const struct pair *p)
@@ -184,6 +182,19 @@ static void take_event(struct pair *p, const struct event *e, struct pair_output
 	case EVENT_ALONE:
 		silence_override(p);
 		break;
+	case EVENT_PAIR_PAST:
+		p->recalled = e->u.pair_past;
+		p->peer_is_older = e->u.pair_past.peer_is_older;
+		break;
+	case EVENT_PAIR_HELLO:
+		peer_hear(p, &e->u.heard, out);
+		break;
+	case EVENT_QNETD:
+		link_news(p, &e->u.news, out);
+		break;
+	case EVENT_VOTEQUORUM:
+		p->votequorum = e->u.votequorum;
+		break;
 	case EVENT_TICK:
 	case EVENT_DISK_OPENED:
 	case EVENT_DISK_CLOSED:
@@ -240,33 +251,43 @@ static void run(struct pair *p, bool tick, struct pair_output *out)
 	finish_leaving(p, out);
 }
 
-void pair_event(struct pair *p, const struct event *e, struct pair_output *out)
+static struct action *add_action(struct actions *actions, enum action_type type)
 {
-	begin(p, e->now_ms, out);
-	take_event(p, e, out);
-	run(p, e->type == EVENT_TICK, out);
+	struct action *a = &actions->action[actions->count++];
+
+	a->type = type;
+	a->arbiter_index = 0;
+	a->token = 0;
+	return a;
 }
 
-void pair_news(struct pair *p, const struct qnet_news *news, uint64_t now_ms,
-	       struct pair_output *out)
+/* The voter must have an answer before the server or the peer learns of it. */
+static void list_actions(const struct pair *p, const struct pair_output *out,
+			 struct actions *actions)
 {
-	begin(p, now_ms, out);
-	link_news(p, news, out);
-	run(p, false, out);
+	if (out->publishes)
+		add_action(actions, ACTION_PUBLISH)->u.publication = p->publication;
+	for (uint32_t i = 0; i < out->order_count; i++)
+		add_action(actions, ACTION_QNETD)->u.order = out->order[i];
+	if (out->greets)
+		add_action(actions, ACTION_PAIR_HELLO)->u.pair_hello = out->hello;
+	for (uint32_t i = 0; i < out->log_count; i++)
+		add_action(actions, ACTION_LOG)->u.log = out->log[i];
+	if (out->left)
+		(void)add_action(actions, ACTION_LEFT);
 }
 
-void pair_hear(struct pair *p, const struct pair_heard *heard, uint64_t now_ms,
-	       struct pair_output *out)
+void pair_step(struct pair *p, const struct event *e, struct actions *actions)
 {
-	begin(p, now_ms, out);
-	peer_hear(p, heard, out);
-	run(p, false, out);
-}
+	struct pair_output out;
 
-void pair_observe(struct pair *p, const struct pair_votequorum *votequorum, uint64_t now_ms,
-		  struct pair_output *out)
-{
-	begin(p, now_ms, out);
-	p->votequorum = *votequorum;
-	run(p, false, out);
+	begin(p, e->now_ms, &out);
+	take_event(p, e, &out);
+	run(p, e->type == EVENT_TICK, &out);
+	if (e->type == EVENT_ASK) {
+		struct evict_verdict no = { .number = e->u.ask.number, .gate = EVICT_GATE_OFF };
+
+		add_action(actions, ACTION_VERDICT)->u.verdict = no;
+	}
+	list_actions(p, &out, actions);
 }

@@ -4,39 +4,21 @@
  * They take the place of lib/core, and are as pure: time enters only with the inputs, and the state
  * has no pointers.
  *
- * Each step fills `out`. The caller must save pair_remember() first, then publish,
- * and only then send the orders and the hello. It must pass on all waiting inputs before a tick,
- * because only a tick gives up on a silent server or voter.
+ * After each step, the caller must save pair_remember() first, and then carry out the actions in
+ * order. It must pass on all waiting events before a tick, because only a tick gives up on a silent
+ * server or voter.
  */
 #ifndef QARB_PAIR_PAIR_H
 #define QARB_PAIR_PAIR_H
 
+#include "model/action.h"
 #include "pair/state.h"
 
-enum { PAIR_ORDERS_MAX = 8, PAIR_LOGS_MAX = 8 };
+void pair_init(struct pair *p, const struct identity *me);
 
-struct pair_output {
-	bool publishes; /* pair.publication has changed */
-	bool greets;	/* send `hello` to both nodes */
-	bool left;	/* the shutdown is complete */
-	struct pair_hello hello;
-	uint32_t order_count;
-	uint32_t log_count;
-	struct qnet_order order[PAIR_ORDERS_MAX];
-	struct log_event log[PAIR_LOGS_MAX];
-};
-
-/* in: past, the last pair_remember(). */
-void pair_init(struct pair *p, const struct identity *me, const struct pair_past *past);
-
-/* Events that concern slots, evictions or the watchdog are ignored. */
-void pair_event(struct pair *p, const struct event *e, struct pair_output *out);
-void pair_news(struct pair *p, const struct qnet_news *news, uint64_t now_ms,
-	       struct pair_output *out);
-void pair_hear(struct pair *p, const struct pair_heard *heard, uint64_t now_ms,
-	       struct pair_output *out);
-void pair_observe(struct pair *p, const struct pair_votequorum *votequorum, uint64_t now_ms,
-		  struct pair_output *out);
+/* Process one event and append the resulting actions, whose count must be 0. Events that concern
+ * slots or the watchdog are ignored, and each request for an eviction is refused. */
+void pair_step(struct pair *p, const struct event *e, struct actions *actions);
 
 /* The latest time for the next EVENT_TICK; UINT64_MAX if nothing is due. */
 static inline uint64_t pair_deadline_ms(const struct pair *p)

@@ -14,6 +14,20 @@ enum {
 	PAIR_HELLO_MS = 120000, /* between two hellos without news */
 };
 
+enum { PAIR_ORDERS_MAX = 8, PAIR_LOGS_MAX = 8 };
+
+/* What the rules of one step ask for. pair_step() puts it in order. */
+struct pair_output {
+	bool publishes; /* pair.publication has changed */
+	bool greets;	/* send `hello` to both nodes */
+	bool left;	/* the shutdown is complete */
+	struct pair_hello hello;
+	uint32_t order_count;
+	uint32_t log_count;
+	struct qnet_order order[PAIR_ORDERS_MAX];
+	struct log_event log[PAIR_LOGS_MAX];
+};
+
 static inline bool is_together(const struct pair *p)
 {
 	return p->view.members.count > 1;

@@ -16,4 +16,12 @@ void tracefield_ring(struct line_codec *l, struct ring_id *r);
 void tracefield_nodes(struct line_codec *l, const char *key, uint32_t *count, uint32_t *node_id,
 		      uint32_t *votes, bool ascending);
 
+/* --- tracepair.c: the events and actions of a pair with a qnetd */
+void tracepair_hello(struct line_codec *l, struct pair_hello *h);
+void tracepair_heard(struct line_codec *l, struct pair_heard *heard);
+void tracepair_past(struct line_codec *l, struct pair_past *past);
+void tracepair_votequorum(struct line_codec *l, struct pair_votequorum *v);
+void tracepair_order(struct line_codec *l, struct qnet_order *order);
+void tracepair_news(struct line_codec *l, struct qnet_news *news);
+
 #endif

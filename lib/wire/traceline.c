@@ -331,6 +331,18 @@ static void walk_event_fields(struct traceline *t, struct line_codec *l, struct 
 	case EVENT_PLEDGE_STORED:
 		walk_pledge(l, &e->u.pledge);
 		return;
+	case EVENT_PAIR_PAST:
+		tracepair_past(l, &e->u.pair_past);
+		return;
+	case EVENT_PAIR_HELLO:
+		tracepair_heard(l, &e->u.heard);
+		return;
+	case EVENT_QNETD:
+		tracepair_news(l, &e->u.news);
+		return;
+	case EVENT_VOTEQUORUM:
+		tracepair_votequorum(l, &e->u.votequorum);
+		return;
 	case EVENT_TICK:
 	case EVENT_ALONE:
 	case EVENT_TOKEN_LOST:
@@ -411,6 +423,12 @@ static void walk_action(struct traceline *t, struct line_codec *l, struct action
 	case ACTION_PLEDGE:
 		walk_pledge(l, &a->u.pledge);
 		return;
+	case ACTION_QNETD:
+		tracepair_order(l, &a->u.order);
+		return;
+	case ACTION_PAIR_HELLO:
+		tracepair_hello(l, &a->u.pair_hello);
+		return;
 	case ACTION_LEFT:
 	case ACTION_TYPE_COUNT:
 		return;
@@ -424,6 +442,8 @@ static void walk_begin(struct line_codec *l, struct identity *b)
 	line_codec_u32(l, "node", &b->node_id);
 	line_codec_hex(l, "incarnation", &b->incarnation);
 	line_codec_u64(l, "start", &b->now_ms);
+	if (line_codec_option(l, " protocol=pair", b->protocol == PROTOCOL_PAIR))
+		b->protocol = PROTOCOL_PAIR;
 }
 
 void traceline_init(struct traceline *t)

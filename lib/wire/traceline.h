@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * One line of text for each event that the core received and each action that it returned.
+ * One line of text for each event that a decider received and each action that it returned.
  * The lines are complete: replaying the events reproduces the run bit for bit.
  *
  *	begin format=1 node=1 incarnation=0x1f start=5000

@@ -151,7 +151,8 @@ static void enter_ring(struct node *n, uint64_t seq, const struct members *m)
 static void start_node(uint32_t i, uint32_t weight, uint32_t boot)
 {
 	struct node *n = &w->node[i];
-	struct identity me = { nodes.node_id[i], 7000 + boot * NODES_MAX + i, w->now_ms };
+	struct identity me = { nodes.node_id[i], 7000 + boot * NODES_MAX + i, w->now_ms,
+			       PROTOCOL_SLOTS };
 	struct event opened = { .type = EVENT_DISK_OPENED,
 				.u.facts = { .slot_count = NODES_MAX,
 					     .timings = timing_of(&policy),

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qarbctl replay: runs the events of a trace through the core, and compares its actions with the
- * recorded ones. qarbctl trace flushes the flight recorder, which writes the traces.
+ * qarbctl replay: runs the events of a trace through its protocol, and compares the actions with
+ * the recorded ones. qarbctl trace flushes the flight recorder, which writes the traces.
  */
 #include <errno.h>
 #include <inttypes.h>
@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "base/crc32c.h"
-#include "core/arb.h"
+#include "protocol/protocol.h"
 #include "qarbctl/shared/ctl.h"
 #include "wire/traceline.h"
 
@@ -28,7 +28,7 @@ static const char trace_help[] =
 	"'qarbctl replay' can read.\n";
 
 struct replay {
-	struct arb arb;
+	struct protocol protocol;
 	struct actions actions;
 	struct traceline reader; /* state for reading the lines of the file */
 	struct traceline mirror; /* state for writing lines */
@@ -73,10 +73,9 @@ static bool replay_event(struct replay *r)
 	if (!replay_batch_done(r) ||
 	    traceline_write_event(&r->mirror, &r->item.event, r->made, sizeof(r->made)) == 0)
 		return false;
-	r->actions.count = r->actions.log_events_dropped = 0;
 	r->taken = 0;
 	r->event_line = r->line_number;
-	arb_step(&r->arb, &r->item.event, &r->actions);
+	protocol_step(&r->protocol, &r->item.event, &r->actions);
 	r->events++;
 	return true;
 }
@@ -100,7 +99,7 @@ static bool replay_action(struct replay *r, const char *line, size_t length)
 			   (int)length, line, (int)n, r->made);
 }
 
-/* A begin or snapshot line has set the state of the core. returns: true. */
+/* A begin or snapshot line has set the state of the rules. returns: true. */
 static bool replay_restart(struct replay *r)
 {
 	traceline_init(&r->reader);
@@ -110,12 +109,12 @@ static bool replay_restart(struct replay *r)
 	return true;
 }
 
-/* A trace may begin with the whole state, in the memory layout of this version. The core trusts its
- * state, so the checksum must be right. */
+/* A trace may begin with the whole state, in the memory layout of this version. The rules trust
+ * their state, so the checksum must be right. */
 static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 {
 	const char *head = status_text("snapshot version=%s size=%zu ", QARB_VERSION,
-				       sizeof(r->arb));
+				       sizeof(r->protocol));
 	uint32_t sum;
 	const char *data = strstr(line, " data=");
 
@@ -125,9 +124,10 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 		return replay_stop(r->line_number, "the snapshot was written by another version: "
 						   "use that version's qarbctl");
 	data += strlen(" data=");
-	if (!tracesnap_read(data, (size_t)(line + length - data), &r->arb, sizeof(r->arb)) ||
+	if (!tracesnap_read(data, (size_t)(line + length - data), &r->protocol,
+			    sizeof(r->protocol)) ||
 	    sscanf(line + strlen(head), "crc=%" SCNx32, &sum) != 1 ||
-	    sum != crc32c_sum(&r->arb, sizeof(r->arb)))
+	    sum != crc32c_sum(&r->protocol, sizeof(r->protocol)))
 		return replay_stop(r->line_number, "the snapshot is damaged");
 	return replay_restart(r);
 }
@@ -151,7 +151,7 @@ static bool replay_line(struct replay *r, const char *line, size_t length)
 		return replay_event(r);
 	if (r->item.kind == TRACE_ACTION)
 		return replay_action(r, line, length);
-	arb_init(&r->arb, &r->item.begin);
+	protocol_init(&r->protocol, &r->item.begin);
 	return replay_batch_done(r) && replay_restart(r);
 }
 

@@ -48,7 +48,7 @@ static void log_learn_left(struct timeline_entry *e)
 	e->fact = FACT_LEFT;
 }
 
-/* Parse a line such as "vote-yes ... (ring 2.d)". With a qnetd, no trace has the polls. */
+/* Parse a line such as "vote-yes ... (ring 2.d)". It stands for a poll that no trace has. */
 static void log_learn_vote(struct timeline_entry *e)
 {
 	const char *ring = strstr(e->text, "(ring ");

@@ -139,6 +139,15 @@ static void trace_report(struct trace_source *s, const char *why)
 	s->reported = true;
 }
 
+static void trace_learn_node(struct trace_source *s, const char *snapshot)
+{
+	const char *field = strstr(snapshot, " node=");
+	uint32_t node_id;
+
+	if (field != NULL && sscanf(field, " node=%" SCNu32, &node_id) == 1)
+		s->node_id = node_id;
+}
+
 static void trace_line(struct trace_source *s, const char *line, size_t length)
 {
 	bool snapshot = strncmp(line, "snapshot ", 9) == 0;
@@ -152,6 +161,8 @@ static void trace_line(struct trace_source *s, const char *line, size_t length)
 		traceline_init(&s->reader);
 		s->damaged = false;
 	}
+	if (snapshot)
+		trace_learn_node(s, line);
 	if (length == 0 || snapshot || s->damaged)
 		return;
 	if (traceline_read(&s->reader, line, length, &s->item, &column) != RC_OK) {
@@ -190,7 +201,7 @@ void timelinetrace_read(struct timeline *t, FILE *f, const char *path)
 		line[n - 1] = 0;
 		trace_line(&s, line, (size_t)n - 1);
 	}
-	/* In a file that begins with a snapshot, the first write shows the id of the node. */
+	/* The snapshot of an older release lacks the id of the node. The first write shows it. */
 	for (size_t i = s.first; i < t->count; i++)
 		if (t->entry[i].node_id == 0)
 			t->entry[i].node_id = s.node_id;

@@ -21,7 +21,7 @@
 
 struct decider {
 	struct shm *m;
-	struct arb arb;
+	struct protocol protocol;
 	struct actions actions;
 	struct feed feed;
 	uint64_t entropy;
@@ -43,10 +43,15 @@ struct decider {
 	struct tenureio tenureio;
 	uint32_t diskio_count;
 	struct diskio *diskio; /* one for each arbiter */
-	struct pairio *pairio; /* with a qnetd it decides, and the core gets no events */
+	struct pairio pairio;
 };
 
-/* ---- the core's actions ---- */
+static bool has_slots(const struct decider *d)
+{
+	return d->protocol.kind == PROTOCOL_SLOTS;
+}
+
+/* ---- actions ---- */
 
 static void apply_publish(struct decider *d, const struct publication *p)
 {
@@ -85,7 +90,7 @@ static void apply_log_event(struct decider *d, const struct action *a, uint64_t 
 				      .arbiter_index = a->arbiter_index,
 				      .log = a->u.log };
 
-	arb_log_names(&d->arb, &r);
+	protocol_log_names(&d->protocol, &r);
 	queue_put(&d->m->log_events.queue, &r, sizeof(r));
 	shm_wake(d->m, PROC_SERVICE);
 }
@@ -110,6 +115,21 @@ static void apply_self(struct decider *d, enum self_act act)
 		atomic_store(&d->m->self_wanted, (uint32_t)act);
 	shm_wake(d->m, PROC_SERVICE);
 	shm_wake(d->m, PROC_SUPERVISOR);
+}
+
+/* What a shutdown waits for in this node's slot. Without a slot there is nothing to wait for. */
+static void decider_put_slot(struct decider *d)
+{
+	bool unwatched = true, normal_lease = true, unmarked = true;
+
+	if (has_slots(d)) {
+		unwatched = arb_unwatched(&d->protocol.arb);
+		normal_lease = d->normal_lease && arb_lease_is_normal(&d->protocol.arb);
+		unmarked = !arb_is_marked(&d->protocol.arb);
+	}
+	atomic_store(&d->m->unwatched, unwatched);
+	atomic_store(&d->m->normal_lease, normal_lease);
+	atomic_store(&d->m->unmarked, unmarked);
 }
 
 static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms)
@@ -147,8 +167,12 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 	case ACTION_PLEDGE:
 		tenureio_apply(&d->tenureio, a);
 		break;
+	case ACTION_QNETD:
+	case ACTION_PAIR_HELLO:
+		pairio_apply(&d->pairio, a);
+		break;
 	case ACTION_LEFT:
-		atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
+		decider_put_slot(d);
 		atomic_store(&d->m->left, 1);
 		shm_wake(d->m, PROC_CLUSTER);
 		shm_wake(d->m, PROC_SUPERVISOR);
@@ -158,7 +182,7 @@ static void apply_one(struct decider *d, const struct action *a, uint64_t now_ms
 	}
 }
 
-/* ---- the core's events ---- */
+/* ---- events ---- */
 
 /* splitmix64, seeded from the kernel at the start: reading entropy later could block. */
 static uint64_t decider_entropy(struct decider *d)
@@ -174,52 +198,52 @@ static void decider_put_sight(struct decider *d)
 {
 	struct sight sight;
 
-	arb_sight(&d->arb, &sight);
+	arb_sight(&d->protocol.arb, &sight);
 	LATEST_PUT(&d->m->sight, &sight);
 }
 
 static void decider_put_extras(struct decider *d)
 {
-	struct extras wanted = arb_extras(&d->arb);
+	struct extras wanted = arb_extras(&d->protocol.arb);
 
 	atomic_store(&d->m->stretch_wanted_ms, wanted.stretch_ms);
 	atomic_store(&d->m->wait_wanted_ms, wanted.wait_ms);
 	atomic_store(&d->m->grace_wanted_ms, wanted.grace_ms);
 }
 
-/* Step the core and carry out its actions. */
+/* What the next decider and the other processes must find before the core's actions begin. */
+static void decider_put_core(struct decider *d, const struct event *e)
+{
+	tenureio_remember(&d->tenureio, arb_tenure_memory(&d->protocol.arb));
+	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->protocol.arb));
+	decider_put_extras(d);
+	if (d->config.policy.end_consensus && (e->type == EVENT_READ_DONE || e->type == EVENT_VIEW))
+		decider_put_sight(d);
+}
+
+/* Step the protocol and carry out its actions. */
 static void decider_step(void *user, struct event *e)
 {
 	struct decider *d = user;
 
 	e->now_ms = clock_now_ms();
-	if (d->pairio != NULL) {
-		pairio_step(d->pairio, e);
-		return;
-	}
 	e->entropy = decider_entropy(d);
-	d->actions.count = 0;
-	d->actions.log_events_dropped = 0;
-	arb_step(&d->arb, e, &d->actions);
-	tenureio_remember(&d->tenureio, arb_tenure_memory(&d->arb));
-	atomic_store(&d->m->alive_until_ms, arb_alive_until_ms(&d->arb));
-	decider_put_extras(d);
-	if (d->config.policy.end_consensus && (e->type == EVENT_READ_DONE || e->type == EVENT_VIEW))
-		decider_put_sight(d);
-	tracer_step(&d->tracer, &d->arb, e, &d->actions);
+	protocol_step(&d->protocol, e, &d->actions);
+	if (has_slots(d))
+		decider_put_core(d, e);
+	else
+		pairio_remember(&d->pairio, &d->protocol.pair);
+	tracer_step(&d->tracer, &d->protocol, e, &d->actions);
 	for (uint32_t i = 0; i < d->actions.count; i++)
 		apply_one(d, &d->actions.action[i], e->now_ms);
-}
-
-static uint64_t decider_deadline_ms(const struct decider *d)
-{
-	return d->pairio != NULL ? pair_deadline_ms(&d->pairio->pair) : arb_deadline_ms(&d->arb);
+	if (!has_slots(d))
+		pairio_finish(&d->pairio, &d->protocol.pair);
 }
 
 /* A qnetd does not show a lease to the other node, so a shorter one would not help that node. */
 static void decider_feed_config(struct decider *d)
 {
-	bool normal_lease = atomic_load(&d->m->normal_lease_wanted) != 0 && d->pairio == NULL;
+	bool normal_lease = atomic_load(&d->m->normal_lease_wanted) != 0 && has_slots(d);
 	enum scheduler scheduler = d->config.scheduler;
 	uint32_t priority = d->config.priority;
 
@@ -265,11 +289,11 @@ static void decider_feed_polls(struct decider *d)
  * fast arbiter from starving the others. */
 static void decider_feed_arbiters(struct decider *d)
 {
-	if (d->pairio != NULL)
-		pairio_feed(d->pairio, &d->voter);
-	for (uint32_t i = 0; i < d->diskio_count; i++) {
-		struct event e;
+	struct event e;
 
+	while (!has_slots(d) && pairio_next(&d->pairio, &d->voter, &e))
+		decider_step(d, &e);
+	for (uint32_t i = 0; i < d->diskio_count; i++) {
 		if (diskio_poll_ended(&d->diskio[i]))
 			decider_feed_polls(d);
 		for (int k = 0; k < 16 && diskio_next(&d->diskio[i], clock_now_ms(), &e); k++)
@@ -324,10 +348,7 @@ static void decider_feed_service(struct decider *d)
 	if (leaving)
 		feed_leave(&d->feed, atomic_load(&d->m->pacemaker_stopped));
 	feed_watchdog(&d->feed, &d->config.policy, atomic_load(&d->m->watchdog_ms));
-	atomic_store(&d->m->unwatched, arb_unwatched(&d->arb) ? 1 : 0);
-	atomic_store(&d->m->normal_lease,
-		     d->pairio != NULL || (d->normal_lease && arb_lease_is_normal(&d->arb)));
-	atomic_store(&d->m->unmarked, !arb_is_marked(&d->arb));
+	decider_put_slot(d);
 	if (atomic_exchange(&d->m->wake_wanted, false))
 		decider_step(d, &(struct event){ .type = EVENT_WAKE });
 	while (queue_take(&d->m->asks.queue, &ask, sizeof(ask)) == sizeof(ask))
@@ -340,14 +361,13 @@ static void decider_feed_tenure(struct decider *d)
 {
 	struct event e;
 
-	while (d->pairio == NULL && tenureio_next(&d->tenureio, &e))
+	while (has_slots(d) && tenureio_next(&d->tenureio, &e))
 		decider_step(d, &e);
 }
 
 static void decider_ask_checks(struct decider *d)
 {
-	uint64_t asked_ms = d->pairio != NULL ? d->pairio->pair.recheck.asked_ms
-					      : arb_recheck_asked_ms(&d->arb);
+	uint64_t asked_ms = protocol_recheck_asked_ms(&d->protocol);
 
 	if (asked_ms <= atomic_load(&d->m->recheck_asked_ms))
 		return;
@@ -366,10 +386,7 @@ static void decider_publish_status(struct decider *d)
 
 		free(p);
 	}
-	if (d->pairio != NULL)
-		pair_report(&d->pairio->pair, clock_now_ms(), &d->status);
-	else
-		arb_report(&d->arb, clock_now_ms(), &d->status);
+	protocol_report(&d->protocol, clock_now_ms(), &d->status);
 	LATEST_PUT(&d->m->report, &d->status);
 	d->report_done = wanted;
 	atomic_store(&d->m->report_done, wanted);
@@ -378,7 +395,8 @@ static void decider_publish_status(struct decider *d)
 
 static void decider_arm_timer(struct decider *d)
 {
-	uint64_t due = min_u64(decider_deadline_ms(d), weight_table_deadline_ms(&d->weights));
+	uint64_t due = min_u64(protocol_deadline_ms(&d->protocol),
+			       weight_table_deadline_ms(&d->weights));
 	struct itimerspec t = { 0 };
 
 	for (uint32_t i = 0; i < d->diskio_count; i++)
@@ -403,7 +421,7 @@ static void decider_feed(struct decider *d)
 	decider_feed_arbiters(d);
 	decider_feed_service(d);
 	decider_feed_tenure(d);
-	if (clock_now_ms() >= decider_deadline_ms(d))
+	if (clock_now_ms() >= protocol_deadline_ms(&d->protocol))
 		decider_step(d, &(struct event){ .type = EVENT_TICK });
 	decider_ask_checks(d);
 	decider_publish_status(d);
@@ -458,13 +476,17 @@ static bool decider_wait(struct decider *d)
 	return atomic_load(&d->m->ending) == 0;
 }
 
-/* The past comes first, because each step overwrites the memory of tenure. */
-static void decider_start_core(struct decider *d, const struct identity *me)
+/* The past comes first, because each step overwrites its file. */
+static void decider_start_protocol(struct decider *d, const struct identity *me)
 {
 	struct event e;
 
+	protocol_init(&d->protocol, me);
 	tracer_start(&d->tracer, d->m, me);
-	tenureio_past(&d->tenureio, &e);
+	if (has_slots(d))
+		tenureio_past(&d->tenureio, &e);
+	else
+		pairio_past(&d->pairio, &e);
 	decider_step(d, &e);
 }
 
@@ -476,11 +498,8 @@ static void decider_start(struct decider *d)
 	(void)LATEST_GET(&d->m->config, &d->config);
 	me.node_id = d->config.own_node_id;
 	me.now_ms = clock_now_ms();
-	arb_init(&d->arb, &me);
-	if (d->pairio != NULL)
-		pairio_start(d->pairio, d->m, &me);
-	else
-		decider_start_core(d, &me);
+	me.protocol = protocol_for(&d->config.policy);
+	decider_start_protocol(d, &me);
 	/* Cancel the previous decider's eviction orders. The poison in this node's slot shows
 	 * which evictions it had begun. */
 	LATEST_PUT(&d->m->orders, &d->orders);
@@ -510,9 +529,8 @@ void decider_run(struct shm *m)
 		if (!decider_wait(d))
 			return;
 	CHECK(LATEST_GET(&m->config, &config) != 0);
-	if (config.policy.qnetd) {
-		d->pairio = decider_map(sizeof(*d->pairio));
-		pairio_open(d->pairio, PAIRIO_PATH);
+	if (protocol_for(&config.policy) == PROTOCOL_PAIR) {
+		pairio_open(&d->pairio, m, PAIRIO_PATH);
 	} else {
 		d->diskio_count = config.policy.arbiter_count;
 		tenureio_open(&d->tenureio, m, TENUREIO_PATH);
@@ -528,7 +546,7 @@ void decider_run(struct shm *m)
 		decider_feed(d);
 		atomic_store(&m->deciding_pid, 0);
 		atomic_fetch_add(&m->rounds[PROC_DECIDER], 1);
-		if (arb_is_outdated(&d->arb)) {
+		if (has_slots(d) && arb_is_outdated(&d->protocol.arb)) {
 			log_warning("the witness has newer blocks of this node, as after the "
 				    "return to a snapshot: qarbd-decider starts again");
 			return;

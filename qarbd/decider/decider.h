@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The decider process. Its loop turns the reports of the other processes into the core's events,
- * and carries out the core's actions. After startup it allocates no memory and makes no call that
- * can block. It communicates only through shared memory and eventfds.
+ * The decider process. Its loop turns the reports of the other processes into events for the
+ * protocol, and carries out its actions. After startup it allocates no memory and makes no call
+ * that can block. It communicates only through shared memory and eventfds.
  */
 #ifndef QARBD_DECIDER_DECIDER_H
 #define QARBD_DECIDER_DECIDER_H
 
 #include "qarbd/shared/shm.h"
-#include "core/arb.h"
+#include "protocol/protocol.h"
 #include "wire/traceline.h"
 
 /* The main loop. Returns when the process must exit. */
@@ -80,7 +80,7 @@ bool diskio_poll_ended(const struct diskio *p);
 
 /* tracer.c: the decider's side of the flight recorder. Every event and action goes as a line of
  * text into the queue that the service writes to a file. A trace begins with a `begin` line, or
- * with a `snapshot` line that holds the whole state of the core. So any file that starts with one
+ * with a `snapshot` line that holds the whole state of the rules. So any file that starts with one
  * of them can be replayed. */
 
 struct tracer {
@@ -92,12 +92,12 @@ struct tracer {
 };
 
 void tracer_start(struct tracer *t, struct shm *m, const struct identity *me);
-/* Record an event and its actions. in: a, the state after the step. */
-void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
+/* Record an event and its actions. in: p, the state after the step. */
+void tracer_step(struct tracer *t, const struct protocol *p, const struct event *e,
 		 const struct actions *actions);
 
-/* Format the `snapshot` line: the bytes of *a in hexadecimal, with runs of zeros written as `zN.`.
+/* Format the `snapshot` line: the bytes of *p in hexadecimal, with runs of zeros written as `zN.`.
  * returns: its length, without a newline, or 0 if it does not fit. */
-size_t tracer_snapshot(const struct arb *a, char *line, size_t size);
+size_t tracer_snapshot(const struct protocol *p, char *line, size_t size);
 
 #endif

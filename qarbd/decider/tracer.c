@@ -6,12 +6,13 @@
 
 #include "base/crc32c.h"
 
-size_t tracer_snapshot(const struct arb *a, char *line, size_t size)
+size_t tracer_snapshot(const struct protocol *p, char *line, size_t size)
 {
 	size_t at = (size_t)snprintf(
-		line, size, "snapshot version=%s size=%zu crc=%08" PRIx32 " data=", QARB_VERSION,
-		sizeof(*a), crc32c_sum(a, sizeof(*a)));
-	size_t data = at < size ? tracesnap_write(a, sizeof(*a), line + at, size - at) : 0;
+		line, size,
+		"snapshot version=%s size=%zu crc=%08" PRIx32 " node=%u data=", QARB_VERSION,
+		sizeof(*p), crc32c_sum(p, sizeof(*p)), p->node_id);
+	size_t data = at < size ? tracesnap_write(p, sizeof(*p), line + at, size - at) : 0;
 
 	return data != 0 ? at + data : 0;
 }
@@ -32,18 +33,25 @@ static void tracer_put(struct tracer *t, size_t length)
 		shm_wake(t->m, PROC_SERVICE);
 }
 
+/* Without slots this state is never touched, and so takes no locked memory. */
+static void tracer_forget_slots(struct tracer *t, enum protocol_kind protocol)
+{
+	if (protocol == PROTOCOL_SLOTS)
+		traceline_init(&t->state);
+}
+
 void tracer_start(struct tracer *t, struct shm *m, const struct identity *me)
 {
 	t->m = m;
 	t->broken = false;
 	t->snapshot_done = atomic_load(&m->snapshot_wanted);
-	traceline_init(&t->state);
+	tracer_forget_slots(t, me->protocol);
 	tracer_put(t, traceline_write_begin(me, t->line, sizeof(t->line)));
 }
 
 /* Write a snapshot if the recorder begins a new file, or if lines were lost and there is room
  * again. */
-static void tracer_renew(struct tracer *t, const struct arb *a)
+static void tracer_renew(struct tracer *t, const struct protocol *p)
 {
 	uint64_t wanted = atomic_load(&t->m->snapshot_wanted);
 	bool asked = wanted != t->snapshot_done;
@@ -52,8 +60,8 @@ static void tracer_renew(struct tracer *t, const struct arb *a)
 		return;
 	t->snapshot_done = wanted;
 	t->broken = false;
-	tracer_put(t, tracer_snapshot(a, t->line, sizeof(t->line)));
-	traceline_init(&t->state);
+	tracer_put(t, tracer_snapshot(p, t->line, sizeof(t->line)));
+	tracer_forget_slots(t, p->kind);
 	if (asked)
 		shm_wake(t->m, PROC_SERVICE);
 }
@@ -70,7 +78,7 @@ static bool tracer_is_event(const struct event *e, const struct actions *actions
 	return e->type == EVENT_VIEW || e->type == EVENT_QUORATE || e->type == EVENT_FENCED;
 }
 
-void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
+void tracer_step(struct tracer *t, const struct protocol *p, const struct event *e,
 		 const struct actions *actions)
 {
 	if (!t->broken)
@@ -82,7 +90,7 @@ void tracer_step(struct tracer *t, const struct arb *a, const struct event *e,
 						     &actions->block[action->arbiter_index],
 						     t->line, sizeof(t->line)));
 	}
-	tracer_renew(t, a);
+	tracer_renew(t, p);
 	if (tracer_is_event(e, actions)) {
 		atomic_store(&t->m->trace_event, true);
 		shm_wake(t->m, PROC_SERVICE);

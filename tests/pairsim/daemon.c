@@ -84,44 +84,49 @@ static void send_order(struct world *w, uint32_t i, const struct qnet_order *o)
 	}
 }
 
-static void apply(struct world *w, uint32_t i)
+static void publish(struct world *w, uint32_t i, const struct publication *p)
 {
-	struct node *n = &w->node[i];
-	struct daemon *d = &n->daemon;
+	struct daemon *d = &w->node[i].daemon;
 
-	if (d->out.publishes) {
-		if (d->pair.publication.answer == ANSWER_YES && d->pair.view.members.count == 1 &&
-		    d->publication.generation != d->pair.publication.generation)
+	if (d->publication.generation != p->generation) {
+		if (p->answer == ANSWER_YES && d->pair.view.members.count == 1)
 			world_judge_claim(w, i);
-		if (d->publication.generation != d->pair.publication.generation)
-			d->voter_ms = min_u64(d->voter_ms, w->now_ms + rng_below(&w->rng, 12));
-		d->publication = d->pair.publication;
+		d->voter_ms = min_u64(d->voter_ms, w->now_ms + rng_below(&w->rng, 12));
 	}
-	for (uint32_t k = 0; k < d->out.order_count; k++)
-		send_order(w, i, &d->out.order[k]);
-	if (d->out.greets) {
-		d->hello = d->out.hello;
-		d->has_hello = true;
-	}
-	for (uint32_t k = 0; k < d->out.log_count; k++) {
-		const struct log_event *e = &d->out.log[k];
+	d->publication = *p;
+}
 
-		world_say(w, i, "logs %s %u %u", log_event_types[e->id].word, (unsigned)e->a,
-			  (unsigned)e->b);
-		if (e->id == LOG_PEER_STOCK && !w->plan->stock[0] && !w->plan->stock[1] &&
-		    !w->node[1 - i].is_stock)
-			world_blame(w, "a qarbd was taken for a stock client");
-	}
-	d->decider_ms = world_ms(w, i, pair_deadline_ms(&d->pair));
+static void judge_log(struct world *w, uint32_t i, const struct log_event *e)
+{
+	bool has_stock = w->plan->stock[0] || w->plan->stock[1] || w->node[1 - i].is_stock;
+
+	world_say(w, i, "logs %s %u %u", log_event_types[e->id].word, (unsigned)e->a,
+		  (unsigned)e->b);
+	if (e->id == LOG_PEER_STOCK && !has_stock)
+		world_blame(w, "a qarbd was taken for a stock client");
 }
 
 void daemon_tell(struct world *w, uint32_t i, struct event *e)
 {
+	static struct actions out;
 	struct daemon *d = &w->node[i].daemon;
 
 	e->now_ms = clock_ms(w, i);
-	pair_event(&d->pair, e, &d->out);
-	apply(w, i);
+	out.count = 0;
+	pair_step(&d->pair, e, &out);
+	for (const struct action *a = out.action; a < out.action + out.count; a++) {
+		if (a->type == ACTION_PUBLISH) {
+			publish(w, i, &a->u.publication);
+		} else if (a->type == ACTION_QNETD) {
+			send_order(w, i, &a->u.order);
+		} else if (a->type == ACTION_PAIR_HELLO) {
+			d->hello = a->u.pair_hello;
+			d->has_hello = true;
+		} else if (a->type == ACTION_LOG) {
+			judge_log(w, i, &a->u.log);
+		}
+	}
+	d->decider_ms = world_ms(w, i, pair_deadline_ms(&d->pair));
 }
 
 void daemon_tell_fenced(struct world *w, uint32_t i)
@@ -153,8 +158,7 @@ static void tell_news(struct world *w, uint32_t i, enum qnet_news_type type,
 
 	if (type == QNET_CLOSED)
 		net_close(w, i);
-	pair_news(&d->pair, &news, clock_ms(w, i), &d->out);
-	apply(w, i);
+	daemon_tell(w, i, &(struct event){ .type = EVENT_QNETD, .u.news = news });
 }
 
 static void feed_facts(struct world *w, uint32_t i)
@@ -170,10 +174,8 @@ static void feed_facts(struct world *w, uint32_t i)
 		daemon_tell(w, i,
 			    &(struct event){ .type = EVENT_BRIDGE,
 					     .u.bridge.fences_first = n->fences_first });
-	if (memcmp(&now, &d->pair.votequorum, sizeof(now)) != 0) {
-		pair_observe(&d->pair, &now, clock_ms(w, i), &d->out);
-		apply(w, i);
-	}
+	if (memcmp(&now, &d->pair.votequorum, sizeof(now)) != 0)
+		daemon_tell(w, i, &(struct event){ .type = EVENT_VOTEQUORUM, .u.votequorum = now });
 }
 
 static void feed_result(struct daemon *d, bool fit, uint32_t run_ms)
@@ -242,10 +244,9 @@ static void run_decider(struct world *w, uint32_t i)
 		daemon_tell(w, i, &(struct event){ .type = EVENT_POLL_DONE, .u.poll = d->poll[k] });
 	d->poll_count = 0;
 	feed_facts(w, i);
-	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++) {
-		pair_hear(&d->pair, &d->heard[k], clock_ms(w, i), &d->out);
-		apply(w, i);
-	}
+	for (uint32_t k = 0; k < d->heard_count && world_due(w, d->service_stall_ms); k++)
+		daemon_tell(w, i,
+			    &(struct event){ .type = EVENT_PAIR_HELLO, .u.heard = d->heard[k] });
 	if (w->now_ms >= d->service_stall_ms)
 		d->heard_count = 0;
 	if (net_opened(w, i))
@@ -265,11 +266,12 @@ void daemon_start_decider(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
 	struct daemon *d = &n->daemon;
-	struct identity me = { i + 1, rng_next(&w->rng) | 1, clock_ms(w, i) };
+	struct identity me = { i + 1, rng_next(&w->rng) | 1, clock_ms(w, i), PROTOCOL_PAIR };
 	struct publication left = d->publication;
 	struct emitter to = { w, i };
 
-	pair_init(&d->pair, &me, &n->memory);
+	pair_init(&d->pair, &me);
+	daemon_tell(w, i, &(struct event){ .type = EVENT_PAIR_PAST, .u.pair_past = n->memory });
 	d->feed = (struct feed){ .emit = emit, .user = &to, .node_id = i + 1 };
 	d->decider_stall_ms = 0;
 	feed_config(&d->feed, &d->policy, &nodes, false, 0);

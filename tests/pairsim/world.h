@@ -155,7 +155,6 @@ struct check_run {
 
 struct daemon {
 	struct pair pair;
-	struct pair_output out;
 	struct feed feed;
 	struct policy policy;
 	struct publication publication;

@@ -184,7 +184,7 @@ static inline void lab_view(struct lab *l, uint32_t i, uint64_t seq, const uint3
 static inline void lab_start(struct lab *l, uint32_t i, uint64_t host_life)
 {
 	struct one *n = &l->node[i];
-	struct identity me = { i + 1, 7777 + i + l->now_ms * 16, l->now_ms };
+	struct identity me = { i + 1, 7777 + i + l->now_ms * 16, l->now_ms, PROTOCOL_SLOTS };
 	struct voter_report corosync = { .host_life = host_life, .registered = true };
 	struct publication left = n->pub;
 	struct nodelist nodes = { .count = l->count };

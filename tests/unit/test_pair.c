@@ -13,32 +13,38 @@
 #include "wire/ipcwire.h"
 
 static struct pair pair;
-static struct pair_output out;
+static bool greeted; /* in the last step */
+static struct pair_hello greeting;
 static uint64_t now_ms;
 static struct qnet_request last[QNET_VOTE_SEEN + 1]; /* by type */
 static uint32_t sent[QNET_VOTE_SEEN + 1];
 
-static void note_orders(void)
+static void note_action(const struct action *a)
 {
-	for (uint32_t i = 0; i < out.order_count; i++) {
-		if (out.order[i].type == QNET_SEND) {
-			last[out.order[i].request.type] = out.order[i].request;
-			sent[out.order[i].request.type]++;
-		}
+	if (a->type == ACTION_PAIR_HELLO) {
+		greeted = true;
+		greeting = a->u.pair_hello;
+	} else if (a->type == ACTION_QNETD && a->u.order.type == QNET_SEND) {
+		last[a->u.order.request.type] = a->u.order.request;
+		sent[a->u.order.request.type]++;
 	}
 }
 
 static void tell(struct event e)
 {
+	static struct actions out;
+
 	e.now_ms = now_ms;
-	pair_event(&pair, &e, &out);
-	note_orders();
+	out.count = 0;
+	greeted = false;
+	pair_step(&pair, &e, &out);
+	for (uint32_t i = 0; i < out.count; i++)
+		note_action(&out.action[i]);
 }
 
 static void news(enum qnet_news_type type, struct qnet_reply reply)
 {
-	pair_news(&pair, &(struct qnet_news){ type, pair.connection, reply }, now_ms, &out);
-	note_orders();
+	tell((struct event){ .type = EVENT_QNETD, .u.news = { type, pair.connection, reply } });
 }
 
 static void polled(bool turning_on)
@@ -91,8 +97,7 @@ static void hear_peer(uint32_t weight)
 				    .weight = weight,
 				    .fit = true };
 
-	pair_hear(&pair, &(struct pair_heard){ .hello = hello }, now_ms, &out);
-	note_orders();
+	tell((struct event){ .type = EVENT_PAIR_HELLO, .u.heard = { .hello = hello } });
 }
 
 static void configure(void)
@@ -114,7 +119,7 @@ static int start(void **state)
 	(void)state;
 	now_ms = UINT32_MAX - 1;
 	memset(sent, 0, sizeof(sent));
-	pair_init(&pair, &(struct identity){ 1, 11, now_ms }, &(struct pair_past){ 0 });
+	pair_init(&pair, &(struct identity){ 1, 11, now_ms, PROTOCOL_PAIR });
 	configure();
 	tell((struct event){ .type = EVENT_NODELIST, .u.nodelist = { 2, { 1, 2 }, { 1, 1 }, 1 } });
 	tell((struct event){ .type = EVENT_COROSYNC, .u.host_life = 7 });
@@ -208,8 +213,7 @@ static void pacemaker_fences_first(void)
 
 static void hear(struct pair_hello hello)
 {
-	pair_hear(&pair, &(struct pair_heard){ hello, true }, now_ms, &out);
-	note_orders();
+	tell((struct event){ .type = EVENT_PAIR_HELLO, .u.heard = { hello, true } });
 }
 
 static void a_server_with_a_lower_maximum_gets_the_stock_heartbeat(void **state)
@@ -251,10 +255,10 @@ static void hellos_are_rare_while_nothing_is_open(void **state)
 	for (int i = 0; i < 29; i++) {
 		now_ms += 1000;
 		polled(false);
-		assert_false(out.greets);
+		assert_false(greeted);
 	}
 	tell((struct event){ .type = EVENT_WEIGHT, .u.weight = 1 });
-	assert_true(out.greets);
+	assert_true(greeted);
 }
 
 static void a_peer_whose_vote_ends_without_a_hello_is_not_live(void **state)
@@ -264,18 +268,18 @@ static void a_peer_whose_vote_ends_without_a_hello_is_not_live(void **state)
 	(void)state;
 	hear((struct pair_hello){ .node_id = 2, .ring = pair.view.ring, .votes = true });
 	now_ms += 20000;
-	pair_observe(&pair, &shown, now_ms, &out);
+	tell((struct event){ .type = EVENT_VOTEQUORUM, .u.votequorum = shown });
 	assert_true(status()->disk[0].peer[1].live);
 	shown.peer_votes = false;
-	pair_observe(&pair, &shown, now_ms, &out);
+	tell((struct event){ .type = EVENT_VOTEQUORUM, .u.votequorum = shown });
 	assert_false(status()->disk[0].peer[1].live);
 }
 
 static void a_stock_client_is_shown_before_it_is_trusted(void **state)
 {
 	(void)state;
-	pair_observe(&pair, &(struct pair_votequorum){ .peer_polls = true }, now_ms, &out);
-	pair_hear(&pair, &(struct pair_heard){ .hello = pair.said }, now_ms, &out);
+	tell((struct event){ .type = EVENT_VOTEQUORUM, .u.votequorum = { .peer_polls = true } });
+	tell((struct event){ .type = EVENT_PAIR_HELLO, .u.heard = { .hello = pair.said } });
 	assert_int_equal(status()->peer_client, CLIENT_STOCK);
 	assert_int_equal(pair.peer.client, CLIENT_UNKNOWN);
 }
@@ -311,7 +315,7 @@ static void an_older_peer_gets_a_ban_as_standby(void **state)
 	vote_together(0);
 	tell((struct event){ .type = EVENT_BRIDGE, .u.bridge.unable = UNABLE_BANNED });
 	hear_older_peer(true, 90000);
-	assert_int_equal(out.hello.unable, UNABLE_STANDBY);
+	assert_int_equal(greeting.unable, UNABLE_STANDBY);
 }
 
 /* With a recent stamp, that release would wait only for the short times. */
@@ -330,11 +334,11 @@ static void an_older_peer_never_gets_a_stamp_with_short_times(void **state)
 	(void)state;
 	vote_together(0);
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-		const struct pair_times *t = &out.hello.times;
+		const struct pair_times *t = &greeting.times;
 
 		hear_older_peer(rows[i].votes, rows[i].stamp_ms);
-		assert_true(out.greets);
-		assert_int_equal(out.hello.heard_stamp_ms, rows[i].repeated_ms);
+		assert_true(greeted);
+		assert_int_equal(greeting.heard_stamp_ms, rows[i].repeated_ms);
 		assert_int_equal(t->short_ms + t->counted_ms, rows[i].short_wait_ms);
 		assert_int_equal(t->long_ms + t->counted_ms, 40225);
 	}

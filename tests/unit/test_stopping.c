@@ -157,7 +157,7 @@ static void a_no_from_before_the_last_yes_ends_no_counting(void **state)
 {
 	struct lab *l = lab_ring_of_two();
 	struct one *n = &l->node[0];
-	struct identity me = { 1, 4711, l->now_ms };
+	struct identity me = { 1, 4711, l->now_ms, PROTOCOL_SLOTS };
 	struct event config = { .type = EVENT_CONFIG, .u.policy = l->policy };
 	struct event corosync = { .type = EVENT_COROSYNC, .u.host_life = n->host_life };
 	struct event left = { .type = EVENT_PUBLICATION, .u.publication = n->pub };

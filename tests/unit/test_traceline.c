@@ -13,6 +13,54 @@
 
 static char again[TRACELINE_SIZE];
 
+static const struct pair_heard heard = {
+	.hello = { 1,
+		   2,
+		   { 3, 4 },
+		   5,
+		   6,
+		   7,
+		   { 8, 9, 10, 11 },
+		   12,
+		   13,
+		   14,
+		   15,
+		   UNABLE_STANDBY,
+		   true,
+		   true,
+		   true,
+		   true,
+		   true },
+	.peer_listens = true,
+};
+
+static const struct pair_past past = {
+	.memory = { 1,
+		    { 2, 3 },
+		    { CLIENT_STOCK, { .node_id = 4 }, 5, { 0 }, true, true, 6, 7 },
+		    { 8, 9, 10 },
+		    true,
+		    true },
+	.silent_until_ms = 11,
+	.peer_is_older = true,
+};
+
+static const struct qnet_news news = {
+	.type = QNET_RECEIVED,
+	.connection = UINT64_MAX,
+	.reply = { .type = QNET_VOTE,
+		   .number = 1,
+		   .error = 2,
+		   .ring = { 3, 4 },
+		   .vote = QNET_NACK },
+};
+
+static const struct qnet_order login = {
+	.type = QNET_SEND,
+	.connection = UINT64_MAX,
+	.request = { .type = QNET_INIT, .init = { 1, QNET_LMS, 2, TIE_NODE, 3, { 4, 5 } } },
+};
+
 static void events_of_every_type_with_every_field_set_are_read_back(void **state)
 {
 	struct event e;
@@ -196,6 +244,18 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 			e.u.pledge.heir_id = 2;
 			e.u.pledge.incarnation = UINT64_MAX;
 			break;
+		case EVENT_PAIR_PAST:
+			memcpy(&e.u.pair_past, &past, sizeof(past));
+			break;
+		case EVENT_PAIR_HELLO:
+			memcpy(&e.u.heard, &heard, sizeof(heard));
+			break;
+		case EVENT_QNETD:
+			memcpy(&e.u.news, &news, sizeof(news));
+			break;
+		case EVENT_VOTEQUORUM:
+			e.u.votequorum = (struct pair_votequorum){ true, true, true };
+			break;
 		case EVENT_TICK:
 		case EVENT_ALONE:
 		case EVENT_TOKEN_LOST:
@@ -273,6 +333,12 @@ static void actions_of_every_type_are_read_back(void **state)
 		case ACTION_PLEDGE:
 			a.u.pledge.heir_id = 2;
 			break;
+		case ACTION_QNETD:
+			memcpy(&a.u.order, &login, sizeof(login));
+			break;
+		case ACTION_PAIR_HELLO:
+			memcpy(&a.u.pair_hello, &heard.hello, sizeof(heard.hello));
+			break;
 		case ACTION_LEFT:
 		case ACTION_TYPE_COUNT:
 			break;
@@ -289,7 +355,7 @@ static void actions_of_every_type_are_read_back(void **state)
 
 static void the_beginning_is_read_back(void **state)
 {
-	static const struct identity b = { 5, 0xffffffffffffffff, 77 };
+	static const struct identity b = { 5, 0xffffffffffffffff, 77, PROTOCOL_PAIR };
 	uint32_t column;
 	size_t length;
 
@@ -441,7 +507,9 @@ static void the_walk_knows_the_model_of_today(void **state)
 	assert_int_equal(sizeof(struct event_hello), 48);
 	assert_int_equal(sizeof(struct event_io), 48);
 	assert_int_equal(sizeof(struct event), 816);
-	assert_int_equal(sizeof(struct action), 344);
+	assert_int_equal(sizeof(struct action), 440);
+	assert_int_equal(sizeof(struct pair_hello), 104);
+	assert_int_equal(sizeof(struct pair_past), 232);
 }
 
 int main(void)

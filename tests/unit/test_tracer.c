@@ -16,7 +16,7 @@
 
 static struct shm *shm;
 static struct tracer *tracer;
-static struct arb *arb;
+static struct protocol *protocol;
 static struct actions actions;
 static char line[TRACELINE_SIZE + 1];
 static char path[64];
@@ -35,9 +35,8 @@ static void step(struct event *e, uint64_t now_ms)
 {
 	e->now_ms = now_ms;
 	e->entropy = now_ms * 7919;
-	actions.count = actions.log_events_dropped = 0;
-	arb_step(arb, e, &actions);
-	tracer_step(tracer, arb, e, &actions);
+	protocol_step(protocol, e, &actions);
+	tracer_step(tracer, protocol, e, &actions);
 }
 
 static uint32_t arbiter_count = 1;
@@ -109,9 +108,9 @@ static int start(void **state)
 	if (shm == NULL) {
 		shm = shm_create();
 		tracer = calloc(1, sizeof(*tracer));
-		arb = calloc(1, sizeof(*arb));
+		protocol = calloc(1, sizeof(*protocol));
 	}
-	assert_true(shm != NULL && tracer != NULL && arb != NULL);
+	assert_true(shm != NULL && tracer != NULL && protocol != NULL);
 	QUEUE_INIT(&shm->trace);
 	atomic_store(&shm->snapshot_wanted, 0);
 	(void)snprintf(path, sizeof(path), "/tmp/test_tracer.XXXXXX");
@@ -119,7 +118,7 @@ static int start(void **state)
 	assert_true(fd >= 0);
 	file = fdopen(fd, "w");
 	assert_non_null(file);
-	arb_init(arb, &me);
+	protocol_init(protocol, &me);
 	tracer_start(tracer, shm, &me);
 	return 0;
 }
@@ -253,7 +252,7 @@ static void snapshot_and_tick(bool sum)
 	static char text[1 << 22];
 	struct event tick = { .type = EVENT_TICK, .now_ms = 9000 };
 	struct traceline state;
-	size_t length = tracer_snapshot(arb, text, sizeof(text));
+	size_t length = tracer_snapshot(protocol, text, sizeof(text));
 	char *crc = strstr(text, "crc=");
 
 	assert_int_not_equal(length, 0);
@@ -351,7 +350,7 @@ static void a_lost_arbiter_is_an_event_but_its_repeated_failures_are_not(void **
 		atomic_store(&shm->trace_event, false);
 		actions.count = table[i].log != LOG_EVENT_COUNT;
 		actions.action[0] = (struct action){ .type = ACTION_LOG, .u.log.id = table[i].log };
-		tracer_step(tracer, arb, &(struct event){ .type = table[i].type }, &actions);
+		tracer_step(tracer, protocol, &(struct event){ .type = table[i].type }, &actions);
 		assert_int_equal(atomic_load(&shm->trace_event), table[i].saved);
 	}
 }

@@ -157,6 +157,8 @@ static void apply(struct world *w, struct node *n, const struct action *a,
 	case ACTION_TENURE_NOTE: /* tenureio_step() keeps the order of these two */
 	case ACTION_PLEDGE:
 	case ACTION_VERDICT:
+	case ACTION_QNETD:
+	case ACTION_PAIR_HELLO:
 	case ACTION_TYPE_COUNT:
 		break;
 	}

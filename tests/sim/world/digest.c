@@ -103,6 +103,8 @@ static void digest_action(struct world *w, const struct action *a, const struct 
 		DIGEST(w, a->u.pledge.heir_id);
 		break;
 	case ACTION_LEFT:
+	case ACTION_QNETD:
+	case ACTION_PAIR_HELLO:
 	case ACTION_TYPE_COUNT:
 		break;
 	}
