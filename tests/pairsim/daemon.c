@@ -57,7 +57,6 @@ static struct policy policy_of(const struct plan *plan, enum pair_timeouts timeo
 static void send_order(struct world *w, uint32_t i, const struct qnet_order *o)
 {
 	struct node *n = &w->node[i];
-	const struct qnet_request *r = &o->request;
 
 	if (o->type == QNET_OPEN) {
 		n->daemon.number = o->connection;
@@ -67,20 +66,7 @@ static void send_order(struct world *w, uint32_t i, const struct qnet_order *o)
 		net_close(w, i);
 	} else if (o->connection == n->daemon.number && n->connection != NULL) {
 		net_send(w, n->connection, &n->connection->up,
-			 (struct packet){
-				 .type = r->type,
-				 .number = r->number,
-				 .login = { .algorithm = r->init.algorithm,
-					    .heartbeat_ms = r->type == QNET_INIT
-								    ? r->init.heartbeat_ms
-								    : r->heartbeat_ms,
-					    .tie_breaker = r->init.tie_breaker,
-					    .keep_active = r->keep_active_partition },
-				 .list = r->list.kind,
-				 .ring = r->type == QNET_INIT ? r->init.ring : r->list.ring,
-				 .together = r->list.nodes.count == 2,
-				 .heuristics = r->list.heuristics,
-			 });
+			 (struct packet){ .request = o->request });
 	}
 }
 

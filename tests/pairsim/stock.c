@@ -4,34 +4,32 @@
 
 enum { HEARTBEAT_MS = 8000, POLL_MS = 5000 };
 
-static void send_packet(struct world *w, uint32_t i, struct packet p)
+static void send_request(struct world *w, uint32_t i, struct qnet_request r)
 {
 	struct connection *c = w->node[i].connection;
 
-	p.login = (struct pair_login){
-		.algorithm = w->plan->lms ? QNET_LMS : QNET_FFSPLIT,
-		.heartbeat_ms = HEARTBEAT_MS,
-		.tie_breaker = w->plan->tie_breaker,
-		.keep_active = !w->plan->forgets_active,
-	};
-	p.ring = w->node[i].stock.ring;
-	net_send(w, c, &c->up, p);
+	r.init.node_id = i + 1;
+	r.init.algorithm = w->plan->lms ? QNET_LMS : QNET_FFSPLIT;
+	r.init.heartbeat_ms = HEARTBEAT_MS;
+	r.init.tie_breaker = w->plan->tie_breaker;
+	r.init.tie_node_id = 2;
+	r.init.ring = r.list.ring = w->node[i].stock.ring;
+	r.keep_active_partition = !w->plan->forgets_active;
+	net_send(w, c, &c->up, (struct packet){ .request = r });
 }
 
 static void send_members(struct world *w, uint32_t i)
 {
 	struct node *n = &w->node[i];
+	struct qnet_request r = { .type = QNET_NODE_LIST, .list.kind = QNET_MEMBERS };
 
 	if (n->stock.check.ends_ms != 0)
 		return;
 	n->stock.fit = w->plan->check_ms != 0 ? n->stock.check.passes : n->fit;
-	send_packet(w, i,
-		    (struct packet){ .type = QNET_NODE_LIST,
-				     .list = QNET_MEMBERS,
-				     .together = n->corosync.together,
-				     .heuristics = !w->plan->checks ? QNET_NO_HEURISTICS
-						   : n->stock.fit   ? QNET_PASS
-								    : QNET_FAIL });
+	r.list.nodes.count = n->corosync.together ? 2 : 1;
+	if (w->plan->checks)
+		r.list.heuristics = n->stock.fit ? QNET_PASS : QNET_FAIL;
+	send_request(w, i, r);
 }
 
 static void check_and_send(struct world *w, uint32_t i)
@@ -68,14 +66,15 @@ static void take_reply(struct world *w, uint32_t i, const struct qnet_reply *r)
 	if (r->type == QNET_INIT_REPLY) {
 		s->logged_in = true;
 		s->echo_ms = w->now_ms + HEARTBEAT_MS;
-		send_packet(w, i, (struct packet){ .type = QNET_SET_OPTION });
+		send_request(w, i, (struct qnet_request){ .type = QNET_SET_OPTION });
 		check_and_send(w, i);
 	}
 	s->awaits_echo = s->awaits_echo && r->type != QNET_ECHO_REPLY;
 	if ((r->vote == QNET_ACK || r->vote == QNET_NACK) && ring_same(&r->ring, &s->ring))
 		cast(w, i, r->vote == QNET_ACK ? ANSWER_YES : ANSWER_NO);
 	if (r->type == QNET_VOTE)
-		send_packet(w, i, (struct packet){ .type = QNET_VOTE_SEEN, .number = r->number });
+		send_request(w, i,
+			     (struct qnet_request){ .type = QNET_VOTE_SEEN, .number = r->number });
 }
 
 void stock_start(struct world *w, uint32_t i)
@@ -109,7 +108,7 @@ void stock_run(struct world *w, uint32_t i)
 	s->syncing = n->corosync.syncing;
 	if (net_opened(w, i)) {
 		if (n->connection != NULL)
-			send_packet(w, i, (struct packet){ .type = QNET_INIT });
+			send_request(w, i, (struct qnet_request){ .type = QNET_INIT });
 		else
 			disconnect(w, i);
 		s->echo_ms = w->now_ms + HEARTBEAT_MS;
@@ -126,7 +125,7 @@ void stock_run(struct world *w, uint32_t i)
 		if (s->awaits_echo || !s->logged_in) {
 			disconnect(w, i);
 		} else {
-			send_packet(w, i, (struct packet){ .type = QNET_ECHO });
+			send_request(w, i, (struct qnet_request){ .type = QNET_ECHO });
 			s->awaits_echo = true;
 			s->echo_ms = w->now_ms + HEARTBEAT_MS;
 		}

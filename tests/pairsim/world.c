@@ -198,8 +198,8 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 		n->latency_ms = s->value;
 		break;
 	case RESET:
-		if (w->server.session[i].connection != NULL)
-			qnetd_drop(w, w->server.session[i].connection, false);
+		if (w->server.connection[i] != NULL)
+			qnetd_drop(w, w->server.connection[i], false);
 		break;
 	case FLOW_DIES:
 		if (n->connection != NULL)
@@ -209,7 +209,7 @@ static void apply_fault(struct world *w, const struct fault_step *s)
 		qnetd_stop(w);
 		break;
 	case SERVER_ON:
-		w->server.on = true;
+		qnetd_start(w);
 		break;
 	case POWER_OFF:
 	case POWER_ON:
@@ -300,7 +300,7 @@ const char *world_run(struct world *w, const struct plan *plan, uint64_t seed, b
 	w->rng.state = seed;
 	w->verbose = verbose;
 	w->now_ms = 1;
-	w->server.on = true;
+	qnetd_start(w);
 	for (uint32_t i = 0; i < 2; i++) {
 		struct node *n = &w->node[i];
 

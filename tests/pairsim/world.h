@@ -10,6 +10,7 @@
 #include "base/util.h"
 #include "pair/pair.h"
 #include "rules/feed.h"
+#include "rules/qnetd_model.h"
 #include "tests/sim/world/random.h"
 
 #define NEVER UINT64_MAX
@@ -82,14 +83,7 @@ struct plan {
 struct packet {
 	uint64_t at_ms;
 	bool closes;
-	/* Of a request, only what the server looks at. */
-	enum qnet_request_type type;
-	uint32_t number;
-	struct pair_login login;
-	enum qnet_list list;
-	struct ring_id ring;
-	bool together;
-	enum qnet_heuristics heuristics;
+	struct qnet_request request;
 	struct qnet_reply reply;
 };
 
@@ -108,23 +102,10 @@ struct connection {
 
 /* ---- the server ---- */
 
-struct session {
-	struct connection *connection; /* NULL: the node is not logged in */
-	struct pair_login login;
-	uint64_t heard_ms;
-	bool has_nodes, has_members, together;
-	struct ring_id ring;
-	enum qnet_heuristics heuristics;
-	enum qnet_vote due; /* ffsplit: the vote that is not confirmed yet. lms: the last result */
-	uint32_t number;
-	uint64_t again_ms; /* lms: when it tries again to decide; 0: never */
-};
-
 struct server {
 	bool on;
-	enum qnet_vote sending; /* ffsplit */
-	bool active[2];
-	struct session session[2];
+	struct qnetd_model model;
+	struct connection *connection[2]; /* NULL: the node is not logged in */
 };
 
 /* ---- a node ---- */
@@ -274,6 +255,7 @@ void net_send(struct world *w, struct connection *c, struct pipe *pipe, struct p
 bool net_receive(struct world *w, struct connection *c, struct pipe *pipe, struct packet *packet);
 
 /* qnetd.c */
+void qnetd_start(struct world *w);
 void qnetd_run(struct world *w);
 void qnetd_drop(struct world *w, struct connection *c, bool tell);
 void qnetd_stop(struct world *w);
