@@ -10,7 +10,7 @@
 #include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/health/winner.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 
@@ -104,13 +104,13 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 {
 	const struct policy *p = &s->arb.policy;
 	uint64_t by_ms = timing_detection_ms(p) + p->token_ms + p->sync_timeout_ms;
-	struct explain_split split = { .count = 2 };
-	struct explain_result r;
+	struct predict_split split = { .count = 2 };
+	struct predict_result r;
 
 	for (uint32_t i = 0; i < s->node_count; i++)
 		(void)members_add(&split.part[s->node[i].node_id != d->node_id],
 				  s->node[i].node_id);
-	if (split.part[1].count == 0 || !explain_live(h, &split, &r) || r.winner == split.count)
+	if (split.part[1].count == 0 || !health_predict(h, &split, &r) || r.winner == split.count)
 		COMMAND_FAIL(COMMAND_UNSAFE, "no side would win this split: see qarbctl explain");
 	d->hit = split.part[1 - r.winner];
 	d->loses = members_contain(&d->hit, s->arb.node_id);

@@ -6,7 +6,7 @@
 #include "base/number.h"
 #include "client/ipc.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/health/winner.h"
 
 enum {
 	EXPLAIN_ALL_MAX = 6, /* with more nodes a split must be given */
@@ -40,7 +40,7 @@ struct explain_options {
 	enum command_form output;
 	struct emit json;
 	struct config *c;
-	struct explain_split state; /* of the nodes before each split, and the parts of --split */
+	struct predict_split state; /* of the nodes before each split, and the parts of --split */
 	bool fitness;		    /* show what heuristics would change */
 	uint32_t unfit_other;	    /* splits that have another winner if no node is fit */
 	bool doubled;		    /* two parts of some split had the vote */
@@ -101,7 +101,7 @@ static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 		return;
 	}
 	h = health_judge(&r);
-	explain_adopt(h, &o->c->nodes, weight, &o->state);
+	health_take_state(h, &o->c->nodes, weight, &o->state);
 	if (o->output == FORM_TEXT && h->verdict != HEALTH_HEALTHY)
 		(void)printf("Health: %s, %s.\n", health_titles[h->verdict], h->problem);
 	for (uint32_t i = 0; i < r.status.node_count && o->output == FORM_TEXT; i++) {
@@ -152,7 +152,7 @@ static const char *parts_text(const struct members *part, uint32_t count)
 
 /* in: first, the beginning of the line. */
 static void show_text(const struct explain_options *o, const char *first,
-		      const struct explain_split *s, const struct explain_result *r)
+		      const struct predict_split *s, const struct predict_result *r)
 {
 	uint32_t total = votes_of(o->c, NULL);
 	uint32_t votes;
@@ -172,8 +172,8 @@ static void show_text(const struct explain_options *o, const char *first,
 		(void)printf("  but some of its nodes do not get the vote\n");
 }
 
-static void show_json(struct explain_options *o, const struct explain_split *s,
-		      const struct explain_result *r)
+static void show_json(struct explain_options *o, const struct predict_split *s,
+		      const struct predict_result *r)
 {
 	struct emit *j = &o->json;
 
@@ -201,11 +201,11 @@ static void show_json(struct explain_options *o, const struct explain_split *s,
 
 /* in: first, the beginning of the line, or NULL to print no text. returns: the winner's index. */
 static uint32_t explain_case(struct explain_options *o, const char *first,
-			     const struct explain_split *s)
+			     const struct predict_split *s)
 {
-	struct explain_result r;
+	struct predict_result r;
 
-	explain_run(s, &r);
+	predict_run(s, &r);
 	o->doubled = o->doubled || r.doubled;
 	if (o->output == FORM_JSON)
 		show_json(o, s, &r);
@@ -215,7 +215,7 @@ static uint32_t explain_case(struct explain_options *o, const char *first,
 }
 
 /* Mark all nodes outside part `fit` as unfit. If fit is s->count, mark all nodes. */
-static void only_fit(const struct explain_options *o, struct explain_split *s, uint32_t fit)
+static void only_fit(const struct explain_options *o, struct predict_split *s, uint32_t fit)
 {
 	memset(&s->unfit, 0, sizeof(s->unfit));
 	for (uint32_t i = 0; i < o->c->nodes.count; i++)
@@ -223,7 +223,7 @@ static void only_fit(const struct explain_options *o, struct explain_split *s, u
 			(void)members_add(&s->unfit, o->c->nodes.node_id[i]);
 }
 
-static void explain_one(struct explain_options *o, struct explain_split *s)
+static void explain_one(struct explain_options *o, struct predict_split *s)
 {
 	uint32_t winner = explain_case(o, parts_text(s->part, s->count), s);
 
@@ -242,10 +242,10 @@ static void explain_one(struct explain_options *o, struct explain_split *s)
 
 /* Show all splits that extend s, which has the nodes before node i. Each node joins one of the
  * parts so far, or begins a new one. */
-static void explain_all(struct explain_options *o, const struct explain_split *s, uint32_t i)
+static void explain_all(struct explain_options *o, const struct predict_split *s, uint32_t i)
 {
 	for (uint32_t k = 0; k <= s->count; k++) {
-		struct explain_split more = *s;
+		struct predict_split more = *s;
 
 		(void)members_add(&more.part[k], o->c->nodes.node_id[i]);
 		more.count = max_u32(s->count, k + 1);
@@ -258,7 +258,7 @@ static void explain_all(struct explain_options *o, const struct explain_split *s
 
 static int explain_config(struct explain_options *o)
 {
-	struct explain_split *s = &o->state;
+	struct predict_split *s = &o->state;
 	uint32_t weight[NODES_MAX] = { 0 };
 	struct members taken = { 0 };
 
@@ -280,7 +280,7 @@ static int explain_config(struct explain_options *o)
 	if (o->live)
 		take_live(o, weight);
 	o->fitness = o->c->heuristics.count != 0 && o->state.unfit.count == 0;
-	if (!explain_begin(&o->c->policy, &o->c->nodes, weight))
+	if (!predict_begin(&o->c->policy, &o->c->nodes, weight))
 		return command_refuse(COMMAND_FAILED,
 				      "the nodes do not get the vote even without a split");
 	if (o->output == FORM_JSON) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds a split into halves whose winner has no promoted role. A replica would then take over from
  * a healthy primary, and lose the commits that it has not received. */
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/health/winner.h"
 
 static uint64_t by_votes(const struct health *h, uint8_t i)
 {
@@ -40,12 +40,12 @@ static uint64_t strongest(const struct health *h, uint64_t set, int count,
 
 static bool half_wins(const struct health *h, uint64_t half)
 {
-	struct explain_split s = { .count = 2 };
-	struct explain_result r;
+	struct predict_split s = { .count = 2 };
+	struct predict_result r;
 
 	FOR_EACH_SLOT (i, h->members)
 		(void)members_add(&s.part[(half & slot_bit(i)) != 0 ? 0 : 1], h->node[i].node_id);
-	return explain_live(h, &s, &r) && r.winner == 0;
+	return health_predict(h, &s, &r) && r.winner == 0;
 }
 
 /* There are too many splits to simulate, so try the worst one for each step of the ranking.

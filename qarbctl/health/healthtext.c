@@ -5,9 +5,9 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "qarbctl/explain/explain.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/inquiry.h"
+#include "qarbctl/health/winner.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
@@ -128,8 +128,8 @@ void health_print_table(const struct health *h, uint32_t rows)
 const struct health_node *health_winner(const struct health *h)
 {
 	const struct health_node *n[2];
-	struct explain_split s = { .count = 2 };
-	struct explain_result r;
+	struct predict_split s = { .count = 2 };
+	struct predict_result r;
 
 	if (h->verdict == HEALTH_NO_QUORUM || !h->survives_split || h->voids >= VOIDS_WINNER)
 		return NULL;
@@ -141,7 +141,7 @@ const struct health_node *health_winner(const struct health *h)
 	n[1] = &h->node[slot_next(h->members, slot_first(h->members))];
 	for (size_t i = 0; i < ARRAY_SIZE(n); i++)
 		(void)members_add(&s.part[i], n[i]->node_id);
-	return explain_live(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
+	return health_predict(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
 }
 
 static const char *split_text(const struct health *h)

@@ -4,7 +4,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/health/winner.h"
 
 static void cluster(uint32_t nodes, const char *qarb, const char *more_device)
 {
@@ -103,7 +103,7 @@ static bool beats(const struct rules *r, const struct members *a, const struct m
 }
 
 /* in: line, "10,20/30   10,20 wins ...".  out: s; winner, its words. */
-static void read_line(const char *line, struct explain_split *s, struct members *winner)
+static void read_line(const char *line, struct predict_split *s, struct members *winner)
 {
 	const char *at = line;
 	char *end;
@@ -134,7 +134,7 @@ static void every_line_has_the_first_of_the_ranking(const struct rules *r, uint3
 {
 	assert_int_equal(lines_of(out), splits);
 	for (const char *line = out; *line != 0; line = strchr(line, '\n') + 1) {
-		struct explain_split s;
+		struct predict_split s;
 		struct members winner;
 		const struct members *best;
 

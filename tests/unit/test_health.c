@@ -4,7 +4,7 @@
  * them. With UPDATE_GOLDEN=1 in the environment, the test writes those files.
  */
 #include "fixture_health.h"
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/health/winner.h"
 
 static void status_of(struct lab *l, uint32_t i)
 {
@@ -286,11 +286,11 @@ static void a_witness_is_made_anew(void **state)
 /* returns: the index of the node that wins a split of two nodes, or 2. */
 static uint32_t winner(struct lab *l, uint32_t i)
 {
-	struct explain_split split = { .count = 2, .part = { { 1, { 1 } }, { 1, { 2 } } } };
-	struct explain_result r;
+	struct predict_split split = { .count = 2, .part = { { 1, { 1 } }, { 1, { 2 } } } };
+	struct predict_result r;
 
 	cluster_ask(l, i, 0);
-	assert_true(explain_live(health_judge(&shown), &split, &r));
+	assert_true(health_predict(health_judge(&shown), &split, &r));
 	return r.winner;
 }
 

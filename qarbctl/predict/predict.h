@@ -3,12 +3,12 @@
  * Finds the winner of a split by running the core itself. Each node's decider and voter run in
  * virtual time, with a fault-free disk in memory.
  */
-#ifndef QARBCTL_EXPLAIN_EXPLAIN_H
-#define QARBCTL_EXPLAIN_EXPLAIN_H
+#ifndef QARBCTL_PREDICT_PREDICT_H
+#define QARBCTL_PREDICT_PREDICT_H
 
-#include "qarbctl/health/health.h"
+#include "model/status.h"
 
-struct explain_split {
+struct predict_split {
 	uint32_t count;
 	struct members part[NODES_MAX]; /* a node that is in no part has lost its power */
 	struct members unfit;		/* nodes that were already unfit before the split */
@@ -18,7 +18,7 @@ struct explain_split {
 	struct members last;
 };
 
-struct explain_result {
+struct predict_result {
 	uint32_t winner;     /* index of the part, or the number of parts if none has the vote */
 	bool whole;	     /* every node of the winner has the vote */
 	bool doubled;	     /* two parts have the vote: a bug */
@@ -29,15 +29,8 @@ struct explain_result {
 
 /* Start all nodes in one ring. in: weight, indexed like the list.
  * returns: whether all of them got the vote. */
-bool explain_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight);
-/* Simulate one split. Every call begins with the ring of explain_begin(). */
-void explain_run(const struct explain_split *s, struct explain_result *r);
-
-/* Take the state of the members from a running cluster. out: weight, indexed like the list. */
-void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
-		   struct explain_split *s);
-/* Simulate one split of a running cluster. in: only the parts of s.  returns: as explain_begin().
- */
-bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r);
+bool predict_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight);
+/* Simulate one split. Every call begins with the ring of predict_begin(). */
+void predict_run(const struct predict_split *s, struct predict_result *r);
 
 #endif

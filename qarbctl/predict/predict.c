@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "core/arb.h"
-#include "qarbctl/explain/explain.h"
+#include "qarbctl/predict/predict.h"
 #include "rules/feed.h"
 #include "rules/timing.h"
 
@@ -192,7 +192,7 @@ static void run_for(uint64_t ms)
 }
 
 /* returns: the index of the part that contains this node, or s->count if there is none. */
-static uint32_t part_of(const struct explain_split *s, uint32_t node_id)
+static uint32_t part_of(const struct predict_split *s, uint32_t node_id)
 {
 	for (uint32_t k = 0; k < s->count; k++)
 		if (members_contain(&s->part[k], node_id))
@@ -201,7 +201,7 @@ static uint32_t part_of(const struct explain_split *s, uint32_t node_id)
 }
 
 /* Find the part that has the vote now. returns: whether every node of it has the vote. */
-static bool find_winner(const struct explain_split *s, uint64_t split_ms, struct explain_result *r)
+static bool find_winner(const struct predict_split *s, uint64_t split_ms, struct predict_result *r)
 {
 	uint32_t yes[NODES_MAX] = { 0 };
 
@@ -223,7 +223,7 @@ static bool find_winner(const struct explain_split *s, uint64_t split_ms, struct
 }
 
 /* Ask the leader of the winning part which criterion of the ranking decided. */
-static void find_step(const struct explain_split *s, uint64_t split_ms, struct explain_result *r)
+static void find_step(const struct predict_split *s, uint64_t split_ms, struct predict_result *r)
 {
 	static struct arb_status status;
 	const struct decision_status *d = &status.disk[0].decision;
@@ -239,7 +239,7 @@ static void find_step(const struct explain_split *s, uint64_t split_ms, struct e
 }
 
 /* Run until all nodes of a part have the vote, or until end_ms. */
-static void await_winner(const struct explain_split *s, uint64_t end_ms, struct explain_result *r)
+static void await_winner(const struct predict_split *s, uint64_t end_ms, struct predict_result *r)
 {
 	for (uint64_t split_ms = w->now_ms; w->now_ms < end_ms && !find_winner(s, split_ms, r);)
 		run_ms();
@@ -256,10 +256,10 @@ static void level_votes(struct nodelist *list)
 		list->votes[i] = 1;
 }
 
-bool explain_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight)
+bool predict_begin(const struct policy *p, const struct nodelist *list, const uint32_t *weight)
 {
-	struct explain_split all = { .count = 1 };
-	struct explain_result r = { 0 };
+	struct predict_split all = { .count = 1 };
+	struct predict_result r = { 0 };
 
 	policy = *p;
 	/* Arbiters without faults all decide the same, so one is enough. */
@@ -285,7 +285,7 @@ bool explain_begin(const struct policy *p, const struct nodelist *list, const ui
 }
 
 /* Set whether a node is fit, can run resources and reaches the arbiter. */
-static void set_state(struct node *n, const struct explain_split *s)
+static void set_state(struct node *n, const struct predict_split *s)
 {
 	static const struct bridge_record standby = { .facts.unable = UNABLE_STANDBY };
 	bool fit = !members_contain(&s->unfit, n->feed.node_id);
@@ -312,7 +312,7 @@ static void power_cycle(const struct members *last)
 		start_node(i, w->node[i].feed.weight, 1);
 }
 
-void explain_run(const struct explain_split *s, struct explain_result *r)
+void predict_run(const struct predict_split *s, struct predict_result *r)
 {
 	uint64_t split_ms, end_ms;
 
@@ -346,39 +346,4 @@ void explain_run(const struct explain_split *s, struct explain_result *r)
 		run_for(policy.sync_timeout_ms);
 	(void)find_winner(s, split_ms, r);
 	find_step(s, split_ms, r);
-}
-
-void explain_adopt(const struct health *h, const struct nodelist *list, uint32_t weight[NODES_MAX],
-		   struct explain_split *s)
-{
-	/* Beside corosync-qdevice, only the heuristics count. */
-	bool stock = h->s->arb.peer_client == CLIENT_STOCK;
-
-	FOR_EACH_SLOT (k, h->members) {
-		const struct health_node *n = &h->node[k];
-		bool recorded = arbiters_are_majority(n->reached & ~h->without_storage,
-						      h->s->arb.arbiter_count);
-
-		for (uint32_t i = 0; i < list->count; i++)
-			if (list->node_id[i] == n->node_id)
-				weight[i] = stock ? 0 : n->peer->weight;
-		if ((h->voters & slot_bit(k)) == 0 || !recorded)
-			(void)members_add(&s->cut_off, n->node_id);
-		if (n->peer->live && !n->peer->fit)
-			(void)members_add(&s->unfit, n->node_id);
-		if (n->peer->unable != UNABLE_NO && !stock)
-			(void)members_add(&s->unable, n->node_id);
-	}
-}
-
-bool explain_live(const struct health *h, struct explain_split *s, struct explain_result *r)
-{
-	struct nodelist list = health_nodelist(h);
-	uint32_t weight[NODES_MAX] = { 0 };
-
-	explain_adopt(h, &list, weight, s);
-	if (!explain_begin(&h->s->arb.policy, &list, weight))
-		return false;
-	explain_run(s, r);
-	return true;
 }
