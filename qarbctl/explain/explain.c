@@ -150,6 +150,20 @@ static const char *parts_text(const struct members *part, uint32_t count)
 	return status_text("%s", text + 1);
 }
 
+/* The file does not show whether Pacemaker fences first. That only matters after a cold start. */
+static void show_with_fencing(const struct predict_split *s, const struct predict_result *without)
+{
+	struct predict_split fenced = *s;
+	struct predict_result r;
+
+	if (s->last.count == 0)
+		return;
+	fenced.fences_first = true;
+	predict_run(&fenced, &r);
+	if (r.winner == without->winner && r.after_ms != without->after_ms)
+		(void)printf("  if Pacemaker fences first, it waits %" PRIu64 " ms\n", r.after_ms);
+}
+
 /* in: first, the beginning of the line. */
 static void show_text(const struct explain_options *o, const char *first,
 		      const struct predict_split *s, const struct predict_result *r)
@@ -170,6 +184,7 @@ static void show_text(const struct explain_options *o, const char *first,
 		     votes > total / 2 ? "quorate" : "NOT quorate");
 	if (!r->whole)
 		(void)printf("  but some of its nodes do not get the vote\n");
+	show_with_fencing(s, r);
 }
 
 static void show_json(struct explain_options *o, const struct predict_split *s,

@@ -7,6 +7,7 @@ void health_take_state(const struct health *h, const struct nodelist *list,
 	/* Beside corosync-qdevice, only the heuristics count. */
 	bool stock = h->s->arb.peer_client == CLIENT_STOCK;
 
+	s->fences_first = h->s->fences_first;
 	FOR_EACH_SLOT (k, h->members) {
 		const struct health_node *n = &h->node[k];
 		bool recorded = arbiters_are_majority(n->reached & ~h->without_storage,

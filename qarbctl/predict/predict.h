@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds the winner of a split by running the core itself. Each node's decider and voter run in
- * virtual time, with a fault-free disk in memory.
+ * Finds the winner of a split by running the cluster's own protocol. Each node's decider and voter
+ * run in virtual time, with a fault-free disk or qnetd in memory.
  */
 #ifndef QARBCTL_PREDICT_PREDICT_H
 #define QARBCTL_PREDICT_PREDICT_H
@@ -16,6 +16,7 @@ struct predict_split {
 	struct members cut_off;		/* nodes that cannot get the vote */
 	/* For a cold start: the nodes that ran last before the whole cluster went down. */
 	struct members last;
+	bool fences_first; /* of Pacemaker; it only shortens waits with a qnetd */
 };
 
 struct predict_result {

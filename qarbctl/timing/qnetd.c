@@ -53,7 +53,7 @@ void timing_qnetd_print(const struct timing_view *v)
 	(void)printf("if Pacemaker fences first\n");
 	print_time("undecided", QNETD_LONG_SYNC_MS,
 		   "a node that loses its peer serves on without the qnetd; less with sbd");
-	print_time("lone start", QNETD_HEAD_START_MS,
+	print_time("head start", QNETD_HEAD_START_MS,
 		   "a node that boots or reconnects alone waits for the other to connect");
 	(void)printf("otherwise\n");
 	print_time("lone start", timing_clocks_ms((uint64_t)lease_ms + timing_qnetd_counted_ms(p)),

@@ -4,7 +4,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/health/winner.h"
+#include "qarbctl/predict/predict.h"
 
 static void cluster(uint32_t nodes, const char *qarb, const char *more_device)
 {
@@ -284,22 +284,69 @@ static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
 	}
 }
 
-static void a_qnetd_asks_for_standby_only_with_workload_auto(void **state)
+static void pair_with_qnetd(const char *net, const char *qarb)
 {
-	static const char *const rows[][2] = { { "agent", " 1 wins by tie_breaker" },
-					       { "auto", " 2 wins by " } };
+	write_conf(status_text(
+		"totem {\n cluster_name: demo\n}\nquorum {\n provider: corosync_votequorum\n"
+		" device {\n  model: net\n  votes: 1\n  net {\n   host: third\n   %s\n  }\n"
+		"  qarb {\n   %s\n  }\n }\n}\nnodelist {\n"
+		" node {\n  nodeid: 1\n }\n node {\n  nodeid: 2\n }\n}\n",
+		net, qarb));
+}
+
+static void a_qnetd_has_its_own_ranking(void **state)
+{
+	static const struct {
+		const char *net, *qarb, *option, *line;
+	} rows[] = {
+		{ "", "workload: agent", "--standby=1", " 1 wins by tie_breaker" },
+		{ "", "workload: auto", "--standby=1", " 2 wins by able" },
+		{ "", "", "--weight=2=1", " 2 wins by workload" },
+		{ "", "", "--unfit=1", " 2 wins by fitness" },
+		{ "tie_breaker: 1", "", "--split=1/2", " 1 wins by tie_breaker" },
+		{ "tie_breaker: 2", "", "--split=1/2", " 2 wins by tie_breaker" },
+		{ "algorithm: lms", "", "--split=2", " 2 wins; " },
+		/* Unlike a disk, the server forgets which node ran last. */
+		{ "tie_breaker: highest", "", "--cold=1", " 2 wins by tie_breaker" },
+	};
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
-		write_conf(status_text(
-			"totem {\n cluster_name: demo\n}\nquorum {\n provider: "
-			"corosync_votequorum\n"
-			" device {\n  model: net\n  votes: 1\n  net {\n   host: third\n  }\n"
-			"  qarb {\n   workload: %s\n  }\n }\n}\nnodelist {\n"
-			" node {\n  nodeid: 1\n }\n node {\n  nodeid: 2\n }\n}\n",
-			rows[i][0]));
-		assert_int_equal(call(explain_main, "explain", "-c", conf, "--standby=1", NULL), 0);
-		assert_non_null(strstr(out, rows[i][1]));
+		pair_with_qnetd(rows[i].net, rows[i].qarb);
+		assert_int_equal(call(explain_main, "explain", "-c", conf, rows[i].option, NULL),
+				 0);
+		if (strstr(out, rows[i].line) == NULL)
+			fail_msg("row %zu: %s", i, out);
+	}
+}
+
+static unsigned long number_after(const char *label)
+{
+	const char *at = strstr(out, label);
+
+	assert_non_null(at);
+	return strtoul(at + strlen(label), NULL, 10);
+}
+
+static void with_a_qnetd_the_waits_are_those_of_timing(void **state)
+{
+	static const char *const keys[] = { "", "outage_ms: 0", "outage_ms: 120000" };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(keys); i++) {
+		unsigned long takeover, lone, head;
+
+		pair_with_qnetd("", keys[i]);
+		assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
+		takeover = number_after("takeover (X)");
+		lone = number_after("lone start");
+		head = number_after("head start");
+		assert_int_equal(call(explain_main, "explain", "-c", conf, "-s1", "-C1,2", NULL),
+				 0);
+		assert_in_range(number_after("vote after"), lone, lone + 50);
+		assert_in_range(number_after("fences first, it waits"), head, head + 50);
+		assert_int_equal(call(explain_main, "explain", "-c", conf, "-s2", NULL), 0);
+		assert_in_range(number_after("vote after"), takeover, takeover + 50);
 	}
 }
 
@@ -314,7 +361,8 @@ int main(void)
 		cmocka_unit_test(the_dead_are_waited_for),
 		cmocka_unit_test(fitness_decides_and_where_no_node_is_fit_nothing_changes),
 		cmocka_unit_test(a_part_that_can_run_resources_wins_whatever_its_size),
-		cmocka_unit_test(a_qnetd_asks_for_standby_only_with_workload_auto),
+		cmocka_unit_test(a_qnetd_has_its_own_ranking),
+		cmocka_unit_test(with_a_qnetd_the_waits_are_those_of_timing),
 		cmocka_unit_test(cold_start_keeps_out_parts_only_after_a_full_stop),
 	};
 

@@ -164,8 +164,8 @@ static void a_qnetd_has_times_of_its_own(void **state)
 		   "  votes: 1\n  net {\n   host: third\n  }\n }\n}\n");
 	assert_int_equal(call(timing_main, "timing", "-c", conf, NULL), 0);
 	assert_int_equal(shown("failover"), 6600);
-	assert_int_equal(shown("lone start"), 2000);
-	prints("41070");
+	assert_int_equal(shown("head start"), 2000);
+	assert_int_equal(shown("lone start"), 41070);
 	assert_null(strstr(out, "disk"));
 	assert_null(strstr(out, "warning"));
 	assert_int_equal(timing("--suggest"), 0);
