@@ -299,6 +299,8 @@
 	X(MEMBER, 29, 10, uint64_t, evict_takeover_ms) /* what an eviction waits for; 0: unknown */ \
 	X(MEMBER, 30, 10, bool, no_successor) /* as in struct node_facts */ \
 	X(MEMBER, 31, 11, bool, older) /* it runs release 0.4.0 or an earlier one */ \
+	X(MEMBER, 32, 11, uint64_t, evict_at_ms) /* if it stays silent; 0: no eviction is ahead */ \
+	X(MEMBER, 33, 11, bool, evict_if_lost) /* only if Pacemaker has lost it by then */ \
 	X(MEMBER, 11, 5, uint64_t, takeover_ms) \
 	X(OUTPUT, "x_ms", r->takeover_ms, \
 	  "Takeover time. If the node is silent for this long, it certainly has no vote.") \

@@ -2,72 +2,59 @@
 /* The line `next:` of `qarbctl health`: what is about to happen, and when. */
 #include "qarbctl/health/health.h"
 
-static bool is_lasting(enum evict_gate gate)
-{
-	bool needless = gate == EVICT_GATE_MANAGED || gate == EVICT_GATE_ANSWERS;
-	/* A silent node cannot give this proof. */
-	bool unproven = gate == EVICT_GATE_NOT_SHARED || gate == EVICT_GATE_NOT_SEEN;
-
-	return needless || unproven;
-}
-
-/* Has qarbd found that the node's eviction is due, but that it will not order it? */
-static bool is_spared(const struct evict_status *e, uint32_t node_id)
-{
-	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
-		if (t->node_id == node_id && !t->ordered)
-			return is_lasting(t->gate);
-	return false;
-}
+#define NO_FENCING UINT64_MAX
 
 /* What is decided only when the eviction is due. */
 static const char *condition_of(const struct health *h, const struct health_node *n)
 {
 	if (n->peer->watchdog_armed)
 		return "";
-	if (!n->cut_off)
+	if (n->peer->evict_if_lost)
 		return ", if Pacemaker loses it too";
-	if ((n->lost & ~h->s->arb.policy.witnesses) == 0)
+	if (n == h->this_node && (n->lost & ~h->s->arb.policy.witnesses) == 0)
 		return ", unless only its credentials are wrong";
 	return "";
 }
 
-/* When is a member fenced that has lost the arbiters? core/evict/gate.c has the exact rules. */
+/* The core reports the time (core/evict/forecast.c). */
+static uint64_t eviction_in_ms(const struct health *h, const struct health_node *n)
+{
+	/* A core without arbiters cannot see whether any node is left to evict its own. */
+	bool lacks_evictor = n == h->this_node && (h->voters & h->able) == 0;
+
+	if (n->peer->evict_at_ms == 0 || lacks_evictor)
+		return NO_FENCING;
+	return status_left(h->s, n->peer->evict_at_ms);
+}
+
+static uint64_t watchdog_in_ms(const struct health_node *n)
+{
+	const struct peer_status *p = n->peer;
+	/* After a boot, or if the node uses other arbiters, its block here proves nothing. */
+	bool outdated = p->rejoined || (n->lost & ~n->elsewhere) == 0;
+
+	if (!p->watchdog_armed || p->state != SLOT_RUNNING || outdated)
+		return NO_FENCING;
+	return p->watchdog_ms - min_u64(p->silent_ms, p->watchdog_ms);
+}
+
+/* A node with a slow arbiter still writes, so it does not fall silent. */
+static bool is_only_slow(const struct health *h, const struct health_node *n)
+{
+	return n == h->this_node && n->lost != 0 &&
+	       status_failure(h->s, slot_first(n->lost)) == FAILURE_SLOW;
+}
+
+/* When is a member fenced that has lost the arbiters? */
 static const char *foresee_fencing(const struct health *h, const struct health_node *n)
 {
-	const struct policy *p = &h->s->arb.policy;
-	const struct evict_status *e = &h->s->arb.evict;
-	/* Earlier releases have no shared lease, and do not report this time. */
-	uint64_t takeover_ms = n->peer->evict_takeover_ms != 0 ? n->peer->evict_takeover_ms
-							       : n->peer->takeover_ms;
-	uint64_t after_ms = max_u64(status_evict_after_ms(h->r), takeover_ms);
-	uint32_t tolerated = p->evict_cut_off == CUT_OFF_AUTO ? p->witnesses : 0;
+	uint64_t in_ms = min_u64(eviction_in_ms(h, n), watchdog_in_ms(n));
 
-	if ((n->cut_off && (p->evict_cut_off == CUT_OFF_OFF || (n->lost & ~tolerated) == 0)) ||
-	    !p->evict || !e->known || !e->fencing_enabled || h->voters == 0 ||
-	    (h->voters & h->able) == 0 || n->peer->no_successor ||
-	    (e->maintenance && !p->evict_in_maintenance))
-		after_ms = UINT64_MAX;
-	if (is_spared(e, n->node_id))
-		after_ms = UINT64_MAX;
-	if (n->peer->watchdog_armed)
-		after_ms = min_u64(after_ms, n->peer->watchdog_ms);
-	if ((n->lost & ~n->elsewhere) == 0 || n->peer->state != SLOT_RUNNING ||
-	    after_ms == UINT64_MAX)
+	if (in_ms == NO_FENCING || is_only_slow(h, n))
 		return "";
-	/* Its last block is from before its boot, and a node is not evicted for that. */
-	if (n->peer->rejoined)
-		return "";
-	/* A node with a slow arbiter still writes, so it does not fall silent. */
-	if (n == h->this_node && status_failure(h->s, slot_first(n->lost)) == FAILURE_SLOW)
-		return "";
-	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
-		if (t->node_id == n->node_id && t->until_ms != 0 && !n->peer->watchdog_armed)
-			return status_text("%s will be fenced in %s", n->name,
-					   status_time(status_left(h->s, t->until_ms)));
-	if (n->peer->silent_ms < after_ms)
-		return status_text("%s will be fenced in %s%s", n->name,
-				   status_time(after_ms - n->peer->silent_ms), condition_of(h, n));
+	if (in_ms != 0)
+		return status_text("%s will be fenced in %s%s", n->name, status_time(in_ms),
+				   condition_of(h, n));
 	return status_text("%s is due to be fenced%s: see 'qarbctl status' on a node with the vote",
 			   n->name, condition_of(h, n));
 }

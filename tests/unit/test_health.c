@@ -161,15 +161,65 @@ static void the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster(void **
 	lost.u.bridge = l->node[0].arb.evictor.facts;
 	lost.u.bridge.count = 1;
 	lost.u.bridge.node[0] = (struct node_facts){ .node_id = 2, .lost = true };
-	lab_step(l, &l->node[0], &lost);
 	lab_run(l, 8000);
 	health_of(l, 0, 0);
 	assert_printed("if Pacemaker loses it too");
+	lab_step(l, &l->node[0], &lost);
+	health_of(l, 0, 0);
+	assert_not_printed("if Pacemaker loses it too");
 	seconds = countdown();
 	lab_run(l, 1000 * (uint64_t)seconds - 100);
 	assert_int_equal(l->node[0].orders, 0);
 	lab_run(l, 1500);
 	assert_int_equal(l->node[0].orders, 1);
+	free(l);
+}
+
+static void no_node_announces_an_eviction_that_a_gate_forbids(void **state)
+{
+	static const struct node_facts rows[] = {
+		{ .node_id = 2, .maintenance = true },
+		{ .node_id = 2, .shutting_down = true },
+		{ .node_id = 2, .no_successor = true },
+	};
+
+	(void)state;
+	for (size_t k = 0; k < ARRAY_SIZE(rows); k++) {
+		struct lab *l = cluster_new(
+			(struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+		struct event e = { .type = EVENT_BRIDGE, .u.bridge = l->node[0].arb.evictor.facts };
+
+		e.u.bridge.count = 1;
+		e.u.bridge.node[0] = rows[k];
+		lab_run(l, 10000);
+		lab_step(l, &l->node[0], &e);
+		lab_step(l, &l->node[1], &e);
+		cluster_cut(1, 0, NULL);
+		for (uint32_t t = 0; t < 10; t++) {
+			lab_run(l, 4000);
+			health_of(l, t % 2, 0);
+			assert_not_printed("be fenced");
+		}
+		assert_int_equal(l->node[0].orders, 0);
+		free(l);
+	}
+}
+
+static void the_countdown_begins_again_with_a_new_ring(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	unsigned seconds;
+
+	(void)state;
+	lab_run(l, 10000);
+	l->node[1].up = false;
+	lab_run(l, 8000);
+	health_of(l, 0, 0);
+	seconds = countdown();
+	cluster_ring(l, 3);
+	lab_run(l, 8000);
+	health_of(l, 0, 0);
+	assert_true(countdown() > seconds);
 	free(l);
 }
 
@@ -486,6 +536,8 @@ int main(void)
 		cmocka_unit_test(a_node_is_fenced),
 		cmocka_unit_test(a_node_loses_one_and_then_two_of_three_witnesses),
 		cmocka_unit_test(both_nodes_count_down_to_the_eviction),
+		cmocka_unit_test(no_node_announces_an_eviction_that_a_gate_forbids),
+		cmocka_unit_test(the_countdown_begins_again_with_a_new_ring),
 		cmocka_unit_test(the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster),
 		cmocka_unit_test(a_restarted_daemon_announces_no_eviction_that_it_cannot_order),
 		cmocka_unit_test(a_node_that_has_just_booted_is_not_due_to_be_fenced),

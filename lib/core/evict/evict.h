@@ -41,6 +41,7 @@ struct target {
 	enum evict_why why;   /* the first reason to evict it, if due_ms is set */
 	uint64_t incarnation; /* the incarnation in its last block */
 	uint64_t last_ms;     /* end of the first read that showed its last block */
+	uint64_t dead_ms;     /* when its silence is long enough for an eviction */
 	uint64_t due_ms;      /* when its eviction became due; 0: it is not due */
 };
 
@@ -48,6 +49,10 @@ struct target {
 bool eviction_is_open(const struct eviction *e);
 /* The takeover time that an eviction of the node in slot i waits for. */
 uint64_t gate_takeover_ms(const struct arb *a, uint8_t i);
+/* How long that node must be silent before it is evicted. */
+uint64_t gate_silence_ms(const struct arb *a, uint8_t i);
+/* Does evict_cut_off spare a node that reports lost arbiters? */
+bool gate_policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk);
 /* Does the node of slot i report a loss of arbiters for which it will not be evicted? */
 bool gate_tolerates_loss(const struct arb *a, uint8_t i);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
@@ -57,6 +62,10 @@ enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evi
 enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
 /* What the fence bridge has reported about the node; NULL if nothing. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
+
+/* --- forecast.c: the evictions that are ahead, for the status */
+/* Fill in evict_at_ms and evict_if_lost for the node of slot i. in: state and silent_ms of s. */
+void forecast_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
 
 /* --- suspects.c: the questions to the fence bridge */
 /* out: s, which the caller has zeroed. */

@@ -109,7 +109,7 @@ static bool names_a_disk(const struct peer *p)
 }
 
 /* A key or certificate that comes late shows no fault of the node or its network. */
-static bool policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk)
+bool gate_policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk)
 {
 	if (a->policy.evict_cut_off == CUT_OFF_OFF)
 		return true;
@@ -124,7 +124,7 @@ bool gate_tolerates_loss(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
 
-	return greets(a, p) && policy_tolerates(a, p, names_a_disk(p));
+	return greets(a, p) && gate_policy_tolerates(a, p, names_a_disk(p));
 }
 
 static bool pacemaker_has_lost(const struct arb *a, uint32_t node_id)
@@ -145,7 +145,7 @@ static void survey_answers(const struct arb *a, const struct peer *p, uint64_t n
 	/* If the node has lost its witnesses, a short stall of its disk is not yet a lost disk. */
 	bool lost_disk = names_a_disk(p) && a->now_ms >= p->disk_since_ms + need_ms / 2;
 
-	t->cut_off = answers && policy_tolerates(a, p, lost_disk);
+	t->cut_off = answers && gate_policy_tolerates(a, p, lost_disk);
 	t->greets = greets(a, p);
 	t->late = (answers || !slot_reads(&p->slot, READS_CUT_OFF)) &&
 		  written_ms(p) < a->evictor.back_ms &&
@@ -170,19 +170,27 @@ uint64_t gate_takeover_ms(const struct arb *a, uint8_t i)
 	return peer_takeover_ms(a, i);
 }
 
-static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
+uint64_t gate_silence_ms(const struct arb *a, uint8_t i)
 {
 	const struct policy *policy = &a->policy;
-	const struct peer *p = &a->peer[i];
-	uint64_t takeover_ms = gate_takeover_ms(a, i);
-	uint64_t need_ms = max_u64(policy->evict_after_ms, takeover_ms);
-	uint64_t silent_ms = p->heard_ms;
+	uint64_t need_ms = max_u64(policy->evict_after_ms, gate_takeover_ms(a, i));
 
 	/* A stalled node stays a member until totem drops it, and then Pacemaker fences it. So wait
 	 * for totem, and for dead_ms more: the stall may have begun that long after the last
 	 * block. */
 	if (RULE(totem_gives_up_first))
 		need_ms = max_u64(need_ms, timing_evict_earliest_ms(policy));
+	return need_ms;
+}
+
+static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
+{
+	const struct policy *policy = &a->policy;
+	const struct peer *p = &a->peer[i];
+	uint64_t takeover_ms = gate_takeover_ms(a, i);
+	uint64_t need_ms = gate_silence_ms(a, i);
+	uint64_t silent_ms = p->heard_ms;
+
 	survey_answers(a, p, need_ms, t);
 	t->matched = hello_matched(a, i);
 	t->last_ms = p->first_end_ms;
@@ -196,8 +204,9 @@ static void survey_slot(const struct arb *a, uint8_t i, struct target *t)
 		silent_ms = max_u64(silent_ms, a->view_ms + takeover_ms + policy->dead_ms);
 	/* heard_ms excludes the time in which this node did not read, because silence in that time
 	 * proves nothing. */
-	if (a->now_ms >= silent_ms + need_ms)
-		add_reason(t, EVICT_DEAD, silent_ms + need_ms);
+	t->dead_ms = silent_ms + need_ms;
+	if (a->now_ms >= t->dead_ms)
+		add_reason(t, EVICT_DEAD, t->dead_ms);
 	if (p->alive && p->defy_incarnation == p->slot.incarnation &&
 	    p->slot.beats >= p->defy_beats + 2)
 		add_reason(t, EVICT_DISOBEDIENT, p->first_end_ms);
