@@ -129,6 +129,8 @@ static void read_device(struct cluster_config *cfg)
 		if (n->id == number_of(tie))
 			cfg->tie_node = n->id;
 	cfg->qarb = device_is_qarb(cfg);
+	cfg->qnetd_pair = cfg->qarb && config_suits_qdevice(cfg->corosync);
+	cfg->device_votes = number_of(config_find(cfg->corosync, "quorum.device.votes"));
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && config_workload_is_auto(cfg->corosync);
 	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");

@@ -42,6 +42,8 @@ struct cluster_config {
 	bool qarb;		  /* the quorum device is qarb */
 	bool end_consensus;	  /* qarbd ends totem's wait for consensus */
 	bool watchdog_resets;	  /* a poisoned node reboots, and its watchdog proves that */
+	bool qnetd_pair;	  /* two qarbds use a qnetd */
+	uint32_t device_votes;	  /* 0: not set */
 	bool halves;		  /* ffsplit: a winner needs half of all votes */
 	uint32_t sync_timeout_ms; /* the quorum device's sync_timeout */
 	uint32_t detection_ms;	  /* totem's token + consensus */

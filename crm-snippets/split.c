@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which partition wins a split. tests/unit/test_crm_ranking.c compares this with both protocols. */
 #include "crm-snippets/rules/rules.h"
+#include "model/config.h"
 
 static bool part_has(unsigned part, size_t i)
 {
@@ -33,8 +35,24 @@ static bool tie_prefers(const struct ranking *r, unsigned a, unsigned b)
 	return part_has(a, first);
 }
 
+/* Without a value, corosync gives the device of a pair one vote. */
+static bool has_quorum_with_qnetd(const struct ranking *r, unsigned part)
+{
+	struct nodelist list = { .device_votes = MAX(r->cfg->device_votes, 1) };
+	uint64_t votes = 0;
+
+	for (size_t i = 0; i < r->count; i++) {
+		list.votes[list.count++] = r->node[i]->votes;
+		if (part_has(part, i))
+			votes += r->node[i]->votes;
+	}
+	return nodelist_votes_suffice(&list, votes);
+}
+
 static bool can_win(const struct ranking *r, unsigned part)
 {
+	if (r->cfg->qnetd_pair)
+		return has_quorum_with_qnetd(r, part);
 	return !r->cfg->halves ||
 	       2 * part_sum(r, r->votes, part) >= part_sum(r, r->votes, all_nodes(r));
 }
@@ -68,11 +86,13 @@ static void borrow_votes(struct side *a, const struct side *from)
 /* Does the arbiter rank a above b? The partitions are disjoint and not empty. */
 static bool arbiter_prefers(const struct ranking *r, const struct side *a, const struct side *b)
 {
+	bool able_counts = !r->cfg->qnetd_pair || r->cfg->workload_auto;
+
 	if (a->contends != b->contends)
 		return a->contends;
-	if (a->able != b->able)
+	if (a->able != b->able && able_counts)
 		return a->able;
-	if (a->votes != b->votes)
+	if (a->votes != b->votes && !r->cfg->qnetd_pair)
 		return a->votes > b->votes;
 	if (a->weight != b->weight)
 		return a->weight > b->weight;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* qarb-crm predicts which nodes the daemon prefers. This test compares both forevery split of two
+/* qarb-crm predicts which nodes the daemon prefers. This test compares both for every split of two
  * to four nodes. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -14,6 +14,8 @@
 #include "core/core.h"
 #include "crm-snippets/cluster_config.h"
 #include "crm-snippets/rules/rules.h"
+#include "qarbctl/predict/predict.h"
+#include "rules/timing.h"
 
 enum { NODES = 4, WEIGHTS = 3 }; /* 0, 1 and 2 on every node */
 
@@ -30,7 +32,7 @@ static void set_up(struct cluster_config *f, struct ranking *r, size_t count, un
 	for (size_t i = 0; i < count; i++) {
 		nodes[i].id = (uint32_t)(10 * (i + 1));
 		r->node[i] = &nodes[i];
-		r->votes[i] = (votes & 1U << i) != 0 ? 2 : 1;
+		r->votes[i] = nodes[i].votes = (votes & 1U << i) != 0 ? 2 : 1;
 	}
 }
 
@@ -217,6 +219,72 @@ static void foretells_the_splits_with_nodes_in_standby(void **state)
 	free(a);
 }
 
+/* Run lib/pair on both nodes, with the model of the server. */
+static size_t pair_winner(const struct cluster_config *f, const struct ranking *r)
+{
+	struct policy p = {
+		.qnetd = true,
+		.algorithm = f->halves ? ALGORITHM_FFSPLIT : ALGORITHM_LMS,
+		.tie_breaker = f->tie_highest ? TIE_HIGHEST : TIE_LOWEST,
+		.keep_active = true,
+		.workload = f->workload,
+		.workload_auto = f->workload_auto,
+		.token_ms = 1000,
+		.consensus_ms = 1200,
+	};
+	struct nodelist list = { .count = 2, .device_votes = f->device_votes };
+	struct predict_split s = { .count = 2 };
+	struct predict_result result;
+	uint32_t weight[2];
+
+	timing_derive(&p);
+	for (size_t i = 0; i < 2; i++) {
+		list.node_id[i] = nodes[i].id;
+		list.votes[i] = nodes[i].votes;
+		weight[i] = (uint32_t)r->weight[i];
+		assert_true(members_add(&s.part[i], nodes[i].id));
+		if ((r->unable & 1U << i) != 0)
+			assert_true(members_add(&s.unable, nodes[i].id));
+	}
+	assert_true(predict_begin(&p, &list, weight));
+	predict_run(&s, &result);
+	return result.winner;
+}
+
+/* Remove the last digit of a number in this base. returns: that digit. */
+static unsigned take_digit(unsigned *number, unsigned base)
+{
+	unsigned digit = *number % base;
+
+	*number /= base;
+	return digit;
+}
+
+static void foretells_every_split_of_a_pair_with_a_qnetd(void **state)
+{
+	const struct split s = { .count = 2, .part = { 0x1, 0x2 } };
+	struct cluster_config f;
+	struct ranking r;
+
+	(void)state;
+	for (unsigned n = 0; n < 3 * 4 * 2 * 2 * 3 * 4; n++) {
+		unsigned rest = n, workload = take_digit(&rest, 3);
+
+		set_up(&f, &r, 2, take_digit(&rest, 4));
+		f.qnetd_pair = true;
+		f.workload = workload != 0;
+		f.workload_auto = workload == 2;
+		f.halves = take_digit(&rest, 2) != 0;
+		f.device_votes = f.halves ? 1 : nodes[0].votes + nodes[1].votes - 1;
+		f.tie_highest = take_digit(&rest, 2) != 0;
+		r.weight[0] = 1;
+		r.weight[1] = take_digit(&rest, 3);
+		r.unable = rest;
+		if (split_winner(&r, &s) != pair_winner(&f, &r))
+			fail_msg("case %u", n);
+	}
+}
+
 /* How many splits were shown, and which one is wanted; 0 for none. */
 static unsigned shown, wanted;
 
@@ -323,6 +391,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(foretells_every_split),
 		cmocka_unit_test(foretells_the_splits_with_nodes_in_standby),
+		cmocka_unit_test(foretells_every_split_of_a_pair_with_a_qnetd),
 		cmocka_unit_test(shows_all_splits_into_equal_parts),
 		cmocka_unit_test(shows_those_of_larger_clusters),
 		cmocka_unit_test(ends_at_the_split_that_is_taken),
