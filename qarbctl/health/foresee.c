@@ -16,7 +16,7 @@ static const char *condition_of(const struct health *h, const struct health_node
 	return "";
 }
 
-/* The core reports the time (core/evict/forecast.c). */
+/* The core reports the time (core/evict/outlook.c). */
 static uint64_t eviction_in_ms(const struct health *h, const struct health_node *n)
 {
 	/* A core without arbiters cannot see whether any node is left to evict its own. */

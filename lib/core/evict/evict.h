@@ -63,9 +63,9 @@ enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
 /* What the fence bridge has reported about the node; NULL if nothing. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
-/* --- forecast.c: the evictions that are ahead, for the status */
+/* --- outlook.c: the evictions that are ahead, for the status */
 /* Fill in evict_at_ms and evict_if_lost for the node of slot i. in: state and silent_ms of s. */
-void forecast_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
+void outlook_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
 
 /* --- suspects.c: the questions to the fence bridge */
 /* out: s, which the caller has zeroed. */

@@ -16,7 +16,7 @@ static bool leads_to_fencing(enum evict_gate gate)
 	return leads[gate];
 }
 
-static void forecast_peer(const struct arb *a, uint8_t i, struct peer_status *s)
+static void outlook_peer(const struct arb *a, uint8_t i, struct peer_status *s)
 {
 	struct target t;
 	enum evict_gate gate;
@@ -54,7 +54,7 @@ static bool own_loss_counts(const struct arb *a)
 
 /* Another node decides. Without its arbiters, this one knows only the gates that all nodes share.
  */
-static void forecast_self(const struct arb *a, uint64_t now_ms, struct peer_status *s)
+static void outlook_self(const struct arb *a, uint64_t now_ms, struct peer_status *s)
 {
 	if (!a->policy.evict || !own_loss_counts(a))
 		return;
@@ -66,12 +66,12 @@ static void forecast_self(const struct arb *a, uint64_t now_ms, struct peer_stat
 	s->evict_at_ms = now_ms - s->silent_ms + gate_silence_ms(a, a->own_slot);
 }
 
-void forecast_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s)
+void outlook_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s)
 {
 	if (s->state != SLOT_RUNNING)
 		return;
 	if (i == a->own_slot)
-		forecast_self(a, now_ms, s);
+		outlook_self(a, now_ms, s);
 	else
-		forecast_peer(a, i, s);
+		outlook_peer(a, i, s);
 }
