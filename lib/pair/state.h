@@ -67,6 +67,7 @@ enum pair_timeouts {
 struct pair_verdict {
 	bool won;
 	bool contested;			 /* the peer was connected, too */
+	bool defended;			 /* this node had a lone vote before that contest */
 	struct decision_status decision; /* with all that was known then */
 };
 

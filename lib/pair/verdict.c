@@ -4,6 +4,9 @@
 
 #include "pair/rules.h"
 
+/* The winner learns of the loser only when that repeats its list, and by then it has the vote. */
+enum { SAME_CONTEST_MS = 3000 };
+
 static bool peer_is_known(const struct pair *p)
 {
 	return p->peer.heard_ms != 0;
@@ -20,7 +23,7 @@ static bool winner_had_the_vote(const struct pair *p)
 {
 	if (!stance_keeps_active(p))
 		return false;
-	return p->verdict.won ? p->held : !peer_is_known(p) && !beside_stock(p);
+	return p->verdict.won ? p->verdict.defended : !peer_is_known(p) && !beside_stock(p);
 }
 
 static bool only_winner_is_able(const struct pair *p)
@@ -93,7 +96,7 @@ static void record_contender(const struct pair *p, bool own, struct decision_sta
 		.set = slot_bit(i),
 		.votes = n->votes[i],
 		.weight = n->weight[i],
-		.active = own ? p->held : !v->won && n->step == RANK_ACTIVE,
+		.active = own ? p->verdict.defended : !v->won && n->step == RANK_ACTIVE,
 		.low = node_id,
 		.high = node_id,
 		.member_count = 1,
@@ -134,6 +137,8 @@ void verdict_note(struct pair *p, bool won)
 
 	if (repeated && (v->contested || !contested))
 		return;
+	if (!repeated || p->now_ms > v->decision.at_ms + SAME_CONTEST_MS)
+		v->defended = p->held;
 	v->won = won;
 	v->contested = contested;
 	record_decision(p, &v->decision);

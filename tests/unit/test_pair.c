@@ -449,6 +449,26 @@ static void a_peer_that_contends_later_causes_a_new_decision(void **state)
 	assert_int_equal(status()->disk[0].decision.at_ms, now_ms);
 }
 
+static void a_winner_counts_as_active_only_against_a_later_rival(void **state)
+{
+	for (uint32_t late = 0; late < 2; late++) {
+		(void)start(state);
+		vote_together(0);
+		enter(8, (struct members){ 1, { 1 } });
+		vote(QNET_ACK);
+		news(QNET_RECEIVED, (struct qnet_reply){ .type = QNET_NODE_LIST_REPLY,
+							 .number = pair.link.lists });
+		echo();
+		assert_int_equal(pair.publication.answer, ANSWER_YES);
+		news(QNET_RECEIVED, (struct qnet_reply){ .type = QNET_NODE_LIST_REPLY,
+							 .number = pair.link.lists });
+		now_ms += late ? 20000 : 30;
+		vote(QNET_ACK);
+		assert_int_equal(status()->disk[0].decision.step,
+				 late ? RANK_ACTIVE : RANK_TIE_BREAKER);
+	}
+}
+
 static void a_fencing_is_shown_until_the_peer_is_heard_again(void **state)
 {
 	(void)state;
@@ -531,6 +551,7 @@ int main(void)
 				       start),
 		cmocka_unit_test_setup(a_peer_that_contends_later_causes_a_new_decision, start),
 		cmocka_unit_test_setup(a_node_that_could_not_have_quorum_is_not_preferred, start),
+		cmocka_unit_test(a_winner_counts_as_active_only_against_a_later_rival),
 		cmocka_unit_test_setup(a_fencing_is_shown_until_the_peer_is_heard_again, start),
 		cmocka_unit_test_setup(alone_ends_the_silence_with_a_short_vote, start),
 		cmocka_unit_test_setup(a_nack_before_the_members_are_read_is_no_defeat, start),

@@ -10,4 +10,5 @@ scenario()
 	scene_health 'HEALTHY.*node2 wins' node1 node2
 	lab_expect service
 	scene_qnetd_split node2 node1
+	lab_answers node2 0 '"step": "workload"' "$LAB_QARBCTL" why --output-as=json
 }
