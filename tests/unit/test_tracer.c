@@ -207,6 +207,21 @@ static void an_event_that_differs_is_found(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
+/* The scenario QnetdReplayed has recorded it (doc/testing.md). */
+static void a_recorded_failover_with_a_qnetd_replays(void **state)
+{
+	FILE *golden = fopen("tests/golden/trace/qnetd-failover", "re");
+
+	(void)state;
+	assert_non_null(golden);
+	while (fgets(line, sizeof(line), golden) != NULL)
+		assert_true(fputs(line, file) >= 0);
+	(void)fclose(golden);
+	assert_int_equal(replay(), COMMAND_DONE);
+	forge("knows_keep_active=1", "knows_keep_active=0");
+	assert_int_equal(replay(), COMMAND_FAILED);
+}
+
 static void a_trace_without_a_beginning_is_refused(void **state)
 {
 	(void)state;
@@ -360,6 +375,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_trace_from_the_start_replays, start, end),
 		cmocka_unit_test_setup_teardown(several_arbiters_do_not_interrupt_the_trace, start,
+						end),
+		cmocka_unit_test_setup_teardown(a_recorded_failover_with_a_qnetd_replays, start,
 						end),
 		cmocka_unit_test_setup_teardown(an_action_that_differs_is_found, start, end),
 		cmocka_unit_test_setup_teardown(an_event_that_differs_is_found, start, end),
