@@ -11,7 +11,7 @@ static const char *condition_of(const struct health *h, const struct health_node
 		return "";
 	if (n->peer->evict_if_lost)
 		return ", if Pacemaker loses it too";
-	if (n == h->this_node && (n->lost & ~h->s->arb.policy.witnesses) == 0)
+	if (n == h->this_node && (n->lost & ~policy_remote(&h->s->arb.policy)) == 0)
 		return ", unless only its credentials are wrong";
 	return "";
 }

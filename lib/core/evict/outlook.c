@@ -46,7 +46,7 @@ static bool own_loss_counts(const struct arb *a)
 
 	FOR_EACH_ARBITER (at, a) {
 		if (arbiter_lost(a, at) &&
-		    !gate_policy_tolerates(a, self, !arbiter_is_witness(a, at)))
+		    !gate_policy_tolerates(a, self, !arbiter_is_remote(a, at)))
 			return true;
 	}
 	return false;
