@@ -145,10 +145,10 @@ static void events_of_every_type_with_every_field_set_are_read_back(void **state
 			e.u.rc = RC_GONE;
 			break;
 		case EVENT_WRITE_DONE:
-			e.u.io = (struct event_io){ 1, IO_UNKNOWN, 2, 3, 0, NULL };
+			e.u.io = (struct event_io){ 1, IO_UNKNOWN, 4, 2, 3, 0, NULL };
 			break;
 		case EVENT_READ_DONE:
-			e.u.io = (struct event_io){ 1, IO_FAILED, 2, 3, 5, NULL };
+			e.u.io = (struct event_io){ 1, IO_FAILED, 0, 2, 3, 5, NULL };
 			break;
 		case EVENT_POLL_DONE:
 			e.u.poll.generation = 1;
