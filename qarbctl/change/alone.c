@@ -289,6 +289,34 @@ static void alone_print_way_back(void)
 		(void)puts("If the arbiter is gone for good, run 'qarbctl arbiter replace' here.");
 }
 
+static void alone_print_risks(enum alone_task task, const struct members *members)
+{
+	if (task != UNDO)
+		(void)puts("If another node still runs the services, this destroys their data.");
+	/* Votequorum lowers the votes before the quorum, which the returned nodes have raised. */
+	if (task == UNDO && members->count > 1 && !alone_all_have_vote(alone_ask()))
+		(void)puts("warning: without the vote of the device, quorum can be lost for a "
+			   "moment in the reload.");
+	if (task == TAKE_VOTES && access(NODE_PVE_CONFIG, F_OK) == 0)
+		(void)puts("warning: pve-cluster restores the usual votes when it starts or "
+			   "synchronises. Run this\n  command again after a reboot.");
+	votes_warn_if_outdated();
+}
+
+static void alone_print_rest(enum alone_task task, const struct members *members)
+{
+	static struct node_file file;
+
+	(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
+	if (task == TAKE_VOTES) {
+		alone_print_way_back();
+		(void)puts("The votes outlast a reboot. If this node fails and others take over, "
+			   "keep it off until it can\nreach them.");
+	}
+	node_parse(&file, usual.text);
+	votes_print_keep_off(&file, members);
+}
+
 static int alone_run(const struct change_options *o, enum alone_task task, struct members members)
 {
 	uint32_t count = 0, number = 0;
@@ -298,9 +326,7 @@ static int alone_run(const struct change_options *o, enum alone_task task, struc
 	for (const struct alone_step *s = steps; s->tasks != 0; s++)
 		if (s->tasks & task)
 			(void)printf("  %u. %s\n", ++count, s->sentence);
-	if (task != UNDO)
-		(void)puts("If another node still runs the services, this destroys their data.");
-	votes_warn_if_outdated();
+	alone_print_risks(task, &members);
 	change_confirm(o);
 	alone_lock(&members);
 	alone_check_again(task, members);
@@ -322,9 +348,7 @@ static int alone_run(const struct change_options *o, enum alone_task task, struc
 							 : "no quorum, or a step failed");
 	(void)puts("This node has quorum.");
 	if (task != UNDO)
-		(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
-	if (task == TAKE_VOTES)
-		alone_print_way_back();
+		alone_print_rest(task, &members);
 	return COMMAND_DONE;
 }
 

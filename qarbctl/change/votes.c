@@ -122,6 +122,17 @@ uint32_t votes_find_taker(const struct config *c, uint32_t self)
 	return votes_parse_taker(change_output, c, self);
 }
 
+void votes_print_keep_off(const struct node_file *file, const struct members *members)
+{
+	const struct nodelist *nodes = &file->cluster.nodes;
+
+	for (uint32_t n = 0; n < nodes->count; n++)
+		if (!members_contain(members, nodes->node_id[n]))
+			(void)printf("Keep %s off until it can reach this node: behind a cut, both "
+				     "could have quorum.\n",
+				     node_name(file, nodes->node_id[n]));
+}
+
 void votes_warn_if_outdated(void)
 {
 	const struct ipc_status *s = change_ask_qarbd();

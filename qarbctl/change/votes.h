@@ -22,6 +22,8 @@ uint32_t votes_find_taker(const struct config *c, uint32_t self);
 /* The same, from the output of this command.  in: rest, which is overwritten. */
 #define VOTES_LIST_COMMAND "corosync-quorumtool", "-l", "-i"
 uint32_t votes_parse_taker(char *rest, const struct config *c, uint32_t self);
+/* Print which nodes must stay off while these members go on without them, and until when. */
+void votes_print_keep_off(const struct node_file *file, const struct members *members);
 /* Warn in a plan if this node has missed a change, because the others then write elsewhere. */
 void votes_warn_if_outdated(void);
 

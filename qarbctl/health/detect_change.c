@@ -13,6 +13,17 @@
 
 enum { TAKER_WAIT_MS = 1000 };
 
+static void raise_alone(struct health *h, const struct health_node *taker)
+{
+	bool is_member = taker != NULL && members_contain(&h->s->arb.view.members, taker->node_id);
+	const char *detail = NULL;
+
+	if (is_member && h->missing != 0)
+		detail = status_text("keep %s off until the network to %s works",
+				     health_names(h, h->missing, false, "and"), taker->name);
+	PROBLEM_RAISE(h, ALONE, .node = taker, .detail = detail);
+}
+
 /* returns: the node that has the votes of the device in this node's configuration, or NULL.
  * Corosync derives the device's votes only if each node has one, so with unequal votes 0 is really
  * 0. */
@@ -73,7 +84,7 @@ static void check_other_nodes(struct health *h)
 		return;
 	FOR_EACH_SLOT (i, differing) {
 		if (runs_alone(h, health_file()->config, &h->node[i]))
-			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+			raise_alone(h, &h->node[i]);
 	}
 }
 
@@ -85,7 +96,7 @@ static void check_alone(struct health *h)
 	bool hidden = !saved && errno == EACCES;
 
 	if (saved || (hidden && holder != NULL && holder == h->this_node))
-		PROBLEM_RAISE(h, ALONE, .node = h->this_node);
+		raise_alone(h, h->this_node);
 	else if (holder != NULL)
 		PROBLEM_RAISE(h, DEVICE_WITHOUT_VOTES, .node = h->this_node);
 	check_other_nodes(h);
@@ -115,6 +126,6 @@ void detect_taker(struct health *h)
 	free(list);
 	FOR_EACH_SLOT (i, h->members) {
 		if (h->node[i].node_id == taker)
-			PROBLEM_RAISE(h, ALONE, .node = &h->node[i]);
+			raise_alone(h, &h->node[i]);
 	}
 }

@@ -26,7 +26,7 @@ static struct {
 	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at, wakes;
 	int declarations, ignored_declarations;
-	bool older_daemon;
+	bool older_daemon, proxmox;
 	uint64_t synchronises_until_ms;
 	uint64_t now_ms;
 	struct ipc_response answer;
@@ -181,6 +181,8 @@ bool __wrap_change_run(const char *const argv[], bool report)
 int __wrap_access(const char *path, int mode)
 {
 	(void)mode;
+	if (strcmp(path, NODE_PVE_CONFIG) == 0)
+		return node.proxmox ? 0 : -1;
 	return strcmp(path, CHANGE_ALONE) == 0 && node.saved[0] != 0 ? 0 : -1;
 }
 

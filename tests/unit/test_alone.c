@@ -365,6 +365,20 @@ static void tenure_without_an_arbiter_is_no_lasting_quorum(void **state)
 	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
 }
 
+static void the_plan_names_what_can_cost_quorum(void **state)
+{
+	(void)state;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_non_null(strstr(out, "If this node fails and others take over, keep it off"));
+	assert_null(strstr(out, "pve-cluster"));
+	node.proxmox = true;
+	assert_int_equal(alone("--others-are-off", "--dry-run"), COMMAND_DONE);
+	assert_non_null(strstr(out, "warning: pve-cluster restores the usual votes"));
+	set_members(3);
+	assert_int_equal(alone("--undo", "--dry-run"), COMMAND_DONE);
+	assert_non_null(strstr(out, "quorum can be lost for a moment"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -386,6 +400,7 @@ int main(void)
 		cmocka_unit_test_setup(the_declaration_is_repeated_until_it_holds, start),
 		cmocka_unit_test_setup(an_older_daemon_needs_no_declaration, start),
 		cmocka_unit_test_setup(tenure_without_an_arbiter_is_no_lasting_quorum, start),
+		cmocka_unit_test_setup(the_plan_names_what_can_cost_quorum, start),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
