@@ -80,6 +80,9 @@ static void absent_print_danger(const struct job *job)
 			   "taken over "
 			   "votes.\n  They can give it quorum without an arbiter. Keep corosync "
 			   "stopped there until\n  'qarbctl arbiter sync' has succeeded.");
+	else if (job_outdates_absent(job))
+		(void)puts("note: if 'qarbctl alone' is in force on a missing node, keep corosync "
+			   "stopped there until\n  'qarbctl arbiter sync' has succeeded.");
 	if (votes_suffice(&job->after.config, &job->absent, false))
 		(void)puts("warning: the missing nodes have quorum by themselves, without an "
 			   "arbiter. Start "
@@ -87,11 +90,12 @@ static void absent_print_danger(const struct job *job)
 			   "joined these nodes.");
 	if (!job->flags.unretired)
 		return;
-	(void)printf("warning: the old arbiter cannot be reached, so it is not retired. If it "
-		     "returns, it can give\n"
-		     "  quorum to %s while these nodes have quorum, too. Keep it off until "
-		     "'qarbctl arbiter sync'\n  has succeeded.\n",
-		     absent_names(job));
+	(void)printf(
+		"warning: the old arbiter cannot be reached, so it is not retired. If it "
+		"returns, it can give\n"
+		"  quorum to %s while these nodes have quorum, too, or cost all nodes the vote.\n"
+		"  Keep it off until 'qarbctl arbiter sync' has succeeded.\n",
+		absent_names(job));
 }
 
 static void absent_print_way_back(const struct job *job)
@@ -142,6 +146,24 @@ bool absent_warn_of_quorum(const struct job *job)
 	return true;
 }
 
+void absent_warn_of_dropouts(const struct change *change)
+{
+	const struct job *job = &change->job;
+	bool keeps_device = job->before.device != NODE_NO_DEVICE &&
+			    job->after.device != NODE_NO_DEVICE;
+
+	if (!job->flags.pause || change->node_count < 2)
+		return;
+	if (keeps_device && !change->transport->sides_can_differ)
+		(void)puts(
+			"note: if the network splits while the device is stopped, only this node's "
+			"side gets the\n  vote back. So run the command on a node that serves.");
+	if (change->node_count == 2 && access(NODE_PVE_CONFIG, F_OK) == 0)
+		(void)puts("warning: if a node fails while the device is stopped, /etc/pve can be "
+			   "read-only until it\n  is back, and Proxmox resets a node with HA "
+			   "guests that has no quorum.");
+}
+
 void absent_print_plan(const struct job *job)
 {
 	if (job->absent.count == 0)
@@ -162,14 +184,18 @@ void absent_print_plan(const struct job *job)
 
 void absent_print_rest(const struct job *job)
 {
+	struct members present = job_present(job);
+
 	if (job_outdates_absent(job))
 		(void)printf("Not changed: %s. When such a node has booted, run 'qarbctl arbiter "
 			     "sync' here.\n",
 			     absent_names(job));
 	absent_print_danger(job);
-	if (job->flags.too_few)
-		(void)puts("The arbiters are changed. When more nodes are back, run 'qarbctl alone "
-			   "--undo' on the node that\nhas taken over the votes.");
-	else
+	if (!job->flags.too_few) {
 		(void)puts("vote: YES on all members");
+		return;
+	}
+	(void)puts("The arbiters are changed. When more nodes are back, run 'qarbctl alone "
+		   "--undo' on the node that\nhas taken over the votes.");
+	votes_print_keep_off(&job->after, &present);
 }

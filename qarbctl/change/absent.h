@@ -14,5 +14,7 @@ void absent_print_plan(const struct job *job);
 bool absent_warn_of_quorum(const struct job *job);
 /* Print what is left to do after the change. */
 void absent_print_rest(const struct job *job);
+/* Print what follows if a node drops out during the change. */
+void absent_warn_of_dropouts(const struct change *change);
 
 #endif

@@ -233,6 +233,14 @@ static bool change_check_again(struct change *change, bool maintenance)
 	return change->job.flags.back || change_check(change);
 }
 
+static const char *change_result_of_removal(const char *name)
+{
+	return status_text(
+		"vote: YES on all nodes. With Pacemaker, now run 'crm_node --remove %s --force'.\n"
+		"Keep %s off, or off the network and the storage, until its corosync is disabled.",
+		name, name);
+}
+
 static const char *change_result(const struct job *job)
 {
 	if (job->after.device == NODE_QDEVICE)
@@ -243,6 +251,9 @@ static const char *change_result(const struct job *job)
 		return status_text("vote: YES on all members. Now copy /etc/corosync and /etc/qarb "
 				   "to %s, and start its cluster.",
 				   node_name(&job->after, job_added(job).node_id[0]));
+	if (job_removed(job).count != 0)
+		return change_result_of_removal(
+			node_name(&job->before, job_removed(job).node_id[0]));
 	return "vote: YES on all nodes";
 }
 

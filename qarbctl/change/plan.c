@@ -219,6 +219,7 @@ void plan_print(const struct change *change, const struct conf *f)
 	if (change->options->survey_pacemaker)
 		survey_pacemaker(&change->job);
 	cost_print(&change->job);
+	absent_warn_of_dropouts(change);
 	plan_print_risks(&change->job);
 	absent_print_plan(&change->job);
 }

@@ -543,10 +543,22 @@ static void without_routers_the_cables_of_the_services_are_checked(void **state)
 	}
 }
 
+static void the_plan_names_what_a_dropout_would_cost(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(setup("--dry-run", "witness:w3") == 0 && said("only this node's side"));
+	demand(!said("/etc/pve"));
+	put_everywhere(MOCK_PVE, one_witness);
+	demand(setup("--dry-run", "--no-ssh", "witness:w3") == 0 && !said("only this node's side"));
+	demand(said("/etc/pve can be read-only"));
+}
+
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
 		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
+		cmocka_unit_test(the_plan_names_what_a_dropout_would_cost),
 	};
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_routers_the_cables_of_the_services_are_checked),

@@ -263,7 +263,7 @@ static void the_plan_warns_if_the_old_arbiters_could_still_vote(void **state)
 	begin(three_witnesses);
 	dead = 1U << 2 | 1U << 4;
 	demand(arbiter("remove", "--others-are-off", "w2", "w4") == COMMAND_DONE);
-	demand(said("cannot be reached"));
+	demand(said("cannot be reached") && said("cost all nodes the vote"));
 }
 
 static void proxmox_gets_the_file_when_the_votes_are_returned(void **state)
@@ -372,6 +372,7 @@ static void it_warns_of_missing_nodes_that_have_quorum_by_themselves(void **stat
 	demand(replace() == COMMAND_DONE && !said("quorum by themselves"));
 	begin(four_ffsplit);
 	demand(replace() == COMMAND_DONE && votes_are_taken() && !said("vote: YES"));
+	demand(said("Keep node2 off until") && said("is in force on a missing node"));
 	demand(said("quorum by themselves") &&
 	       strstr(mock_output, "quorum by themselves") < strstr(mock_output, "[1/"));
 }

@@ -118,6 +118,7 @@ static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **stat
 	demand(undo() == 0 && said("Nothing to do") && is_in_force(unequal));
 	demand(node("remove", "node3") == 0 && is_in_force(pair));
 	demand(said("warning: node3 keeps the old corosync.conf"));
+	demand(said("crm_node --remove node3") && said("Keep node3 off"));
 
 	begin(FFSPLIT(PAIR));
 	demand(node("add", "node3", "10.0.0.3") == 0 && is_in_force(FFSPLIT(PAIR PLAIN(3))));
