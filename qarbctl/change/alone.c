@@ -11,6 +11,7 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/reload.h"
+#include "qarbctl/change/stranded.h"
 #include "qarbctl/change/votes.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
@@ -88,6 +89,9 @@ static bool alone_save(const struct conf *f)
 /* Quorum can be lost for a moment when the votes fall. in: f, NULL to switch the mode off. */
 static bool alone_maintain(const struct conf *f)
 {
+	/* These agents fail without qarbd. The end of the change switches the mode off. */
+	if (f == NULL && stranded_is_this_node() && maintenance_has_agents())
+		return true;
 	return !maintenance_is_ours() || (f != NULL ? maintenance_on() : maintenance_off());
 }
 
@@ -127,6 +131,8 @@ static bool alone_sees_life(const struct ipc_status *s, uint32_t arbiter,
 
 static const struct ipc_status *alone_ask(void)
 {
+	if (stranded_is_this_node())
+		return stranded_status();
 	ctl_wake();
 	return &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 }
@@ -198,6 +204,8 @@ static void alone_require_others_off(const struct ipc_status *s)
 				COMMAND_FAIL(COMMAND_UNSAFE, "node %u is not off: it writes to %s",
 					     p->node_id, s->disk[i].name);
 	}
+	if (stranded_is_this_node())
+		stranded_refuse_writers(members);
 	/* Two members with more votes could give quorum to both sides of a split. */
 	taker = members->count > 1 ? votes_find_taker(&config, s->arb.node_id) : 0;
 	if (taker != 0)
@@ -273,13 +281,29 @@ static void alone_lock(const struct members *members)
 {
 	uint32_t self;
 
-	if (members->count > 1 && peers_join(&config.nodes, &self))
+	/* On a stranded node, the command of the change may still be running. */
+	if (members->count == 1 && !stranded_is_this_node())
+		return;
+	if (peers_join(&config.nodes, &self))
 		COMMAND_FAIL(COMMAND_UNSAFE, "another node is changing the cluster: run this "
 					     "command on one member only");
 }
 
+static void alone_print_unfinished_change(void)
+{
+	(void)puts("A change is unfinished. When the other nodes are back, run 'qarbctl alone "
+		   "--undo' here, and\nthen the command of that change.");
+	if (maintenance_is_marked())
+		(void)puts("warning: its maintenance mode stays on until then, so Pacemaker starts "
+			   "no service. To go on\n  sooner, see FAILURES in qarbctl-setup(8).");
+}
+
 static void alone_print_way_back(void)
 {
+	if (stranded_is_this_node()) {
+		alone_print_unfinished_change();
+		return;
+	}
 	(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone --undo' "
 		   "here.");
 	if (!policy_has_slots(&config.policy))

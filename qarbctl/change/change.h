@@ -7,6 +7,7 @@
  * calls only files that are further down:
  *
  *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
+ *   stranded.c      what `alone` must know while an unfinished change keeps qarbd stopped
  *   store.c         the trial of a bucket's store, and the times for it
  *   change.c        the checks, the question and the last line
  *   ending.c        the last line after a failure

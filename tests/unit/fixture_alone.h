@@ -26,7 +26,8 @@ static struct {
 	bool other_taker, other_command; /* on node 5 */
 	int changes, fail_at, kill_at, wakes;
 	int declarations, ignored_declarations;
-	bool older_daemon, proxmox;
+	bool older_daemon, no_daemon, proxmox;
+	const char *unfinished; /* the new file of such a change, or NULL */
 	uint64_t synchronises_until_ms;
 	uint64_t now_ms;
 	struct ipc_response answer;
@@ -124,11 +125,21 @@ static inline bool change(void)
 
 enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n)
 {
+	const char *found = NULL;
+
+	if (strcmp(path, CTL_CONFIG) == 0)
+		found = node.file;
+	else if (strcmp(path, CHANGE_ALONE) == 0)
+		found = node.saved;
+	else if (strcmp(path, NODE_SAVED_NEW) == 0)
+		found = node.unfinished;
+	else if (strcmp(path, NODE_SAVED_OLD) == 0 && node.unfinished != NULL)
+		found = usual;
 	(void)snprintf(error, n, "not found");
 	*text = NULL;
-	if (strcmp(path, CTL_CONFIG) != 0 && strcmp(path, CHANGE_ALONE) != 0)
+	if (found == NULL)
 		return RC_NOTFOUND;
-	*text = strdup(strcmp(path, CTL_CONFIG) == 0 ? node.file : node.saved);
+	*text = strdup(found);
 	*size = strlen(*text);
 	return RC_OK;
 }
@@ -212,11 +223,15 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 const struct ipc_response *__wrap_ctl_answer(const struct ipc_request *q)
 {
 	(void)q;
+	if (node.no_daemon)
+		command_exit(COMMAND_NOT_RUNNING);
 	return &node.answer;
 }
 
 int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 {
+	if (node.no_daemon)
+		return COMMAND_NOT_RUNNING;
 	*r = *__wrap_ctl_answer(q);
 	return COMMAND_DONE;
 }

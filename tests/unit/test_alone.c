@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl alone`, on a mock node. */
 #include "fixture_alone.h"
+#include "qarbctl/change/limit.h"
 #include "qarbctl/change/votes.h"
 
 #define alone(...) call(alone_main, "alone", "--yes", __VA_ARGS__, NULL)
@@ -379,6 +380,58 @@ static void the_plan_names_what_can_cost_quorum(void **state)
 	assert_non_null(strstr(out, "quorum can be lost for a moment"));
 }
 
+static const char *node_5_writes_to;
+
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
+struct quorumstate __wrap_quorumstate_ask(void);
+uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t i, const struct members *nodes);
+
+enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring)
+{
+	*ring = (struct disk_ring){ .self = 2,
+				    .joined = members_contain(&arb->view.members, node_id) };
+	return RC_OK;
+}
+
+struct quorumstate __wrap_quorumstate_ask(void)
+{
+	return (struct quorumstate){ .answers = true, .quorate = is_quorate() };
+}
+
+uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t i, const struct members *nodes)
+{
+	return members_contain(nodes, 5) && strstr(c->arbiter[i].device, node_5_writes_to) ? 5 : 0;
+}
+
+static void it_needs_no_qarbd_after_a_change_has_stopped_that(void **state)
+{
+	static char goal[sizeof(usual)];
+
+	(void)state;
+	memcpy(goal, usual, sizeof(usual));
+	strstr(goal, "w1")[1] = '2';
+	node.no_daemon = true;
+	assert_int_equal(alone("--others-are-off"), COMMAND_NOT_RUNNING);
+	node.unfinished = goal;
+	node_5_writes_to = "w1";
+	sees_node_5(alone("--others-are-off"));
+	node_5_writes_to = "w2";
+	sees_node_5(alone("--others-are-off"));
+	node_5_writes_to = "none";
+	node.other_command = true;
+	assert_int_equal(alone("--others-are-off"), COMMAND_UNSAFE);
+	node.other_command = false;
+	assert_int_equal(node.changes, 0);
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	assert_true(is_alone());
+	refused(alone("--undo"), COMMAND_UNSAFE, "would lose quorum");
+	set_members(3);
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_string_equal(node.loaded, usual);
+	/* The mock has resources of qarb. */
+	assert_true(node.maintenance && node.mark);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -401,6 +454,7 @@ int main(void)
 		cmocka_unit_test_setup(an_older_daemon_needs_no_declaration, start),
 		cmocka_unit_test_setup(tenure_without_an_arbiter_is_no_lasting_quorum, start),
 		cmocka_unit_test_setup(the_plan_names_what_can_cost_quorum, start),
+		cmocka_unit_test_setup(it_needs_no_qarbd_after_a_change_has_stopped_that, start),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

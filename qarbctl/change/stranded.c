@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/stranded.h"
+
+#include "qarbctl/change/change.h"
+#include "qarbctl/change/limit.h"
+
+bool stranded_is_this_node(void)
+{
+	return change_is_unfinished() && change_ask_qarbd() == NULL;
+}
+
+/* returns: the file, until the next call. */
+static const struct node_file *stranded_load(const char *path)
+{
+	static struct node_file file;
+	size_t size;
+
+	node_parse(&file, ctl_load(path, &size));
+	return &file;
+}
+
+const struct ipc_status *stranded_status(void)
+{
+	static struct ipc_status s;
+	const struct nodelist *nodes = &stranded_load(CTL_CONFIG)->cluster.nodes;
+
+	s.arb.view.members = (struct members){ 0 };
+	for (uint32_t n = 0; n < nodes->count; n++) {
+		struct disk_ring ring;
+
+		if (limit_ask_ring(nodes->node_id[n], &ring) != RC_OK)
+			COMMAND_FAIL(COMMAND_FAILED, "corosync does not answer: start it first");
+		s.arb.node_id = ring.self;
+		if (ring.joined)
+			(void)members_add(&s.arb.view.members, nodes->node_id[n]);
+	}
+	s.arb.quorate = limit_ask_quorum().quorate;
+	return &s;
+}
+
+/* With a qnetd, node_parse() yields no arbiter. */
+static void stranded_watch(const struct node_file *file, const struct members *members)
+{
+	const struct config *c = &file->config;
+	struct members missing = { 0 };
+
+	for (uint32_t n = 0; n < c->nodes.count; n++)
+		if (!members_contain(members, c->nodes.node_id[n]))
+			(void)members_add(&missing, c->nodes.node_id[n]);
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		uint32_t writer = disk_find_writer(c, i, &missing);
+
+		if (writer != 0)
+			COMMAND_FAIL(COMMAND_UNSAFE, "node %u is not off: it writes to %s", writer,
+				     c->arbiter[i].name);
+	}
+}
+
+void stranded_refuse_writers(const struct members *members)
+{
+	stranded_watch(stranded_load(NODE_SAVED_OLD), members);
+	stranded_watch(stranded_load(NODE_SAVED_NEW), members);
+}
