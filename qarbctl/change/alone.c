@@ -11,6 +11,7 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/reload.h"
+#include "qarbctl/change/reunion.h"
 #include "qarbctl/change/stranded.h"
 #include "qarbctl/change/votes.h"
 #include "rules/timing.h"
@@ -298,7 +299,7 @@ static void alone_print_unfinished_change(void)
 			   "no service. To go on\n  sooner, see FAILURES in qarbctl-setup(8).");
 }
 
-static void alone_print_way_back(void)
+static void alone_open_way_back(void)
 {
 	if (stranded_is_this_node()) {
 		alone_print_unfinished_change();
@@ -306,6 +307,8 @@ static void alone_print_way_back(void)
 	}
 	(void)puts("As soon as the arbiter or the other nodes are back, run 'qarbctl alone --undo' "
 		   "here.");
+	if (CHANGE_ASK("systemctl", "--no-block", "start", REUNION_UNIT))
+		(void)puts("When both are back, that happens automatically.");
 	if (!policy_has_slots(&config.policy))
 		(void)puts(
 			"If the qnetd is gone for good, run 'qarbctl setup ARBITER' after that.");
@@ -327,13 +330,13 @@ static void alone_print_risks(enum alone_task task, const struct members *member
 	votes_warn_if_outdated();
 }
 
-static void alone_print_rest(enum alone_task task, const struct members *members)
+static void alone_conclude(enum alone_task task, const struct members *members)
 {
 	static struct node_file file;
 
 	(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
 	if (task == TAKE_VOTES) {
-		alone_print_way_back();
+		alone_open_way_back();
 		(void)puts("The votes outlast a reboot. If this node fails and others take over, "
 			   "keep it off until it can\nreach them.");
 	}
@@ -372,7 +375,7 @@ static int alone_run(const struct change_options *o, enum alone_task task, struc
 							 : "no quorum, or a step failed");
 	(void)puts("This node has quorum.");
 	if (task != UNDO)
-		alone_print_rest(task, &members);
+		alone_conclude(task, &members);
 	return COMMAND_DONE;
 }
 

@@ -8,6 +8,7 @@
  *
  *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
  *   stranded.c      what `alone` must know while an unfinished change keeps qarbd stopped
+ *   reunion.c       the automatic end of `alone`
  *   store.c         the trial of a bucket's store, and the times for it
  *   change.c        the checks, the question and the last line
  *   ending.c        the last line after a failure

@@ -7,6 +7,7 @@
  *   update            is for an installation or upgrade: a running unit becomes the stand-in
  *   leave             is for the removal of a package: the unit runs corosync-qdevice again
  *   resume            is for the start of corosync, if a disabled qarbd was stopped with it
+ *   end-alone         is the process of the unit qarb-alone
  *
  * The messages go to standard output, because the original unit discards standard error.
  */
@@ -19,6 +20,7 @@
 #include "config/confile.h"
 #include "model/config_key.h"
 #include "qarbctl/change/model.h"
+#include "qarbctl/change/reunion.h"
 #include "qarbctl/change/takeover.h"
 #include "qarbctl/change/unit.h"
 #include "qarbctl/shared/quorumstate.h"
@@ -330,6 +332,8 @@ int standin_main(int argc, char **argv)
 		return standin_leave() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "resume") == 0)
 		return standin_resume() ? COMMAND_DONE : COMMAND_FAILED;
+	if (argc == 2 && strcmp(argv[1], "end-alone") == 0)
+		return reunion_run();
 	if (argc == 2 && strcmp(argv[1], "may-remove") == 0)
 		return standin_may_remove();
 	return command_refuse(COMMAND_USAGE, "standin is only for the unit " QDEVICE

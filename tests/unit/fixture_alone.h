@@ -10,7 +10,7 @@
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/votes.h"
 
-enum { TEXT_SIZE = 2048 };
+enum { TEXT_SIZE = 2048, STILL_WAITING = 124 };
 
 static const char usual[] =
 	"totem {\n cluster_name: lab\n token: 3000\n consensus: 3000\n}\n"
@@ -30,6 +30,7 @@ static struct {
 	const char *unfinished; /* the new file of such a change, or NULL */
 	uint64_t synchronises_until_ms;
 	uint64_t now_ms;
+	uint64_t last_ms; /* unless 0, a command that sleeps longer ends with STILL_WAITING */
 	struct ipc_response answer;
 } node;
 static struct arb_status *const arb = &node.answer.status.arb;
@@ -215,6 +216,8 @@ static void (*asleep)(void); /* happens once, while the command sleeps */
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
 	node.now_ms += 10 * ms;
+	if (node.last_ms != 0 && node.now_ms > node.last_ms)
+		command_exit(STILL_WAITING);
 	if (asleep != NULL)
 		asleep();
 	asleep = NULL;

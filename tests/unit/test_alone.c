@@ -2,6 +2,7 @@
 /* `qarbctl alone`, on a mock node. */
 #include "fixture_alone.h"
 #include "qarbctl/change/limit.h"
+#include "qarbctl/change/reunion.h"
 #include "qarbctl/change/votes.h"
 
 #define alone(...) call(alone_main, "alone", "--yes", __VA_ARGS__, NULL)
@@ -432,6 +433,53 @@ static void it_needs_no_qarbd_after_a_change_has_stopped_that(void **state)
 	assert_true(node.maintenance && node.mark);
 }
 
+static uint32_t without_vote;
+
+struct quorumstate __wrap_quorumstate_of(uint32_t node_id);
+
+struct quorumstate __wrap_quorumstate_of(uint32_t node_id)
+{
+	return (struct quorumstate){ .answers = true, .device_votes = node_id != without_vote };
+}
+
+static int end_alone(int argc, char **argv)
+{
+	(void)argc, (void)argv;
+	node.last_ms = node.now_ms + 600000;
+	return reunion_run();
+}
+
+static void it_ends_automatically_only_in_a_whole_cluster(void **state)
+{
+	(void)state;
+	node.answer.status.node_count = 3;
+	assert_int_equal(alone("--others-are-off"), COMMAND_DONE);
+	give_the_vote();
+	set_members(2);
+	assert_int_equal(call(end_alone, "end-alone", NULL), STILL_WAITING);
+	set_members(3);
+	without_vote = 9;
+	assert_int_equal(call(end_alone, "end-alone", NULL), STILL_WAITING);
+	without_vote = 0;
+	arb->disk[0].beat_age_ms = 60000;
+	assert_int_equal(call(end_alone, "end-alone", NULL), STILL_WAITING);
+	arb->disk[0].beat_age_ms = 0;
+	node.unfinished = usual;
+	refused(call(end_alone, "end-alone", NULL), COMMAND_UNSAFE, "unfinished");
+	node.unfinished = NULL;
+	node.mark = true;
+	refused(call(end_alone, "end-alone", NULL), COMMAND_UNSAFE, "unfinished");
+	node.mark = false;
+	node.other_command = true;
+	refused(call(end_alone, "end-alone", NULL), COMMAND_UNSAFE, "another node");
+	node.other_command = false;
+	assert_true(is_alone());
+	node.fail_at = node.changes + 2;
+	assert_int_equal(call(end_alone, "end-alone", NULL), COMMAND_FAILED);
+	assert_int_equal(call(end_alone, "end-alone", NULL), COMMAND_DONE);
+	assert_true(is_as_usual());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -455,6 +503,7 @@ int main(void)
 		cmocka_unit_test_setup(tenure_without_an_arbiter_is_no_lasting_quorum, start),
 		cmocka_unit_test_setup(the_plan_names_what_can_cost_quorum, start),
 		cmocka_unit_test_setup(it_needs_no_qarbd_after_a_change_has_stopped_that, start),
+		cmocka_unit_test_setup(it_ends_automatically_only_in_a_whole_cluster, start),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
