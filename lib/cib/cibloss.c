@@ -348,7 +348,7 @@ static bool cibloss_stays_stopped(const struct cibloss_cluster *l, const xmlNode
 	if (cibvalue_is(cibusage_meta(c, rsc, "target-role"), "Stopped") ||
 	    cibusage_unmanaged(c, rsc))
 		return false;
-	return cibactive_count(&l->settled, rsc, ROLE_STARTED) == 0;
+	return cibactive_count(&l->settled, rsc, cibusage_service_role(c, rsc)) == 0;
 }
 
 const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found)
@@ -362,13 +362,14 @@ const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *
 	if (l->settled.cib == NULL)
 		return NULL;
 	for (const xmlNode *n = resources; n != NULL && id == NULL; n = cibxml_walk(resources, n)) {
-		const struct cibinstance i = { .rsc = n, .role = ROLE_STARTED };
+		const struct cibinstance i = { .rsc = n,
+					       .role = cibusage_service_role(&l->live.c, n) };
 
 		if (!cibloss_stays_stopped(l, n))
 			continue;
 		if (freed.cib == NULL && !cibloss_recover(l, &no_loss, UINT32_MAX, &freed))
 			break;
-		if (cibactive_count(&freed, n, ROLE_STARTED) != 0) {
+		if (cibactive_count(&freed, n, i.role) != 0) {
 			id = cibxml_id(n);
 			cibloss_explain(l, &no_loss, &i, found);
 		}

@@ -51,7 +51,7 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
-/* Find a service that runs nowhere, but would run without the obstacles.
+/* Find a service that is started or promoted nowhere, but would be without the obstacles.
  * out: found, the one that matters. returns: the service's id, or NULL. */
 const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found);
 /* Would obstacles keep all services from this node if it were alone, even with current data?

@@ -91,7 +91,7 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  { THEN, FAILED_START("1", "power"), FAILED_START("2", "power") } },
 		{ HEALTH_AT_RISK,
 		  0,
-		  "no node may run it: the cause is the setting stop-all-resources",
+		  "the cause is the setting stop-all-resources",
 		  "",
 		  { PROPERTY("stop-all-resources", "true") } },
 		{ HEALTH_AT_RISK,
@@ -104,6 +104,7 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "",
 		  "",
 		  { CONSTRAINT("<rsc_ticket id='t' rsc='app' ticket='other-site'/>") } },
+		{ HEALTH_AT_RISK, 0, "db is enabled, but", "", { UNSCORED("1"), UNSCORED("2") } },
 		{ HEALTH_HEALTHY, 0, "", "", { SECOND_DEVICE, THEN, FAILED_START("2", "power") } },
 	};
 	struct lab *l;
