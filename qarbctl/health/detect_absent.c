@@ -160,8 +160,10 @@ const char *health_last_resort(const struct health *h)
 			return NULL;
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		const struct problem *p = h->problems[i];
+		bool lost_data = p->id == PROBLEM_ARBITER_EMPTIED ||
+				 p->id == PROBLEM_BUCKET_OBJECT_LOST;
 
-		if (p->id == PROBLEM_ARBITER_EMPTIED && !p->remedy.ready)
+		if (lost_data && !p->remedy.ready)
 			return status_text("%s with --others-are-off", p->remedy.text);
 	}
 	if (health_has(h, PROBLEM_COLD_START))

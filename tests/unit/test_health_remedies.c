@@ -274,6 +274,20 @@ static void an_unfinished_change_is_not_healthy(void **state)
 	free(l);
 }
 
+static void a_bucket_without_the_object_of_a_dead_node_can_be_replaced(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_cut(0, 0, NO_ANSWER);
+	power_off(l, 1);
+	lab_run(l, 60000);
+	cluster_ask(l, 0, 0);
+	shown.status.disk[0].failure_code = FAILURE_OBJECT_LOST;
+	assert_non_null(strstr(health_last_resort(health_judge(&shown)), "arbiter replace"));
+	free(l);
+}
+
 static bool keeps_the_arbiters;
 
 bool __wrap_change_keeps_the_arbiters(void);
@@ -337,6 +351,7 @@ int main(void)
 		cmocka_unit_test(a_change_that_needs_a_failed_arbiter_waits_for_its_repair),
 		cmocka_unit_test(all_answers_match_their_schemas),
 		cmocka_unit_test(cold_start_is_named_if_the_other_side_has_no_vote),
+		cmocka_unit_test(a_bucket_without_the_object_of_a_dead_node_can_be_replaced),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
