@@ -102,10 +102,15 @@ static void check_alone(struct health *h)
 	check_other_nodes(h);
 }
 
+void health_mark_change(struct health *h)
+{
+	h->change_unfinished = change_is_unfinished();
+}
+
 void detect_change(struct health *h)
 {
 	check_alone(h);
-	if (change_is_unfinished())
+	if (h->change_unfinished)
 		PROBLEM_RAISE(h, CHANGE_UNFINISHED, 0);
 }
 

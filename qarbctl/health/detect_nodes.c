@@ -40,8 +40,9 @@ static enum problem_id problem_of_missing(const struct health *h, const struct h
 		return PROBLEM_NODE_ABSENT;
 	if (p->live)
 		return PROBLEM_SPLIT;
+	/* A change stops qarbd on nodes that go on running. */
 	if (p->state == SLOT_LEAVING)
-		return PROBLEM_NODE_LEFT;
+		return h->change_unfinished ? PROBLEM_NODE_ABSENT : PROBLEM_NODE_LEFT;
 	/* A qnetd shows the other node only by giving it the vote. */
 	if (!policy_has_slots(policy) && h->s->arb.reason == REASON_NOT_GRANTED)
 		return PROBLEM_SPLIT;

@@ -270,6 +270,7 @@ static const struct health *judge(const struct ipc_response *r, bool may_accept)
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		survey_node(&h->node[i], i);
 	health_mark_outdated(h);
+	health_mark_change(h);
 	count_survivals();
 	for (size_t i = 0; i < ARRAY_SIZE(detectors); i++)
 		detectors[i](h);

@@ -47,9 +47,10 @@ struct health {
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
 	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */
-	bool exposed;	     /* by the votes alone, the loss of one node or arbiter is fatal */
-	bool maybe_outdated; /* this node may have missed a change of the arbiters */
-	bool may_accept;     /* what the owner has accepted counts */
+	bool exposed;		/* by the votes alone, the loss of one node or arbiter is fatal */
+	bool maybe_outdated;	/* this node may have missed a change of the arbiters */
+	bool change_unfinished; /* on this node */
+	bool may_accept;	/* what the owner has accepted counts */
 	enum problem_voids voids;
 };
 
@@ -92,6 +93,8 @@ uint64_t health_late_write_ms(const struct health *h, uint32_t k);
 const char *health_foresee(const struct health *h);
 /* Before the detectors: mark the nodes that have missed a change of the arbiters, or may have. */
 void health_mark_outdated(struct health *h);
+/* Before the detectors, too: set h->change_unfinished. */
+void health_mark_change(struct health *h);
 /* Whether `qarbctl alone --undo` would leave the members their quorum. */
 bool health_has_usual_quorum(const struct health *h);
 /* returns: the command that helps if the missing nodes are off, and would be accepted; or NULL. */

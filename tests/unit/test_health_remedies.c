@@ -270,6 +270,8 @@ static void an_unfinished_change_is_not_healthy(void **state)
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
 	assert_first("node-down", "");
+	shown.status.arb.disk[0].peer[1].state = SLOT_LEAVING;
+	assert_first("node-absent", "");
 	files.unfinished = false;
 	free(l);
 }
