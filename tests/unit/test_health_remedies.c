@@ -207,6 +207,8 @@ static void after_alone_every_node_asks_for_the_undo(void **state)
 	ask_with_files(l, 1, (const char *[]){ other, usual });
 	assert_first("configuration-differs", "");
 	assert_null(health_winner(health_judge(&shown)));
+	shown.status.arb.disk[0].peer[0].older = true;
+	assert_non_null(strstr(health_judge(&shown)->problem, "earlier release"));
 	/* The undo would be refused, and `alone` is not offered again. */
 	power_off(l, 1);
 	cluster_cut(0, 0, NO_ANSWER);
