@@ -228,6 +228,18 @@ static void a_store_cannot_put_odd_text_into_a_log_or_a_request(void **state)
 	assert_string_equal(a.code, "");
 }
 
+static void the_console_of_minio_is_not_a_store(void **state)
+{
+	static const char body[] = "<Error><Code>InvalidArgument</Code><Message>S3 API Requests "
+				   "must be made to API port.</Message></Error>";
+	static struct storereply a;
+
+	(void)state;
+	storereply_take_body(&a, body, strlen(body));
+	storereply_end(&a, 400);
+	assert_int_equal(storereply_failure(&a), FAILURE_NOT_A_STORE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -239,6 +251,7 @@ int main(void)
 		cmocka_unit_test(unclear_credentials_are_refused),
 		cmocka_unit_test(an_object_keeps_its_bytes),
 		cmocka_unit_test(a_store_cannot_put_odd_text_into_a_log_or_a_request),
+		cmocka_unit_test(the_console_of_minio_is_not_a_store),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

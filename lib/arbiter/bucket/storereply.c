@@ -156,6 +156,9 @@ enum arbiter_failure storereply_failure(const struct storereply *a)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++)
 		if (strcmp(a->code, rows[i].code) == 0)
 			return rows[i].failure;
+	/* The web console of MinIO refers to that port. */
+	if (memmem(a->body, a->size, "API port", strlen("API port")) != NULL)
+		return FAILURE_NOT_A_STORE;
 	if (a->status == 429)
 		return FAILURE_THROTTLED;
 	if (a->status == 501)
