@@ -279,6 +279,9 @@ static void show_text(const struct disk_device *dev, const struct probe *p)
 {
 	const struct timings *t = &p->header.facts.timings;
 	uint64_t margin_ms = t->hold_ms - min_u32(t->hold_ms, t->interval_ms);
+	const char *shortfall = p->paired ? "NOT enough if the line loses packets or the storage "
+					    "stalls; a line that is only slow needs no change"
+					  : "NOT enough";
 
 	(void)printf("%s: %s, reading %zu bytes at %" PRIu64, dev->path,
 		     p->quorum_disk ? "quorum disk" : "no quorum disk", p->read_size,
@@ -313,7 +316,7 @@ static void show_text(const struct disk_device *dev, const struct probe *p)
 		(void)printf("with the hold_ms of this disk's header (%u) a heartbeat may take "
 			     "%" PRIu64 " ms: %s\n",
 			     t->hold_ms, margin_ms,
-			     p->beat_us / 1000 < margin_ms ? "enough" : "NOT enough");
+			     p->beat_us / 1000 < margin_ms ? "enough" : shortfall);
 }
 
 static void sample_json(struct emit *j, const char *key, const struct disk_latency *s)
