@@ -109,14 +109,14 @@ static void a_line_has_its_times(void **state)
 		enum times_bound bound;
 	} table[] = {
 		{ 3000, 3600, 1, 3000, 3600, 2250, TIMES_BY_TOKEN },
-		{ 3000, 3600, 60, 3000, 3600, 2250, TIMES_BY_TOKEN },
+		{ 3000, 3600, 40, 3000, 3600, 2250, TIMES_BY_TOKEN },
 		/* The decision is late, but corosync waits for it. */
-		{ 3000, 3600, 80, 3000, 3600, 2500, TIMES_BY_LINE },
-		{ 3000, 3600, 150, 4150, 4980, 3200, TIMES_BY_LINE },
+		{ 3000, 3600, 80, 3000, 3600, 2900, TIMES_BY_LINE },
+		{ 3000, 3600, 150, 5100, 6120, 4000, TIMES_BY_LINE },
 		{ 10000, 12000, 150, 10000, 12000, 7500, TIMES_BY_TOKEN },
 		/* One lost packet costs 200 ms, however short the line is. */
 		{ 1000, 1200, 1, 2000, 2400, 1650, TIMES_BY_LINE },
-		{ 6000, 100, 150, 6000, 7200, 3200, TIMES_BY_LINE },
+		{ 6000, 100, 150, 6000, 7200, 4000, TIMES_BY_LINE },
 	};
 
 	(void)state;
@@ -361,16 +361,16 @@ static void a_suggestion_for_a_line_says_what_it_costs(void **state)
 	prints("cost                 0 ms");
 	assert_null(strstr(out, "totem {"));
 	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
-	prints("cost              2530 ms");
-	prints("totem {\n  token: 4150\n}\nquorum {");
-	prints("dead_ms: 3200");
+	prints("cost              4620 ms");
+	prints("totem {\n  token: 5100\n}\nquorum {");
+	prints("dead_ms: 4000");
 	assert_int_equal(
 		call(timing_main, "timing", "--round-trip=150", "-o", "json", "-c", conf, NULL), 0);
-	prints("\"token_ms\": 4150");
+	prints("\"token_ms\": 5100");
 	validate("json");
 	write_conf("totem {\n consensus: 600\n}\nnodelist {\n node {\n  nodeid: 1\n }\n}\n");
 	assert_int_equal(call(timing_main, "timing", "--round-trip=150", "-c", conf, NULL), 0);
-	prints("  token: 4150\n  consensus: 4980\n");
+	prints("  token: 5100\n  consensus: 6120\n");
 	refused(call(timing_main, "timing", "--round-trip=0", NULL), 2, "1 to 10000");
 	refused(call(timing_main, "timing", "--round-trip=150ms", NULL), 2, "1 to 10000");
 }
