@@ -226,8 +226,6 @@ static void emit_problems(struct emit *e, const struct health *h)
 		      "Stable name, listed in troubleshooting.md.");
 		FIELD(e, "verdict", FIELD_WORD(health_words, health_verdict_of(h, p)),
 		      "The verdict that this problem causes. It is healthy for a mere advice.");
-		FIELD(e, "accepted", p->accepted,
-		      "Whether the owner has accepted the problem. Its verdict is then healthy.");
 		FIELD(e, "node", n != NULL ? n->name : "", "The node concerned, or empty.");
 		FIELD(e, "node_id", FIELD_IF(n != NULL, n != NULL ? n->node_id : 0U),
 		      "ID of that node, if any.");
@@ -237,6 +235,8 @@ static void emit_problems(struct emit *e, const struct health *h)
 		FIELD(e, "text", p->text, "The problem, as free text.");
 		FIELD(e, "left_ms", FIELD_UNLESS(0, p->left_ms),
 		      "The longest remaining wait, if any.");
+		FIELD(e, "accepted", p->accepted,
+		      "Whether the owner has accepted the problem. Its verdict is then healthy.");
 		emit_remedy(e, p);
 		field_close(e);
 	}
