@@ -41,8 +41,8 @@ int __wrap_execvp(const char *file, char *const argv[])
 
 static const char *answer_text(const struct cibloss *r)
 {
-	static const char *const kinds[] = { "unknown", "DRBD",	   "score",	"ban",
-					     "failure", "setting", "constraint" };
+	static const char *const kinds[] = { "unknown", "DRBD",	   "score",   "ban",
+					     "missing", "failure", "setting", "constraint" };
 	static char text[1024];
 
 	if (!r->known || r->down == 0)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` with the real crm_simulate. */
-#include "fixture_causes.h"
+#include "fixture_health.h"
 #include "fixture_scheduler.h"
 #include "qarbctl/health/health.h"
 

@@ -137,7 +137,7 @@ static void a_ring_of_four_goes_on_without_the_only_link_of_two_members(void **s
 	host.links[2] = host.links[4] = "1";
 	host.links[3] = "0";
 	assert_problems(l, "dead-link ");
-	assert_int_equal(host.reads, 0);
+	assert_int_equal(host.reads, 1); /* for the key accept */
 	free(l);
 }
 
