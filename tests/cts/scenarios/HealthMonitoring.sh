@@ -30,6 +30,8 @@ scenario()
 	lab_answers node1 0 ': HEALTHY' setpriv --reuid nobody --regid nogroup --groups haclient /run/counted/qarbctl health --wait=60
 	lab_answers node1 0 qarb_vote env "PATH=/run/counted:$PATH" "$LAB_QARBCTL" status --quick --output-as=env
 	lab_in node1 test ! -e /run/counted/log || lab_blame reported "the agent's status has asked Pacemaker"
+	# monitor needs a terminal, and the /dev of a node has none.
+	lab_in node1 sh -e -c 'mkdir -p /dev/pts; mount -t devpts -o newinstance devpts /dev/pts; ln -s pts/ptmx /dev/ptmx'
 	lab_bg node1 monitor.out env "PATH=/run/counted:$PATH" script --quiet --command "$LAB_QARBCTL monitor" /dev/null
 	lab_demand 90 reported "monitor keeps the scheduler's answers" examines_without_scheduler
 	lab_signal node1 TERM script
