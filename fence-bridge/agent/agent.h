@@ -57,7 +57,7 @@ bool daemon_never_joined(uint32_t node_id);
  * arbiters keeps running. There are three proofs:
  * 1. The node's watchdog has fired. Its slot shows an armed watchdog and its timeout, and this node
  * has seen no change for that long, in complete reads of more than half of the arbiters.
- * 2. The node has rebooted: a new daemon runs there, connected to a new corosync instance.
+ * 2. The node has rebooted: a new daemon runs there, connected to a corosync of another boot.
  * 3. The machine was shut down. More than half of the arbiters show that, and the node has not been
  * a member since this node's corosync started. A member could run services without a qarbd. */
 

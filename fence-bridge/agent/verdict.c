@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "model/hostlife.h"
 #include "rules/timing.h"
 
 /* A daemon with a corosync shows its corosync instance in its slot within two heartbeats. After
@@ -61,15 +62,15 @@ static const struct peer_status *verdict_slot(const struct arb_status *s, uint32
  * corosync, and a daemon that has just started is not connected to corosync yet. */
 static bool verdict_is_target(const struct verdict_memory *m, const struct peer_status *p)
 {
-	bool other_host = m->instance.host_life != 0 && p->host_life != 0 &&
-			  p->host_life != m->instance.host_life;
+	bool known = m->instance.host_life != 0 && p->host_life != 0;
+	bool same_boot = known && hostlife_same_boot(p->host_life, m->instance.host_life);
 
 	if (p->incarnation == m->instance.incarnation)
-		return !(m->unconnected && other_host);
-	return m->instance.host_life != 0 && p->host_life == m->instance.host_life;
+		return !m->unconnected || !known || same_boot;
+	return same_boot;
 }
 
-/* Does the slot belong to a later instance? A restart of qarbd alone does not count, and neither
+/* Does the slot belong to a later instance? A restart of the daemons does not count, and neither
  * does a qarbd that has not yet connected to corosync. */
 static bool verdict_is_later(const struct verdict_memory *m, uint32_t disk,
 			     const struct peer_status *p)

@@ -4,12 +4,15 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/crc32c.h"
 #include "base/mutant.h"
 #include "base/util.h"
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "client/qdevice.h"
+#include "model/hostlife.h"
 #include "sys/clock.h"
+#include "sys/smallfile.h"
 
 enum {
 	SESSION_INFO_MS = 1000, /* the least time between calls of session_refresh() */
@@ -261,6 +264,19 @@ bool session_register(struct voter *v)
 	return true;
 }
 
+/* A container has the boot ID of its host, but its own first process.
+ * returns: a number that differs from boot to boot, or 0. */
+static uint64_t session_boot(void)
+{
+	char id[64];
+	uint64_t ticks;
+
+	if (!smallfile_read_line("/proc/sys/kernel/random/boot_id", id, sizeof(id)) ||
+	    !proc_start_ticks(1, &ticks))
+		return 0;
+	return crc32c_sum(id, strlen(id)) + ticks;
+}
+
 void session_connect(struct voter *v)
 {
 	uint64_t instance = 0;
@@ -284,7 +300,8 @@ void session_connect(struct voter *v)
 	}
 	/* The connection was opened before the instance number was read, and getinfo shows that it
 	 * still works afterwards. So the number belongs to this corosync process. */
-	if (corosync_instance_get(proc_random(), &instance) != RC_OK ||
+	if (corosync_instance_get(hostlife_make(session_boot(), proc_random()), &instance) !=
+		    RC_OK ||
 	    vq_getinfo(0, &info) != RC_OK || vq_track() != RC_OK) {
 		vq_close();
 		return;

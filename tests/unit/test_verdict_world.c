@@ -3,8 +3,7 @@
  * The fence agent's verdict in a random simulation. A node with a watchdog loses its power, its
  * disks, its links, its daemon or its corosync, boots again and reads poison. The agent sees it
  * through disks, some of which fail. A node that the agent calls dead must have ended. So must the
- * earlier life of a node that it calls rebooted, except in the two cases that the manual names
- * (doc/fence_qarb.8).
+ * earlier life of a node that it calls rebooted.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -15,6 +14,7 @@
 #include <cmocka.h>
 
 #include "fence-bridge/agent/agent.h"
+#include "model/hostlife.h"
 #include "rules/timing.h"
 
 enum {
@@ -83,7 +83,6 @@ struct target {
 	uint64_t kept_since_ms;
 	bool armed;
 	bool path[DISKS_MOST];
-	uint32_t corosyncs, daemons; /* in this boot */
 };
 
 /* How often what happens, in each step of a world. */
@@ -116,7 +115,7 @@ static struct world {
 } world;
 
 static struct {
-	uint32_t dead, rebooted, reborn_again, running, silent, left, other;
+	uint32_t dead, rebooted, running, silent, left, other;
 } met;
 
 static struct arb_status status; /* large */
@@ -135,7 +134,6 @@ static void target_end(uint64_t back_ms)
 	t->power = false;
 	t->corosync = t->incarnation = 0;
 	t->armed = false;
-	t->corosyncs = t->daemons = 0;
 	t->boot_ms = back_ms;
 }
 
@@ -154,7 +152,6 @@ static void target_start_daemon(void)
 	struct target *t = &world.target;
 
 	t->incarnation = chance_next() | 1;
-	t->daemons++;
 	t->met_ms = world.now_ms + chance_below(chance_of(20000) ? 3000 : 200);
 	t->beat_ms = world.now_ms;
 	t->kept_ms = t->armed ? t->kept_ms : 0;
@@ -266,8 +263,7 @@ static void target_step(void)
 		t->corosync_ms = world.now_ms + chance_below(3000);
 	}
 	if (t->corosync == 0 && world.now_ms >= t->corosync_ms) {
-		t->corosync = chance_next() | 1;
-		t->corosyncs++;
+		t->corosync = hostlife_make(t->boot + 1, chance_next());
 		t->met_ms = world.now_ms + chance_below(200);
 	}
 	if (t->incarnation == 0 && world.now_ms >= t->daemon_ms)
@@ -439,12 +435,6 @@ static uint32_t hunted_boot(void)
 	return t->kept_boot - (t->kept_since_ms + DEAD_MS + BEAT_MS > world.now_ms);
 }
 
-/* Its corosync and its daemon were both started again, which looks like a later life. */
-static bool both_again(void)
-{
-	return world.target.corosyncs > 1 && world.target.daemons > 1;
-}
-
 static void count_end(enum verdict v)
 {
 	met.running += v == VERDICT_RUNNING;
@@ -471,10 +461,9 @@ static enum verdict hunt(uint64_t seed)
 		if (v == VERDICT_DEAD && goes_on)
 			fail_msg("seed %llu: dead at %llu ms, and it runs",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		if (v == VERDICT_REBOOTED && goes_on && !both_again())
+		if (v == VERDICT_REBOOTED && goes_on)
 			fail_msg("seed %llu: rebooted at %llu ms, and it runs on",
 				 (unsigned long long)seed, (unsigned long long)world.now_ms);
-		met.reborn_again += v == VERDICT_REBOOTED && goes_on;
 		if (v == VERDICT_DEAD || v == VERDICT_REBOOTED)
 			break;
 		world.poisoned = verdict_poison_target(&memory, status.now_ms);
@@ -499,10 +488,9 @@ static void who_is_called_dead_or_reborn_has_ended(void **state)
 	assert_true(met.running > HUNTS / 20);
 	assert_true(met.silent > HUNTS / 100);
 	assert_true(met.left > HUNTS / 500);
-	print_message("dead %u, rebooted %u (%u restarts of daemon and corosync), running %u, "
+	print_message("dead %u, rebooted %u, running %u, "
 		      "silent %u, left %u, other %u\n",
-		      met.dead, met.rebooted, met.reborn_again, met.running, met.silent, met.left,
-		      met.other);
+		      met.dead, met.rebooted, met.running, met.silent, met.left, met.other);
 }
 
 static void who_loses_its_power_is_found_dead(void **state)
