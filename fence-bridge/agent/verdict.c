@@ -41,6 +41,7 @@ struct verdict_sum {
 	uint32_t left;
 	uint32_t never;
 	uint32_t halted;
+	uint32_t rejoined;
 	uint32_t counted; /* arbiters that may be showing the instance that is to be fenced */
 	uint64_t proven_ms[ARBITERS_MAX];
 };
@@ -137,6 +138,7 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 	sum->seen++;
 	sum->never += p->state == SLOT_NEVER;
 	sum->live += p->at_work;
+	sum->rejoined += p->rejoined;
 	/* Skip the slot of an older daemon, which only shows how long that daemon has been silent.
 	 * But count a daemon that has restarted with the same corosync, because it may have died
 	 * before it changed its slot. */
@@ -152,6 +154,22 @@ static void verdict_add(struct verdict_sum *sum, const struct peer_status *p,
 	sum->counted++;
 }
 
+/* A node that has booted without its arbiters runs, but its slot still shows the previous boot.
+ * That silence counts only if the agent saw the previous boot at work, and then saw it leave. */
+static bool verdict_silence_counts(const struct verdict_sum *sum, const struct verdict_memory *m,
+				   bool member)
+{
+	if (member || sum->rejoined != 0)
+		return m->at_work && m->was_out;
+	return true;
+}
+
+static bool verdict_watchdog_fired(const struct verdict_evidence *evidence)
+{
+	return evidence->watchdog_armed && evidence->watchdog_ms > 0 &&
+	       evidence->silent_ms >= timing_clocks_ms(evidence->watchdog_ms);
+}
+
 static enum verdict verdict_of(const struct verdict_sum *sum,
 			       const struct verdict_evidence *evidence,
 			       const struct verdict_memory *m, bool member, uint64_t unsafe_ms)
@@ -162,11 +180,7 @@ static enum verdict verdict_of(const struct verdict_sum *sum,
 		return VERDICT_NEVER;
 	if (sum->left > 0)
 		return VERDICT_LEFT;
-	/* A node is dead if it was active, left the membership, and then stayed silent. This holds
-	 * even if the node has since rejoined, but has not reached an arbiter. */
-	if ((!member || (m->at_work && m->was_out)) && evidence->watchdog_armed &&
-	    evidence->watchdog_ms > 0 &&
-	    evidence->silent_ms >= timing_clocks_ms(evidence->watchdog_ms))
+	if (verdict_silence_counts(sum, m, member) && verdict_watchdog_fired(evidence))
 		return VERDICT_DEAD;
 	if (!member && unsafe_ms > 0 && evidence->silent_ms >= unsafe_ms)
 		return VERDICT_UNSAFE;

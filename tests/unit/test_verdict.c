@@ -514,9 +514,25 @@ static void a_machine_that_was_shut_down_is_dead_unless_it_has_joined_since(void
 	}
 }
 
+static void silence_from_before_a_node_rejoined_proves_nothing(void **state)
+{
+	(void)state;
+	look_at(1);
+	fall_silent(0, 3600000);
+	peer(0)->rejoined = true;
+	assert_int_equal(judge(), VERDICT_SILENT);
+	/* The boot that the agent has seen at work has ended all the same. */
+	look_at(1);
+	assert_int_equal(judge(), VERDICT_RUNNING);
+	fall_silent(0, 3600000);
+	peer(0)->rejoined = true;
+	assert_int_equal(judge(), VERDICT_DEAD);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(silence_from_before_a_node_rejoined_proves_nothing),
 		cmocka_unit_test(a_running_node_is_running),
 		cmocka_unit_test(silence_counts_from_the_watchdogs_time_on_by_the_slower_clock),
 		cmocka_unit_test(without_an_armed_watchdog_no_silence_is_death),
