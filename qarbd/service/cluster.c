@@ -34,10 +34,11 @@ struct cluster {
 	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
-	bool refused; /* corosync refused the file at its last reload */
-	bool unread;  /* or it could not read the file */
-	bool invalid; /* corosync took the file, but it has errors for qarbd */
-	bool votes;   /* a wrong quorum.device.votes is being tolerated */
+	bool refused;  /* corosync refused the file at its last reload */
+	bool unread;   /* or it could not read the file */
+	bool invalid;  /* corosync took the file, but it has errors for qarbd */
+	bool votes;    /* a wrong quorum.device.votes is being tolerated */
+	bool two_node; /* it must be cleared in cmap */
 	struct consensus consensus;
 	struct config now; /* in force */
 	struct config next;
@@ -375,6 +376,7 @@ static void cluster_take_config(struct cluster *c)
 	if (running && config_has_device(&c->items))
 		cluster_put_extras(c, extras);
 	c->invalid = false;
+	c->two_node = twonode_needs_clearing(&c->items);
 	atomic_store(&c->m->wait_for_all, cluster_wait_for_all(c));
 	if (!running && cluster_reload_failed(c) && cluster_resume(c, extras, true))
 		return;
@@ -440,12 +442,14 @@ static bool cluster_is_up_to_date(struct cluster *c)
 
 /* A write makes votequorum send its present vote, and a "yes" must not stay queued in a broken
  * ring. So write only when a hello has just gone round the ring, or when this node has left. */
-static void cluster_follow_extras(struct cluster *c)
+static void cluster_write_map(struct cluster *c)
 {
 	struct extras wanted = stretchmap_wanted(c->m);
 	struct policy before = c->now.policy;
 	bool ring_works = exchange_take_echo(&c->exchange);
 
+	if (c->two_node && ring_works && cluster_is_up_to_date(c))
+		twonode_clear(c->m, &c->items);
 	if (extras_same(wanted, policy_extras(&before)) ||
 	    (!ring_works && atomic_load(&c->m->left) == 0) || !cluster_is_up_to_date(c))
 		return;
@@ -496,7 +500,7 @@ static void cluster_round(struct cluster *c)
 		c->read_ms = clock_now_ms();
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
-	cluster_follow_extras(c);
+	cluster_write_map(c);
 	/* This looks up names, which may take long. */
 	if (c->paths_ms != 0 && clock_now_ms() >= c->paths_ms &&
 	    !gather_waits(&c->consensus.gather))

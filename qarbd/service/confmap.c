@@ -73,7 +73,7 @@ enum rc confmap_connect(void)
 	 * within its own notification of that key, and crashes if a client tracks it. */
 	static const char *const tracked[] = {
 		"quorum.device.",
-		"quorum.two_node",
+		CONFMAP_TWO_NODE,
 		"quorum.auto_tie_breaker",
 		"quorum.last_man_standing",
 		"quorum.allow_downscale",
@@ -280,4 +280,11 @@ enum rc confmap_set(const char *key, uint32_t value)
 	if (!confmap_may_ask())
 		return RC_AGAIN;
 	return COROCALL(cmap_set_uint32, confmap_handle, key, value);
+}
+
+enum rc confmap_clear_two_node(void)
+{
+	if (!confmap_may_ask())
+		return RC_AGAIN;
+	return COROCALL(cmap_set_uint8, confmap_handle, CONFMAP_TWO_NODE, 0);
 }

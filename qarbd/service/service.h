@@ -29,6 +29,7 @@ RC_MUST_CHECK enum rc cibwatch_start(struct shm *m);
 /* Keys of corosync's state that are read with the configuration. */
 #define CONFMAP_RELOAD_STATUS "config.reload_status" /* a cs_error_t */
 #define CONFMAP_READING "config.totemconfig_reload_in_progress"
+#define CONFMAP_TWO_NODE "quorum.two_node"
 #define CONFMAP_WAIT_FOR_ALL "runtime.votequorum.wait_for_all_status"
 #define CONFMAP_FORCE_GATHER "runtime.force_gather" /* corosync sets it back to "no" */
 /* qarbd's own keys; see stretchmap.c. */
@@ -52,6 +53,14 @@ RC_MUST_CHECK enum rc confmap_read(struct config_items *items);
 /* returns: the number that was read for this key, or fallback if it has none. */
 uint32_t confmap_number(const struct config_items *items, const char *key, uint32_t fallback);
 RC_MUST_CHECK enum rc confmap_set(const char *key, uint32_t value);
+RC_MUST_CHECK enum rc confmap_clear_two_node(void);
+
+/* twonode.c: keeps two_node off in corosync while the device is registered. */
+
+/* in: items, as read from cmap.  returns: whether cmap needs an explicit 0. */
+bool twonode_needs_clearing(const struct config_items *items);
+/* Call this only while the ring works, and the items are up to date. */
+void twonode_clear(const struct shm *m, const struct config_items *items);
 
 /* keptconf.c: keeps the last accepted configuration over a restart of qarbd or corosync. */
 

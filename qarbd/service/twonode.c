@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * crm writes two_node beside a device of the model qarb. votequorum ignores the key only while a
+ * device is registered; otherwise both halves of a split have quorum. sbd always obeys the key, and
+ * misses that a reload deletes it. It then resets the last node of a pair.
+ */
+#include "qarbd/service/service.h"
+
+#include "qarbd/shared/log.h"
+
+bool twonode_needs_clearing(const struct config_items *items)
+{
+	if (!config_model_is_supported(items))
+		return false;
+	if (config_find(items, CONFMAP_TWO_NODE) == NULL)
+		return sbd_is_in_use();
+	return confmap_number(items, CONFMAP_TWO_NODE, 0) != 0;
+}
+
+void twonode_clear(const struct shm *m, const struct config_items *items)
+{
+	struct voter_report voter;
+
+	/* Without the device, this node's quorum may depend on two_node. */
+	if (LATEST_GET(&m->voter, &voter) == 0 || !voter.registered)
+		return;
+	if (confmap_clear_two_node() == RC_OK && config_find(items, CONFMAP_TWO_NODE) != NULL)
+		log_err("two_node excludes a quorum device, so qarbd has switched it off: remove "
+			"it "
+			"from corosync.conf on all nodes, or corosync will not start again");
+}
