@@ -283,6 +283,16 @@ void health_emit_without_status(const struct health *h, enum command_form form)
 	field_end(e);
 }
 
+static bool others_reach_arbiters(const struct health *h)
+{
+	uint64_t others = h->members & ~h->self;
+
+	for (uint8_t i = slot_first(others); i < NODES_MAX; i = slot_next(others, i))
+		if (arbiters_are_majority(h->node[i].reached, h->s->arb.arbiter_count))
+			return true;
+	return false;
+}
+
 static void emit_health(struct emit *e, const struct health *h)
 {
 	bool quorate = h->verdict != HEALTH_NO_QUORUM;
@@ -312,6 +322,8 @@ void status_emit(const struct health *h, enum command_form form)
 	FIELD(e, "warning", h->r->text, "Why this status is out of date, or empty.");
 	EMIT_FIELDS(ARB_FIELDS, s->arb);
 	EMIT_FIELDS(SERVICE_FIELDS, *s);
+	FIELD(e, "others_reach_arbiters", others_reach_arbiters(h),
+	      "Whether another member is known to reach more than half of the arbiters.");
 	emit_health(e, h);
 	emit_ring(e, &s->arb.view.ring);
 	status_emit_nodes(e, "members", &s->arb.view.members, "Members of the ring.");

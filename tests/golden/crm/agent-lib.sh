@@ -99,7 +99,7 @@ says() { assert "$1: says '$2'" grep -qF -- "$2" "$tmp/errors"; }
 
 # status VOTE ARBITER...: as qarbctl prints it; an arbiter is PHASE:SHARED:AGE:LEADER[:LEASE].
 status() {
-	printf 'qarb_%s\n' "command='status'" "warning=''" "cluster='a; exit'" "vote=$1"
+	printf 'qarb_%s\n' "command='status'" "warning=''" "cluster='a; exit'" "vote=$1" others_reach_arbiters=true
 	shift
 	i=0
 	for a in "$@"; do
