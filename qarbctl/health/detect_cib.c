@@ -9,7 +9,7 @@
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
-/* Any other error is PROBLEM_CIB_ERROR, and any other warning is left out. */
+/* Any other error is PROBLEM_CIB_ERROR, and any other warning PROBLEM_CIB_WARNING. */
 static const struct {
 	const char *rule;
 	enum problem_id problem;
@@ -28,7 +28,7 @@ static enum problem_id problem_of(const struct crmcheck_finding *f)
 	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
 		if (strcmp(rules[i].rule, f->rule) == 0)
 			return rules[i].problem;
-	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_NONE;
+	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_CIB_WARNING;
 }
 
 static bool is_known_from_bridge(const struct health *h, enum problem_id id)
@@ -125,7 +125,7 @@ void detect_cib(struct health *h)
 	     f++) {
 		const struct problem_facts facts = { .what = f->reason, .value = f->remedy };
 
-		if (problem_of(f) != PROBLEM_NONE && !is_known_from_bridge(h, problem_of(f)))
+		if (!is_known_from_bridge(h, problem_of(f)))
 			problem_raise(h, problem_of(f), &facts);
 		by_watchdogs = by_watchdogs || strcmp(f->rule, "fence-qarb-alone") == 0;
 	}

@@ -69,6 +69,9 @@ void crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c)
 		argv[argc++] = config;
 		/* `health` asks the scheduler itself which services cannot fail over. */
 		argv[argc++] = "infinity-preference";
+	} else {
+		/* Every plan has its own warning of these timeouts. */
+		argv[argc++] = "end-consensus-timeouts";
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
 		argv[argc++] = rules[i];

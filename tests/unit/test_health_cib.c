@@ -68,7 +68,6 @@ static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
 	cluster_ask(l, 0, 0);
 	assert_int_equal(examine(0, "")->problem_count, 0);
 	h = examine(7, "warning\tdevice-delay\ta delay\tremove it\n"
-		       "warning\tinfinity-preference\tonly a warning\tnone\n"
 		       "error\tnode-unfenced\tno device can fence {node} %s\tadd one\n"
 		       "error\tnode-names\n\nerror");
 	assert_int_equal(h->problem_count, 2);
@@ -78,6 +77,10 @@ static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
 	h = examine(6, "warning\tdevice-delay\ta delay\tremove it\n");
 	assert_int_equal(h->verdict, HEALTH_HEALTHY);
 	assert_non_null(find(h, "fence-delay"));
+	assert_non_null(find(examine(6, "warning\tworkload-colocation\ta\tb\n"), "cib-warning"));
+	assert_non_null(find(examine(7, "error\tworkload-colocation\ta\tb\n"), "cib-error"));
+	assert_non_null(find(examine(6, "warning\tend-consensus-timeouts\ta\tb\n"), "cib-warning"));
+	assert_non_null(strstr(crm.rules, " end-consensus-timeouts "));
 	assert_int_equal(examine(7, "error\tnode-names\ta\tb\n")->verdict, HEALTH_AT_RISK);
 	assert_non_null(find(examine(7, "error\tno-quorum-ignore\ta\tb\n"), "quorum-ignored"));
 	free(l);
