@@ -10,6 +10,7 @@
 
 #include "arbiter/disk/blkdev.h"
 #include "config/config_parser.h"
+#include "config/harm.h"
 #include "model/kind.h"
 #include "sys/checkrun.h"
 #include "sys/smallfile.h"
@@ -130,10 +131,8 @@ bool nowayout_is(const char *class, const char *device)
 
 void nowayout_warn(const char *class, const struct config *c, struct config_problems *warnings)
 {
-	if (c->watchdog[0] != 0 && nowayout_is(class, c->watchdog))
-		config_problem(warnings,
-			       QARB "watchdog = %s: cannot be disarmed (nowayout), so it resets "
-				    "this node even after a clean stop of qarbd, unless qarbd is "
-				    "started again within the timeout",
-			       c->watchdog);
+	const struct harm_facts facts = { .config = c,
+					  .nowayout = nowayout_is(class, c->watchdog) };
+
+	harm_warn(HARM_NOWAYOUT, &facts, warnings);
 }

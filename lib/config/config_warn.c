@@ -7,6 +7,7 @@
 #include "arbiter/address.h"
 #include "base/number.h"
 #include "config/config_parser.h"
+#include "config/harm.h"
 #include "rules/timing.h"
 #include "wire/logline.h"
 
@@ -430,15 +431,8 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_rest(&p, c);
 	warn_of_links(items, c, warnings);
 	config_warn_gateway(&p);
-	/* With fewer than three arbiters, the failure of one affects all nodes at once. */
-	if (c->watchdog[0] != 0 && y->arbiter_count < 3)
-		config_complain(&p, KEY_watchdog,
-				"if an arbiter fails, every node is reset; use three arbiters "
-				"to tolerate the loss of one");
-	if (y->on_loss != SELF_NOTHING && y->arbiter_count < 3)
-		config_complain(&p, KEY_on_loss,
-				"if an arbiter fails, all nodes take this action at once; use "
-				"three arbiters to tolerate the loss of one");
+	for (enum harm_id id = 0; id < HARM_COUNT; id++)
+		harm_warn(id, &(struct harm_facts){ .config = c }, warnings);
 	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
 		config_complain(&p, KEY_evict_after_ms,
 				"a silent node is never evicted before totem would declare it "

@@ -9,6 +9,7 @@
 #include "qarbctl/change/absent.h"
 #include "qarbctl/change/course.h"
 #include "qarbctl/change/ending.h"
+#include "qarbctl/change/guard.h"
 #include "qarbctl/change/keys.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/plan.h"
@@ -164,7 +165,10 @@ static int change_define(struct change *change, const struct conf *f)
 	if (job->after.device != NODE_QARB)
 		return command_refuse(COMMAND_FAILED,
 				      "qarb is not the quorum device: first run 'qarbctl setup'");
-	return COMMAND_GO_ON;
+	/* While nodes are off, `set` could not accept anything. */
+	if (o->others_are_off)
+		return COMMAND_GO_ON;
+	return guard_settings(job, &f->items);
 }
 
 static void change_find_keys(struct job *job, const char *ssh_user)

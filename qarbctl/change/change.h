@@ -14,6 +14,7 @@
  *   ending.c        the last line after a failure
  *   plan.c          which steps a change needs, and what the plan shows
  *   cost.c          what the cluster gives up with the new file
+ *   guard.c         the harmful settings that a change would create
  *   absent.c        which nodes are left out because they are off
  *   course.c        the order of the steps, and what follows if one fails or a node dies
  *   steps.c         the table of the steps

@@ -8,6 +8,7 @@
 #include "qarbctl/change/absent.h"
 #include "qarbctl/change/cost.h"
 #include "qarbctl/change/diff.h"
+#include "qarbctl/change/guard.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/operations.h"
@@ -212,6 +213,7 @@ void plan_print(const struct change *change, const struct conf *f)
 	plan_print_steps(change);
 	confile_show(stdout, "note: ", &f->notes);
 	if (!job_leaves(&change->job)) {
+		guard_print_cold_start(&change->job);
 		plan_print_file_warnings(&change->job.after.config, f);
 		for (uint32_t n = 0; n < change->node_count; n++)
 			plan_print_node_warnings(change, &change->node[n]);

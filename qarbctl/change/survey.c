@@ -97,8 +97,7 @@ void survey_pacemaker(const struct job *job)
 	for (uint32_t i = 0; i < check.count; i++) {
 		const struct crmcheck_finding *f = &check.finding[i];
 
-		if (f->error)
-			(void)printf("warning: Pacemaker (%s): %s\n  do: %s\n", f->rule, f->reason,
-				     f->remedy);
+		(void)printf("warning: Pacemaker (%s): %s\n  do: %s\n", f->rule, f->reason,
+			     f->remedy);
 	}
 }

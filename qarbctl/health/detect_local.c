@@ -85,6 +85,7 @@ void detect_local(struct health *h)
 {
 	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != NULL)
 		PROBLEM_RAISE(h, FILE_INVALID, .detail = health_file()->error);
+	detect_harm(h);
 	check_bridge(h);
 	if (h->verdict == HEALTH_HEALTHY)
 		check_unit(h);

@@ -3,6 +3,7 @@
 #ifndef QARBCTL_HEALTH_PROBLEM_H
 #define QARBCTL_HEALTH_PROBLEM_H
 
+#include "config/harm.h"
 #include "qarbctl/status/statustext.h"
 
 enum problem_severity {
@@ -69,6 +70,7 @@ struct problem_type {
 
 extern const struct remedy_type remedy_types[REMEDY_COUNT];
 extern const struct problem_type problem_types[PROBLEM_COUNT];
+extern const enum problem_id problem_of_harm[HARM_COUNT];
 
 struct ctl_reply;
 struct health;
@@ -134,6 +136,8 @@ void detect_slow_line(struct health *h);
 void detect_rest(struct health *h);
 /* These may take long, and find h->verdict as the others have left it. */
 void detect_local(struct health *h);
+/* A part of detect_local(). */
+void detect_harm(struct health *h);
 void detect_taker(struct health *h);
 void detect_paths(struct health *h);
 void detect_votequorum(struct health *h);

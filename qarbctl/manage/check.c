@@ -7,13 +7,13 @@
 
 #include "base/bytes.h"
 #include "config/confile.h"
+#include "config/harm.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/manage/check.h"
 #include "qarbctl/timing/patient.h"
 #include "sys/child.h"
 
 enum {
-	CHECK_FAILOVER_MS = 20000,	/* an ordinary path failover */
 	COROSYNC_CHECK_WAIT_MS = 20000, /* corosync looks up the nodes' names */
 	COROSYNC_CHECK_NONE = 127,	/* exit status of a program that cannot be loaded */
 	COROSYNC_CHECK_OUTPUT_SIZE = 8192,
@@ -69,31 +69,20 @@ static void check_node_ids(const struct config_items *items, const struct config
 	}
 }
 
-static bool check_is_multipath(const struct config *c, uint32_t arbiter)
-{
-	char path[BLKDEV_PATH_SIZE];
-	struct stat st;
-
-	return disk_locate(c, arbiter, path) == RC_OK && stat(path, &st) == 0 &&
-	       blkdev_is_multipath("", st.st_rdev);
-}
-
-/* One failing switch stops all multipath devices of all nodes for a while. */
 static void check_path_failover(const struct config *c)
 {
-	const struct policy *y = &c->policy;
-	uint32_t others = 0;
+	struct harm_facts facts = { .config = c };
+	char path[BLKDEV_PATH_SIZE];
+	struct harm harm;
 
-	if (y->on_loss == SELF_NOTHING || y->hold_ms + y->dead_ms >= CHECK_FAILOVER_MS)
+	/* The search for a label reads every disk. */
+	if (c->policy.on_loss == SELF_NOTHING)
 		return;
-	for (uint32_t i = 0; i < y->arbiter_count; i++)
-		others |= (uint32_t)!check_is_multipath(c, i) << i;
-	if (y->arbiter_count != 0 && !arbiters_are_majority(others, y->arbiter_count))
-		COMMAND_FAIL(
-			COMMAND_FAILED,
-			"quorum.device.qarb.on_loss = %s: a path failover of the multipath disk "
-			"would trigger this on every node; set on_loss: nothing, or dead_ms: %d",
-			self_act_words[y->on_loss], CHECK_FAILOVER_MS);
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		if (disk_locate(c, i, path) == RC_OK && harm_is_multipath(path))
+			facts.multipath |= 1U << i;
+	if (harm_find(HARM_ON_LOSS_MULTIPATH, &facts, &harm))
+		COMMAND_FAIL(COMMAND_FAILED, "%s; %s", harm.text, harm.cure);
 }
 
 /* returns: the first line with an error, else the first line, without its log prefix. */

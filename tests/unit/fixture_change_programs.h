@@ -85,6 +85,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		const char *answer;
 	} queries[] = {
 		{ "crm_node", true, "1 node1 member\n2 node2 member\n" },
+		{ "crm_attribute --query --quiet --default=unset", true, "unset\n" },
 		{ "crm_attribute --query --name", mock->mark, "" },
 		{ "crm_attribute --query --quiet --default=0 --name stonith-watchdog-timeout",
 		  !mock->pacemaker_stopped, timeout },

@@ -19,6 +19,7 @@
 #define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
 #define apply(...)                                                                                 \
 	mock_run(timing_main, (const char *const[]){ "timing", "--apply", __VA_ARGS__, NULL })
+#define set(...) mock_run(set_main, (const char *const[]){ "set", "--yes", __VA_ARGS__, NULL })
 #define said(text) (strstr(mock_output, text) != NULL)
 #define demand(condition)                                                                          \
 	do {                                                                                       \
@@ -290,7 +291,7 @@ static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **state)
 	mock->ignores_quorum = true;
 	mock->node[0].line_us = 400000;
 	mock->node[1].line_us = 450000;
-	demand(setup("--dry-run", "witness:w1") == 0 && !said("a delay"));
+	demand(setup("--dry-run", "witness:w1") == 0 && said("a delay\n  do: remove it"));
 	demand(said("warning: Pacemaker (no-quorum-ignore): ignored\n  do: heed it\n"));
 	demand(said("\nnote: node1: witness:w1/lab answers in 400.0 ms"));
 	demand(said("\nwarning: node2: witness:w1/lab answers in 450.0 ms"));
@@ -321,9 +322,47 @@ static void only_proxmox_gets_a_note_about_blanks(void **state)
 	demand(setup("--dry-run", "witness:w1") == 0 && said("Proxmox"));
 }
 
+static void a_change_creates_no_harmful_setting(void **state)
+{
+	(void)state;
+	begin(usual);
+	demand(set("watchdog=/dev/watchdog") == COMMAND_UNSAFE && said("every node is reset"));
+	demand(said("qarbctl set accept=watchdog-resets-all"));
+	demand(set("on_loss=stop") == COMMAND_UNSAFE && mock->changes == 0);
+	demand(set("on_loss=stop", "accept=on-loss-stops-all") == 0);
+	demand(set("watchdog=/dev/watchdog") == COMMAND_UNSAFE);
+	demand(said("accept=on-loss-stops-all,watchdog-resets-all'"));
+	begin(FILE_OF("", PAIR, DEVICE_WITH("   gateway: 10.0.0.9\n   evict_on_score: on\n")));
+	demand(apply("--yes", PATIENT) == COMMAND_UNSAFE && said("accept=cut-removes-node"));
+}
+
+static void a_harmful_setting_in_force_blocks_no_change(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, DEVICE_WITH("   on_loss: stop\n")));
+	demand(replace_the_witness() == 0 && said("warning: quorum.device.qarb.on_loss = stop"));
+	demand(set("watchdog=/dev/watchdog") == COMMAND_UNSAFE);
+	demand(set("on_loss=") == 0 && !said("warning: quorum.device.qarb.on_loss"));
+	demand(mock_run(undo_main, (const char *const[]){ "undo", "--yes", NULL }) == 0);
+}
+
+static void the_plan_warns_when_a_first_node_begins_to_fence_slower_ones(void **state)
+{
+	(void)state;
+	begin(FILE_OF("", PAIR, " two_node: 1\n"));
+	demand(setup("--dry-run", "witness:w1") == 0 && said("dc-deadtime"));
+	begin(FILE_OF("", PAIR, " two_node: 1\n wait_for_all: 1\n"));
+	demand(setup("--yes", "witness:w1") == 0 && !said("dc-deadtime"));
+	demand(set("cold_start=last") == 0 && said("dc-deadtime"));
+	demand(set("cold_start=any") == 0 && !said("dc-deadtime"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_plan_warns_when_a_first_node_begins_to_fence_slower_ones),
+		cmocka_unit_test(a_harmful_setting_in_force_blocks_no_change),
+		cmocka_unit_test(a_change_creates_no_harmful_setting),
 		cmocka_unit_test(times_that_make_sbd_reset_a_node_are_refused),
 		cmocka_unit_test(the_plan_has_the_warnings_of_each_node),
 		cmocka_unit_test(an_edit_while_the_question_waits_is_never_overwritten),

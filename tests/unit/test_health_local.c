@@ -65,6 +65,14 @@ static void assert_only(enum problem_id id, const char *words)
 	assert_int_equal(h->verdict, HEALTH_AT_RISK);
 }
 
+bool __wrap_nowayout_is(const char *class, const char *device);
+
+bool __wrap_nowayout_is(const char *class, const char *device)
+{
+	(void)class;
+	return strcmp(device, "/dev/watchdog7") == 0;
+}
+
 static void a_file_that_the_next_start_would_refuse_is_a_risk(void **state)
 {
 	(void)state;
@@ -156,9 +164,22 @@ static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
 	}
 }
 
+static void a_harmful_setting_is_a_risk(void **state)
+{
+	(void)state;
+	ask_without_bridge();
+	files.corosync_conf = WITH("watchdog: /dev/watchdog");
+	assert_only(PROBLEM_WATCHDOG_RESETS_ALL, "watchdog = /dev/watchdog: if an arbiter fails");
+	files.corosync_conf = WITH("on_loss: reboot");
+	assert_only(PROBLEM_ON_LOSS_STOPS_ALL, "on_loss = reboot");
+	files.corosync_conf = WITH("watchdog: /dev/watchdog7");
+	assert_true(health_has(health_examine(&shown), PROBLEM_NOWAYOUT));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_harmful_setting_is_a_risk),
 		cmocka_unit_test(a_file_that_the_next_start_would_refuse_is_a_risk),
 		cmocka_unit_test(the_bridge_is_missed_wherever_pacemaker_runs),
 		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config/harm.h"
+
+#include <stdio.h>
+#include <sys/stat.h>
+
+#include "arbiter/disk/blkdev.h"
+#include "model/config_key.h"
+
+enum {
+	HARM_SPARE_ARBITERS = 3, /* with fewer, the failure of one affects all nodes at once */
+	HARM_PATH_FAILOVER_MS = 20000,
+};
+
+static const char *harm_watchdog(const struct config *c)
+{
+	return c->watchdog[0] != 0 ? c->watchdog : NULL;
+}
+
+static const char *harm_on_loss(const struct config *c)
+{
+	return c->policy.on_loss != SELF_NOTHING ? self_act_words[c->policy.on_loss] : NULL;
+}
+
+static const char *harm_find_lone_watchdog(const struct harm_facts *f)
+{
+	if (f->config->policy.arbiter_count >= HARM_SPARE_ARBITERS)
+		return NULL;
+	return harm_watchdog(f->config);
+}
+
+static const char *harm_find_lone_on_loss(const struct harm_facts *f)
+{
+	if (f->config->policy.arbiter_count >= HARM_SPARE_ARBITERS)
+		return NULL;
+	return harm_on_loss(f->config);
+}
+
+static const char *harm_find_impatient_check(const struct harm_facts *f)
+{
+	const struct policy *y = &f->config->policy;
+	bool can_be_unfit = f->config->heuristics.count != 0 && !y->fitness_only_ranks;
+	bool removes_unfit = y->on_loss != SELF_NOTHING || (y->evict && y->evict_on_score);
+
+	return y->end_consensus && can_be_unfit && removes_unfit ? "on" : NULL;
+}
+
+/* One failing switch stops all multipath devices of all nodes for a while. */
+static const char *harm_find_multipath(const struct harm_facts *f)
+{
+	const struct policy *y = &f->config->policy;
+	uint32_t others = ((1U << y->arbiter_count) - 1) & ~f->multipath;
+
+	if (f->multipath == 0 || arbiters_are_majority(others, y->arbiter_count))
+		return NULL;
+	if (y->hold_ms + y->dead_ms >= HARM_PATH_FAILOVER_MS)
+		return NULL;
+	return harm_on_loss(f->config);
+}
+
+static const char *harm_find_nowayout(const struct harm_facts *f)
+{
+	return f->nowayout ? harm_watchdog(f->config) : NULL;
+}
+
+static const struct harm_row {
+	enum config_key_id key;
+	const char *(*find)(const struct harm_facts *f);
+	const char *effect, *cure;
+} harm_rows[HARM_COUNT] = {
+#define HARM(name, ...) [HARM_##name] = { __VA_ARGS__ },
+#include "config/harm.def"
+#undef HARM
+};
+
+bool harm_find(enum harm_id id, const struct harm_facts *facts, struct harm *harm)
+{
+	const struct harm_row *row = &harm_rows[id];
+	const char *value = row->find(facts);
+
+	if (value == NULL)
+		return false;
+	(void)snprintf(harm->text, sizeof(harm->text), "%s = %s: %s", config_keys[row->key].name,
+		       value, row->effect);
+	harm->cure = row->cure;
+	return true;
+}
+
+void harm_warn(enum harm_id id, const struct harm_facts *facts, struct config_problems *warnings)
+{
+	struct harm harm;
+
+	if (harm_find(id, facts, &harm))
+		config_problem(warnings, "%s; %s", harm.text, harm.cure);
+}
+
+bool harm_is_multipath(const char *path)
+{
+	struct stat st;
+
+	return stat(path, &st) == 0 && blkdev_is_multipath("", st.st_rdev);
+}

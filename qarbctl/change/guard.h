@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Keeps a change from creating a harmful setting unnoticed. */
+#ifndef QARBCTL_CHANGE_GUARD_H
+#define QARBCTL_CHANGE_GUARD_H
+
+#include "qarbctl/change/job.h"
+
+/* Refuse a setting of config/harm.def that only the new file has, unless that file accepts its
+ * problem. Each node checks the settings that depend on it.
+ * in: items, of the new file.  returns: COMMAND_GO_ON, or the exit code. */
+int guard_settings(const struct job *job, const struct config_items *items);
+/* For the plan: note if the first node to boot will no longer wait for the others. */
+void guard_print_cold_start(const struct job *job);
+
+#endif
