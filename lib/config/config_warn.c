@@ -2,7 +2,6 @@
 /* Warns of settings that are valid but not recommended. */
 #include <fnmatch.h>
 #include <string.h>
-#include <strings.h>
 
 #include "arbiter/address.h"
 #include "base/number.h"
@@ -102,76 +101,27 @@ static void warn_of_ambiguous_names(const struct config *c, struct config_proble
 	}
 }
 
-/* Do a and b name the same host? A name without a domain is the same as that name in any domain. */
-static bool warn_same_host(const char *a, const char *b)
-{
-	size_t length = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
-
-	if (length == 0 || strncasecmp(a, b, length) != 0)
-		return false;
-	return a[length] == b[length] ||
-	       (memchr(a, '.', length) == NULL && (a[length] == '.' || b[length] == '.'));
-}
-
-/* Only the texts are compared: the daemon must not wait for the name service here. */
-static bool warn_is_node(const struct config_items *items, const char *host)
-{
-	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
-		if ((fnmatch("nodelist.node.*.name", i->key, 0) == 0 ||
-		     fnmatch("nodelist.node.*.ring?_addr", i->key, 0) == 0) &&
-		    warn_same_host(host, i->value))
-			return true;
-	return false;
-}
-
 static bool warn_is_kernel_name(const char *device)
 {
 	return strncmp(device, "/dev/sd", 7) == 0 || strncmp(device, "/dev/nvme", 9) == 0 ||
 	       strncmp(device, "/dev/dm-", 8) == 0;
 }
 
-static void warn_of_url(const struct config_items *items, const struct arbiter_config *a,
-			struct config_problems *w)
+static void warn_of_arbiter(const struct arbiter_config *a, struct config_problems *w)
 {
-	struct address address = address_of(a);
-
-	if (address.host_count != 0 && warn_is_node(items, address.host[0]))
-		config_problem(w,
-			       QARB
-			       "arbiter.%s.url = %s: the endpoint is a node of the cluster, so "
-			       "the other nodes may lose both the %s and quorum if it dies",
-			       a->name, a->device, kind_of(a->device)->name);
-	if (address.lacks_tls)
-		config_problem(w,
-			       QARB "arbiter.%s.url = %s: anyone on the way to the store can take "
-				    "the vote of any node; use https",
-			       a->name, a->device);
-}
-
-static void warn_of_arbiter(const struct config_items *items, const struct arbiter_config *a,
-			    struct config_problems *w)
-{
-	struct address address = address_of(a);
-	uint32_t i = 0;
-
 	if (warn_is_kernel_name(a->device))
 		config_problem(w,
 			       QARB "arbiter.%s.device = %s: this name may refer to another disk "
 				    "after a reboot; use /dev/disk/by-id or a label",
 			       a->name, a->device);
-	if (kind_of(a->device)->section_keys == KEY_OF_URL) {
-		warn_of_url(items, a, w);
+	if (!address_of(a).lacks_tls)
 		return;
-	}
-	while (i < address.host_count && !warn_is_node(items, address.host[i]))
-		i++;
-	if (i < address.host_count)
+	if (kind_of(a->device)->section_keys == KEY_OF_URL)
 		config_problem(w,
-			       QARB "arbiter.%s.host = %s: this is a node of the cluster, so the "
-				    "other nodes may lose both the witness and quorum if it dies; "
-				    "use a machine outside the cluster",
-			       a->name, address.host[i]);
-	if (address.lacks_tls)
+			       QARB "arbiter.%s.url = %s: anyone on the way to the store can take "
+				    "the vote of any node; use https",
+			       a->name, a->device);
+	else
 		config_problem(w,
 			       QARB "arbiter.%s.tls = off: anyone who can reach the witness can "
 				    "take the vote of any node",
@@ -195,7 +145,7 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 				    "failures than %u",
 			       count, count - 1);
 	for (uint32_t i = 0; i < count; i++)
-		warn_of_arbiter(items, &c->arbiter[i], w);
+		warn_of_arbiter(&c->arbiter[i], w);
 	if (net_with_slots && !bars_qdevice)
 		config_problem(
 			w,
@@ -203,12 +153,6 @@ static void warn_of_arbiters(const struct config_items *items, const struct conf
 			"net.tie_breaker = %s: a node that runs corosync-qdevice could get a "
 			"second quorum from the qnetd; set it to qarb, which that program refuses",
 			tie != NULL ? tie : "(not given)");
-	if (policy_suits_qdevice(&c->policy) && warn_is_node(items, c->net.host))
-		config_problem(w,
-			       DEVICE
-			       "net.host = %s: this is a node of the cluster, so the other "
-			       "node loses quorum if it dies; use a machine outside the cluster",
-			       c->net.host);
 }
 
 /* The longest time from the death of a node to the vote: one interval until the next read, the
@@ -432,7 +376,7 @@ void config_warn(const struct config_items *items, const struct config *c,
 	warn_of_links(items, c, warnings);
 	config_warn_gateway(&p);
 	for (enum harm_id id = 0; id < HARM_COUNT; id++)
-		harm_warn(id, &(struct harm_facts){ .config = c }, warnings);
+		harm_warn(id, &(struct harm_facts){ .items = items, .config = c }, warnings);
 	if (y->evict && y->evict_after_ms < timing_detection_ms(y))
 		config_complain(&p, KEY_evict_after_ms,
 				"a silent node is never evicted before totem would declare it "

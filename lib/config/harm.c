@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config/harm.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
+#include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
+#include "arbiter/address.h"
 #include "arbiter/disk/blkdev.h"
 #include "model/config_key.h"
 
@@ -45,6 +49,46 @@ static const char *harm_find_impatient_check(const struct harm_facts *f)
 	return y->end_consensus && can_be_unfit && removes_unfit ? "on" : NULL;
 }
 
+/* Do a and b name the same host? A name without a domain is the same as that name in any domain. */
+static bool harm_same_host(const char *a, const char *b)
+{
+	size_t length = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
+
+	if (length == 0 || strncasecmp(a, b, length) != 0)
+		return false;
+	return a[length] == b[length] ||
+	       (memchr(a, '.', length) == NULL && (a[length] == '.' || b[length] == '.'));
+}
+
+/* Only the texts are compared: the daemon must not wait for the name service here. */
+static bool harm_is_node(const struct config_items *items, const char *host)
+{
+	for (const struct config_item *i = items->item; i < items->item + items->count; i++)
+		if ((fnmatch("nodelist.node.*.name", i->key, 0) == 0 ||
+		     fnmatch("nodelist.node.*.ring?_addr", i->key, 0) == 0) &&
+		    harm_same_host(host, i->value))
+			return true;
+	return false;
+}
+
+static const char *harm_find_arbiter_on_node(const struct harm_facts *f)
+{
+	const struct config *c = f->config;
+
+	if (c->nodes.count < 2)
+		return NULL;
+	if (policy_suits_qdevice(&c->policy))
+		return harm_is_node(f->items, c->net.host) ? c->arbiter[0].device : NULL;
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		struct address address = address_of(&c->arbiter[i]);
+
+		for (uint32_t k = 0; k < address.host_count; k++)
+			if (harm_is_node(f->items, address.host[k]))
+				return c->arbiter[i].device;
+	}
+	return NULL;
+}
+
 /* One failing switch stops all multipath devices of all nodes for a while. */
 static const char *harm_find_multipath(const struct harm_facts *f)
 {
@@ -64,7 +108,7 @@ static const char *harm_find_nowayout(const struct harm_facts *f)
 }
 
 static const struct harm_row {
-	enum config_key_id key;
+	const char *key;
 	const char *(*find)(const struct harm_facts *f);
 	const char *effect, *cure;
 } harm_rows[HARM_COUNT] = {
@@ -80,8 +124,7 @@ bool harm_find(enum harm_id id, const struct harm_facts *facts, struct harm *har
 
 	if (value == NULL)
 		return false;
-	(void)snprintf(harm->text, sizeof(harm->text), "%s = %s: %s", config_keys[row->key].name,
-		       value, row->effect);
+	(void)snprintf(harm->text, sizeof(harm->text), "%s = %s: %s", row->key, value, row->effect);
 	harm->cure = row->cure;
 	return true;
 }

@@ -12,8 +12,9 @@ enum harm_id {
 	HARM_COUNT
 };
 
-/* What is judged. With only `config` set, that is the file alone. */
+/* What is judged. With only `items` and `config` set, that is the file alone. */
 struct harm_facts {
+	const struct config_items *items; /* only ARBITER_ON_NODE needs them */
 	const struct config *config;
 	bool nowayout;	    /* the watchdog of this node cannot be disarmed */
 	uint32_t multipath; /* one bit for each arbiter that is a multipath device on this node */

@@ -11,7 +11,8 @@ const enum problem_id problem_of_harm[HARM_COUNT] = {
 
 void detect_harm(struct health *h)
 {
-	struct harm_facts facts = { .config = health_file()->config };
+	struct harm_facts facts = { .items = health_file()->items,
+				    .config = health_file()->config };
 	struct harm harm;
 
 	if (facts.config == NULL)

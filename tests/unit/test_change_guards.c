@@ -334,6 +334,8 @@ static void a_change_creates_no_harmful_setting(void **state)
 	demand(said("accept=on-loss-stops-all,watchdog-resets-all'"));
 	begin(FILE_OF("", PAIR, DEVICE_WITH("   gateway: 10.0.0.9\n   evict_on_score: on\n")));
 	demand(apply("--yes", PATIENT) == COMMAND_UNSAFE && said("accept=cut-removes-node"));
+	begin(FILE_OF("", PAIR, ""));
+	demand(setup("--yes", "witness:node2") == COMMAND_UNSAFE && said("a node of the cluster"));
 }
 
 static void a_harmful_setting_in_force_blocks_no_change(void **state)
