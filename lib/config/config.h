@@ -106,6 +106,8 @@ void config_warn(const struct config_items *items, const struct config *c,
 bool config_warn_failover(const struct policy *y, struct config_problems *warnings);
 /* Add a warning for each disk path and each program that this node cannot use. */
 void config_warn_local(const struct config *c, struct config_problems *warnings);
+/* Add a warning for each file that matches this pattern of the shell, and that all may read. */
+void config_warn_secrets(const char *pattern, struct config_problems *warnings);
 /* Add a warning for each label that no disk has. This reads every disk, so it needs root. */
 void config_warn_labels(const struct config *c, struct config_problems *warnings);
 /* Can this watchdog not be disarmed once it is armed, because of its driver's option nowayout?

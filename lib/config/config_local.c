@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Warns of disks, programs and watchdogs in the configuration that do not suit this node. */
 #include <errno.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -94,6 +95,21 @@ void config_warn_local(const struct config *c, struct config_problems *w)
 	}
 	local_warn_of_program("on_arbiter", c->on_arbiter,
 			      "nothing happens here when an arbiter is lost", w);
+}
+
+void config_warn_secrets(const char *pattern, struct config_problems *warnings)
+{
+	struct stat st;
+	glob_t found;
+
+	if (glob(pattern, 0, NULL, &found) != 0)
+		return;
+	for (char **path = found.gl_pathv; *path != NULL; path++)
+		if (stat(*path, &st) == 0 && (st.st_mode & S_IROTH) != 0)
+			config_problem(warnings,
+				       "%s: its mode lets all users read it; run 'chmod 600' on it",
+				       *path);
+	globfree(&found);
 }
 
 void config_warn_labels(const struct config *c, struct config_problems *warnings)

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "arbiter/bucket/storekey.h"
 #include "base/bytes.h"
 #include "config/confile.h"
 #include "config/harm.h"
@@ -137,6 +138,7 @@ enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 	enum rc rc;
 
 	config_warn_local(c, warnings);
+	config_warn_secrets(STOREKEY_DIR "/*." STOREKEY_CREDENTIALS, warnings);
 	if (labels)
 		config_warn_labels(c, warnings);
 	rc = sbdfile_warn(sbd, check_ask_sbd, &c->policy, warnings);

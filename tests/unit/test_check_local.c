@@ -253,9 +253,24 @@ static void a_pipe_is_checked_like_a_file(void **state)
 	}
 }
 
+static void credentials_that_all_may_read_are_warned_of(void **state)
+{
+	struct config_problems found = { .count = 0 };
+
+	(void)state;
+	assert_true(fixture_file("disk", 0, path));
+	assert_int_equal(chmod(path, 0600), 0);
+	config_warn_secrets(path, &found);
+	assert_int_equal(found.count, 0);
+	assert_int_equal(chmod(path, 0644), 0);
+	config_warn_secrets(path, &found);
+	assert_int_equal(found.count, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(credentials_that_all_may_read_are_warned_of),
 		cmocka_unit_test_teardown(a_label_that_no_disk_has_is_named, restore_corosync),
 		cmocka_unit_test_teardown(an_unstable_device_name_is_warned_of, restore_corosync),
 		cmocka_unit_test_teardown(one_disk_by_two_paths_is_warned_of, restore_corosync),
