@@ -7,6 +7,7 @@
 
 #include "arbiter/bucket/storekey.h"
 #include "base/bytes.h"
+#include "base/number.h"
 #include "config/confile.h"
 #include "config/harm.h"
 #include "qarbctl/disk/disk.h"
@@ -68,6 +69,21 @@ static void check_node_ids(const struct config_items *items, const struct config
 			      c->nodes.node_id[i], (unsigned int)UINT16_MAX);
 		command_exit(COMMAND_FAILED);
 	}
+}
+
+/* With a qnetd, qarbd replaces the file's sync_timeout in cmap. But sbd sees that of the file for a
+ * moment at each reload. */
+static void check_sbd(const char *sbd, const struct config_items *items, const struct config *c)
+{
+	const char *written = config_find(items, "quorum.device.sync_timeout");
+	struct policy longest = c->policy;
+	uint64_t ms;
+
+	if (written != NULL && number_read(written, UINT32_MAX, &ms))
+		longest.sync_timeout_ms = max_u32(longest.sync_timeout_ms, (uint32_t)ms);
+	if (!sbdfile_spares(sbd, &longest, &check_problems) ||
+	    !sbdfile_allows(sbd, &c->policy, &check_problems))
+		COMMAND_FAIL(COMMAND_FAILED, "%s", check_problems.line[0]);
 }
 
 static void check_path_failover(const struct config *c)
@@ -167,9 +183,7 @@ int check_main(int argc, char **argv)
 	if (path != NULL && stat(path, &file) == 0 && !S_ISREG(file.st_mode))
 		path = ctl_memory_file(text);
 	ctl_validate(&check_items, &check_config);
-	if (!sbdfile_spares(sbd, &check_config.policy, &check_problems) ||
-	    !sbdfile_allows(sbd, &check_config.policy, &check_problems))
-		COMMAND_FAIL(COMMAND_FAILED, "%s", check_problems.line[0]);
+	check_sbd(sbd, &check_items, &check_config);
 	check_node_ids(&check_items, &check_config);
 	check_path_failover(&check_config);
 	place = check_ask_corosync(path);

@@ -267,9 +267,24 @@ static void credentials_that_all_may_read_are_warned_of(void **state)
 	assert_int_equal(found.count, 1);
 }
 
+static void with_a_qnetd_sbd_must_outlast_the_sync_timeout_of_the_file(void **state)
+{
+	static const char sbd[] = "SBD_WATCHDOG_TIMEOUT=20\n";
+
+	(void)state;
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, sbd, strlen(sbd), 0));
+	write_conf("totem {\n cluster_name: demo\n}\nnodelist {\n" GOOD_NODES "}\n"
+		   "quorum {\n provider: corosync_votequorum\n device {\n  model: net\n"
+		   "  votes: 1\n  sync_timeout: 30000\n  net {\n   host: q\n  }\n }\n}\n");
+	refused(call(check_main, "check", "--sbd", path, "--config", conf, NULL), 1,
+		"must be above 30000 ms");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(with_a_qnetd_sbd_must_outlast_the_sync_timeout_of_the_file),
 		cmocka_unit_test(credentials_that_all_may_read_are_warned_of),
 		cmocka_unit_test_teardown(a_label_that_no_disk_has_is_named, restore_corosync),
 		cmocka_unit_test_teardown(an_unstable_device_name_is_warned_of, restore_corosync),
