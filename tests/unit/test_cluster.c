@@ -176,7 +176,8 @@ enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void 
 enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
 {
 	(void)dir;
-	assert_string_equal(name, "configured");
+	if (strcmp(name, "configured") != 0)
+		return RC_NOTFOUND;
 	(void)snprintf(line, size, "%s", mark);
 	return RC_OK;
 }
