@@ -66,11 +66,37 @@ static void no_two_fields_have_the_same_shell_variable(void **state)
 			 0);
 }
 
+static void each_arbiter_has_its_own_type(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "/dev/sdb", "disk" },
+		{ "", "disk" },
+		{ "witness:w/web", "witness" },
+		{ "s3://votes/web", "bucket" },
+		{ "azure://acct/votes/web", "bucket" },
+		{ "qnetd://q:5403", "qnetd" },
+	};
+	struct lab *l = lab_new(2);
+
+	(void)state;
+	ask(l, 0, IPC_STATUS);
+	shown.status.arb.arbiter_count = 1;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		(void)snprintf(shown.status.disk[0].device, DEVICE_SIZE, "%s", rows[i][0]);
+		save_for_validation("json");
+		assert_printed(status_text("\"type\": \"%s\"", rows[i][1]));
+		save_for_validation("xml");
+		assert_printed(status_text(" type=\"%s\"", rows[i][1]));
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_schema_refuses_what_it_does_not_know),
 		cmocka_unit_test(no_two_fields_have_the_same_shell_variable),
+		cmocka_unit_test(each_arbiter_has_its_own_type),
 		cmocka_unit_test(all_answers_match_their_schemas),
 	};
 
