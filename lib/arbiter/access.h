@@ -51,6 +51,7 @@ struct access_ops {
 
 	/* Only for a kind with keys or credentials, which qarbctl copies to all nodes. */
 	const char *key_dir;
+	const char *credentials_glob; /* with has_credentials: all files with secrets */
 	/* returns: the text that this node uses, or NULL. It lasts until the program ends. */
 	const char *(*key_text)(const struct arbiter_config *a, enum access_file file,
 				access_loader *load);

@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "arbiter/bucket/storekey.h"
+#include "arbiter/access.h"
 #include "base/bytes.h"
 #include "base/number.h"
 #include "config/confile.h"
@@ -154,7 +154,10 @@ enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 	enum rc rc;
 
 	config_warn_local(c, warnings);
-	config_warn_secrets(STOREKEY_DIR "/*." STOREKEY_CREDENTIALS, warnings);
+	FOR_EACH_KIND (k)
+		if (k->has_credentials)
+			config_warn_secrets(access_ops_of(k->schemes[0])->credentials_glob,
+					    warnings);
 	if (labels)
 		config_warn_labels(c, warnings);
 	rc = sbdfile_warn(sbd, check_ask_sbd, &c->policy, warnings);

@@ -40,6 +40,7 @@ static void a_kind_with_slots_has_its_key_and_its_functions(void **state)
 		assert_int_equal(ops->key_text != NULL, ops->key_dir != NULL);
 		assert_int_equal(ops->key_path != NULL, ops->key_dir != NULL);
 		assert_true(ops->key_dir != NULL || !k->has_credentials);
+		assert_int_equal(ops->credentials_glob != NULL, k->has_credentials);
 	}
 }
 

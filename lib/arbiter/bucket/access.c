@@ -144,6 +144,7 @@ const struct access_ops bucket_access_ops = {
 	.transfer = bucket_access_transfer,
 	.trial = bucket_access_trial,
 	.key_dir = STOREKEY_DIR,
+	.credentials_glob = STOREKEY_DIR "/*." STOREKEY_CREDENTIALS,
 	.key_text = bucket_key_text,
 	.key_path = bucket_key_path,
 };
