@@ -46,6 +46,7 @@ static const struct {
 	{ "heuristics.db.program", "false", true },
 	{ "heuristics.db.shell", "yes", true },
 	{ "arbiter.san1.device", "/dev/other", true },
+	{ "accept", "no-failover", true },
 	{ "scheduler", "fifo", true },
 	{ "priority", "7", true },
 	{ "self_fence", "reboot", true },
