@@ -15,6 +15,7 @@ enum {
 	TICK_MS = 125,
 	SAMPLE_US = 10000000,
 	STOP_WAIT_MS = 100,
+	NO_ROOM_MS = 30000, /* a node that is turned away comes again sooner */
 };
 
 struct clusters clusters = { .disks_max = STATEDIR_CLUSTERS_DEFAULT };
@@ -26,24 +27,43 @@ static pthread_mutex_t list_lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_mutex_t pass_lock = PTHREAD_MUTEX_INITIALIZER;
 static struct cluster *_Atomic list;
 static const char *_Atomic overload; /* during the last sample */
+static _Atomic uint64_t no_room_until_ms;
 
 /* ---- connections ---- */
 
 /* The last quarter of the connections is kept for the clusters that are served. */
-static bool is_crowded(void)
+static uint32_t connections_for_all(void)
 {
-	return clusters.connections >= clusters.connections_max - clusters.connections_max / 4;
+	return clusters.connections_max - clusters.connections_max / 4;
 }
 
-static struct cluster *find_or_add(const char *name, const char **why)
+static bool is_crowded(void)
+{
+	return clusters.connections >= connections_for_all();
+}
+
+uint32_t clusters_pairs_max(void)
+{
+	return connections_for_all() / 2;
+}
+
+bool clusters_lack_room(void)
+{
+	return clock_now_ms() < no_room_until_ms;
+}
+
+static struct cluster *find_or_add(const char *name, bool is_node, const char **why)
 {
 	struct cluster *c = list;
 
 	while (c != NULL && strcmp(c->store.name, name) != 0)
 		c = c->next;
 	*why = "the witness has no room for more connections";
-	if (clusters.connections >= clusters.connections_max || (c == NULL && is_crowded()))
+	if (clusters.connections >= clusters.connections_max || (c == NULL && is_crowded())) {
+		if (is_node)
+			no_room_until_ms = clock_now_ms() + NO_ROOM_MS;
 		return NULL;
+	}
 	*why = "this cluster has too many connections";
 	if (c != NULL)
 		return c->connections < SESSIONS_OF_CLUSTER_MAX ? c : NULL;
@@ -57,12 +77,12 @@ static struct cluster *find_or_add(const char *name, const char **why)
 	return c;
 }
 
-struct cluster *clusters_get(const char *name, const char **why)
+struct cluster *clusters_get(const char *name, bool is_node, const char **why)
 {
 	struct cluster *c;
 
 	(void)pthread_mutex_lock(&list_lock);
-	c = find_or_add(name, why);
+	c = find_or_add(name, is_node, why);
 	if (c != NULL) {
 		c->connections++;
 		clusters.connections++;

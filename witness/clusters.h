@@ -40,9 +40,13 @@ void clusters_stop(void);
 
 /* Count one more connection of a cluster. Its disk may not be loaded yet.
  * out: why, a constant text. returns: NULL if there is no room. */
-struct cluster *clusters_get(const char *name, const char **why);
+struct cluster *clusters_get(const char *name, bool is_node, const char **why);
 void clusters_put(struct cluster *c);
 
+/* returns: how many pairs are sure of their connections, in whatever order they come. */
+uint32_t clusters_pairs_max(void);
+/* Has a node just been turned away because the connections were used up? */
+bool clusters_lack_room(void);
 /* returns: why no new cluster is accepted, or NULL. */
 const char *clusters_overloaded(void);
 

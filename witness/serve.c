@@ -227,6 +227,10 @@ int serve_run(const struct witness_options *c, int dir)
 	error = start_threads();
 	if (error != 0)
 		return command_refuse(COMMAND_FAILED, "cannot start a thread: %s", strerror(error));
+	if (c->clusters != STATEDIR_CLUSTERS_DEFAULT && c->clusters > clusters_pairs_max())
+		command_warn("--clusters=%u: there are connections for only %u pairs, so no more "
+			     "clusters are taken",
+			     clusters.disks_max, clusters_pairs_max());
 	server.waiting_max = waiting_limit();
 	/* A connection that was closed to make room needs a moment to end, so it counts twice. */
 	server.threads_max = clusters.connections_max + 2 * server.waiting_max;

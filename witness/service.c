@@ -70,6 +70,10 @@ static void fill(struct service *s)
 	if (overloaded != NULL)
 		(void)snprintf(s->warning, sizeof(s->warning), "new clusters are refused: %s",
 			       overloaded);
+	if (clusters_lack_room())
+		(void)snprintf(s->error, sizeof(s->error),
+			       "nodes are turned away, because the connections are used up: move "
+			       "clusters to another witness");
 	storage_watch_explain(&journal, s->error, sizeof(s->error));
 	s->refusal_count = refusals_recent(s->refusal);
 }

@@ -90,6 +90,12 @@ static bool admit_init(struct session *s)
 			      "refused: the witness takes no new cluster, because it has "
 			      "reached its limit of %u (see --clusters in qarb-witness(8))",
 			      clusters.disks_max);
+	if (first &&
+	    statedir_check_room(clusters.dir, s->name.cluster, clusters_pairs_max()) == EDQUOT)
+		return refuse(s,
+			      "refused: the witness takes no new cluster, because it has "
+			      "connections for only %u pairs (see CONNECTIONS in qarb-witness(8))",
+			      clusters_pairs_max());
 	return true;
 }
 
@@ -179,7 +185,7 @@ bool session_open(struct session *s)
 			      NAME_SIZE - 1);
 	if ((s->name.role == EXPORT_NODE && !admit_node(s)) || (init && !admit_init(s)))
 		return false;
-	s->cluster = clusters_get(s->name.cluster, &why);
+	s->cluster = clusters_get(s->name.cluster, s->name.role == EXPORT_NODE, &why);
 	if (s->cluster == NULL)
 		return refuse(s, "refused: %s", why);
 	(void)pthread_mutex_lock(&s->cluster->store.lock);

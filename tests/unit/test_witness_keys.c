@@ -162,6 +162,36 @@ static void status_shows_every_key_and_no_secret(void **state)
 	assert_null(strstr(text, secret));
 }
 
+static void no_more_pairs_are_taken_than_have_connections(void **state)
+{
+	enum { PAIRS = FILES / 4 * 3 / 4 / 2 };
+	struct nbd_handle *h[2 * PAIRS];
+	char file[32];
+
+	(void)state;
+	start("-f --clusters=4096");
+	await_log("connections for only 6 pairs");
+	create_disk(SHARED);
+	witness_kill();
+	start("-f");
+	for (size_t i = 0; i < ARRAY_SIZE(h); i++)
+		h[i] = admit(SHARED, "db");
+	run("status", 0, "served");
+	is_refused(SHARED, NODE_1, "no room");
+	run("status", 1, "error: nodes are turned away");
+	for (size_t i = 0; i < ARRAY_SIZE(h); i++)
+		nbd_close(h[i]);
+	witness_kill();
+	start("-f");
+	for (int i = 1; i < PAIRS; i++) {
+		opens(SHARED, "other/init");
+		(void)snprintf(file, sizeof(file), "c%d.disk", i);
+		save(file, "");
+	}
+	is_refused(SHARED, "other/init", "connections for only 6 pairs");
+	opens(SHARED, "web/init/force");
+}
+
 static void status_shows_who_was_turned_away(void **state)
 {
 	char export[32];
@@ -348,6 +378,7 @@ int main(void)
 		TEST(a_cluster_moves_to_its_own_key_and_to_the_next),
 		TEST(a_revoked_key_ends_its_connections),
 		TEST(status_shows_every_key_and_no_secret),
+		TEST(no_more_pairs_are_taken_than_have_connections),
 		TEST(status_shows_who_was_turned_away),
 		TEST(a_broken_file_locks_nobody_out),
 		TEST(root_works_beside_the_user_of_the_service),
