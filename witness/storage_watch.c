@@ -43,6 +43,10 @@ void storage_watch_explain(const struct journal_stats *stats, char *text, size_t
 			       "a write to the storage has been hanging for %" PRIu64
 			       " s; no failover can be decided: %s",
 			       stats->flush_us_running / 1000000, storage_state_remedy(state));
+	else if (stats->last_error == ENOMEM)
+		(void)snprintf(text, size,
+			       "the witness is out of memory, so no failover can be decided: give "
+			       "it more memory, or fewer clusters");
 	else if (state != STORAGE_WORKS)
 		(void)snprintf(text, size,
 			       "the last write to the storage failed: %s; no failover can be "

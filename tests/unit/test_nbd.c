@@ -2,6 +2,7 @@
 /* The NBD server of the witness: its bytes, its logins and its limits. */
 #include "fixture_nbd.h"
 
+#include <gnutls/gnutls.h>
 #include <pthread.h>
 
 #include "fixture_certificate.h"
@@ -478,6 +479,32 @@ static void a_lack_of_threads_is_logged_and_harms_no_client(void **state)
 	nbd_close(served);
 }
 
+static int error_without_memory; /* of each handshake, or 0 */
+
+int __real_gnutls_handshake(gnutls_session_t tls);
+int __wrap_gnutls_handshake(gnutls_session_t tls);
+int __wrap_gnutls_handshake(gnutls_session_t tls)
+{
+	if (error_without_memory == 0)
+		return __real_gnutls_handshake(tls);
+	errno = ENOMEM;
+	return error_without_memory;
+}
+
+static void a_lack_of_memory_is_no_wrong_key(void **state)
+{
+	static const int errors[] = { GNUTLS_E_MEMORY_ERROR, GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER };
+
+	(void)state;
+	save("node/keys.psk", KEY_A);
+	for (size_t i = 0; i < ARRAY_SIZE(errors); i++) {
+		error_without_memory = errors[i];
+		nbd_serve(BY_KEY);
+		error_without_memory = 0;
+		node_fails(FAILURE_REFUSED, "out of memory", "the witness is out of memory");
+	}
+}
+
 static void a_client_that_has_given_up_gets_no_thread(void **state)
 {
 	const struct linger reset = { .l_onoff = 1, .l_linger = 0 };
@@ -550,6 +577,7 @@ int main(void)
 		NBD_TEST(the_oldest_waiting_connection_makes_room),
 		NBD_TEST(a_full_server_refuses_at_once_and_recovers),
 		NBD_TEST(a_lack_of_threads_is_logged_and_harms_no_client),
+		NBD_TEST(a_lack_of_memory_is_no_wrong_key),
 		NBD_TEST(a_client_that_has_given_up_gets_no_thread),
 		NBD_TEST(large_requests_share_a_limited_memory),
 	};

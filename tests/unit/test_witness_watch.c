@@ -122,6 +122,16 @@ static void an_idle_witness_finds_a_failure_and_its_end(void **state)
 	beat_until(STORAGE_WORKS);
 }
 
+static void a_lack_of_memory_is_not_blamed_on_the_storage(void **state)
+{
+	char text[256] = "";
+
+	(void)state;
+	storage_watch_explain(&(struct journal_stats){ .last_error = ENOMEM }, text, sizeof(text));
+	assert_non_null(strstr(text, "more memory"));
+	assert_null(strstr(text, "storage"));
+}
+
 static void a_test_that_hangs_holds_up_no_heartbeat(void **state)
 {
 	(void)state;
@@ -156,6 +166,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_idle_witness_finds_a_failure_and_its_end),
+		cmocka_unit_test(a_lack_of_memory_is_not_blamed_on_the_storage),
 		cmocka_unit_test(a_test_that_hangs_holds_up_no_heartbeat),
 		cmocka_unit_test(no_error_of_the_storage_looks_like_a_refusal),
 	};

@@ -141,8 +141,8 @@ bool channel_cut(const struct channel *c)
 	return shutdown(c->fd, SHUT_RDWR) == 0;
 }
 
-/* After a failed login no alert is sent. Nodes tell its cause from the step at which the witness
- * hangs up (lib/arbiter/witness/diagnose_login.c). */
+/* After a failed login no alert is sent, except by report_no_memory(). Nodes tell its cause from
+ * the step at which the witness hangs up (lib/arbiter/witness/diagnose_login.c). */
 void channel_finish(struct channel *c)
 {
 	if (c->secure)
@@ -199,9 +199,7 @@ static void explain_failure(struct channel *c, int error)
 	/* A node gives up attempts that it no longer needs, and look_up() has its own message. */
 	if (c->why[0] != 0 || (by_key && left))
 		return;
-	if (error == GNUTLS_E_MEMORY_ERROR) {
-		SAY(c->why, "refused: the witness is out of memory");
-	} else if (left) {
+	if (left) {
 		SAY(c->why, "the client has left during the TLS handshake: it may not trust this "
 			    "witness's certificate, or may have a pre-shared key");
 	} else if (c->key.size != 0 && (error == GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER ||
@@ -218,6 +216,16 @@ static void explain_failure(struct channel *c, int error)
 		    by_key ? "a pre-shared key" : "a certificate from its authority",
 		    gnutls_strerror(error));
 	}
+}
+
+/* A silent end would look like a wrong key. GnuTLS itself needs memory to send an alert. */
+static void report_no_memory(struct channel *c)
+{
+	/* A record of the type alert, with two bytes (RFC 8446, 5.1). */
+	static const uint8_t alert[] = { 21, 3, 3, 0, 2, GNUTLS_AL_FATAL, GNUTLS_A_INTERNAL_ERROR };
+
+	SAY(c->why, "refused: the witness is out of memory");
+	(void)send(c->fd, alert, sizeof(alert), MSG_NOSIGNAL);
 }
 
 /* returns: 0, or an error of GnuTLS. */
@@ -247,8 +255,10 @@ static int prepare_tls(struct channel *c)
 
 bool channel_start_tls(struct channel *c)
 {
-	int error = prepare_tls(c);
+	int error;
 
+	errno = 0;
+	error = prepare_tls(c);
 	if (error == 0) {
 		do
 			error = gnutls_handshake(c->tls);
@@ -256,7 +266,10 @@ bool channel_start_tls(struct channel *c)
 	}
 	if (error == 0 && c->login->keys != NULL && !has_proved_key(c))
 		error = GNUTLS_E_INSUFFICIENT_CREDENTIALS;
-	if (error != 0)
+	/* GnuTLS turns some failed allocations into other errors. */
+	if (error == GNUTLS_E_MEMORY_ERROR || (error != 0 && errno == ENOMEM && c->why[0] == 0))
+		report_no_memory(c);
+	else if (error != 0)
 		explain_failure(c, error);
 	c->secure = error == 0;
 	return c->secure;

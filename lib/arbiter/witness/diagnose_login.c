@@ -10,9 +10,10 @@
 
 enum login { ANY, KEY, CERTIFICATE };
 
-/* A witness sends no TLS alert, so the cause follows from the step at which it hangs up. libnbd
- * names the last handshake messages as (received/sent): 1 is our hello, and 2 is the server's.
- * libnbd has no codes for these errors, so this table is where its texts become ours. */
+/* A witness sends a TLS alert only for a fault of its own. Other causes follow from the step at
+ * which it hangs up. libnbd names the last handshake messages as (received/sent): 1 is our hello,
+ * and 2 is the server's. libnbd has no codes for these errors, so this table is where its texts
+ * become ours. */
 static const struct {
 	const char *part; /* of libnbd's error */
 	enum login login;
@@ -28,6 +29,8 @@ static const struct {
 	{ "NBD_OPT_GO", ANY, FAILURE_REFUSED, "the witness refuses the export: see its log" },
 	{ "server disconnected", ANY, FAILURE_REFUSED,
 	  "the server closed the connection: see its log" },
+	{ "fatal alert", ANY, FAILURE_REFUSED,
+	  "the witness has given up the login, and may be out of memory: see its log" },
 	{ "psk_set_client", KEY, FAILURE_BAD_KEY, "this node's key is shorter than 8 digits" },
 	{ "Insufficient credentials", KEY, FAILURE_BAD_KEY,
 	  "the witness uses certificates, but this node has a key" },
