@@ -130,6 +130,20 @@ static void read_file(char *file, const struct entry *before)
 	}
 }
 
+/* The commands delete only the file of a revoked key. */
+static void warn_if_deleted(const struct entry *old)
+{
+	bool was_own = old->key.size != 0 && fnmatch(KEYRING_PREFIX "*.psk", old->file, 0) == 0;
+
+	if (!was_own || find(ring.entries, old->file, &no_key) != NULL)
+		return;
+	if (find(ring.entries, KEYRING_SHARED, NULL) != NULL)
+		log_line(LOG_WARNING,
+			 "%s was deleted, so the shared key now opens that cluster's disk; to lock "
+			 "it, run qarb-witness revoke",
+			 old->file);
+}
+
 static void read_keys(struct dirent **names, int count)
 {
 	struct entry *before = ring.entries;
@@ -141,6 +155,7 @@ static void read_keys(struct dirent **names, int count)
 	while (before != NULL) {
 		struct entry *next = before->next;
 
+		warn_if_deleted(before);
 		free(before);
 		before = next;
 	}

@@ -157,6 +157,20 @@ static void print_key(const struct status *s, const struct service_key *k)
 	}
 }
 
+static bool has_only_shared_key(const struct service *s, const char *cluster)
+{
+	bool shared = false;
+
+	for (uint32_t i = 0; i < s->key_count; i++) {
+		const struct service_key *k = &s->key[i];
+
+		if (k->use != KEY_PREVIOUS && strcmp(k->cluster, cluster) == 0)
+			return false;
+		shared = shared || k->use == KEY_SHARED;
+	}
+	return shared;
+}
+
 static void print_details(const struct status *status)
 {
 	const struct service *s = &status->service;
@@ -176,6 +190,11 @@ static void print_details(const struct status *status)
 			     time_text((int64_t)s->certificate_expiry_s, date));
 	for (uint32_t i = 0; i < s->key_count; i++)
 		print_key(status, &s->key[i]);
+	for (uint32_t i = 0; i < status->count; i++)
+		if (has_only_shared_key(s, status->cluster[i].name))
+			(void)printf("key: cluster %s has only the shared key, which lets in any "
+				     "cluster of that name: run add %s\n",
+				     status->cluster[i].name, status->cluster[i].name);
 	for (const struct refusal *r = s->refusal; r < s->refusal + s->refusal_count; r++)
 		(void)printf("turned away: %" PRIu64 " s ago, %" PRIu64 " in all: %s\n",
 			     r->age_ms / 1000, r->count, r->text);

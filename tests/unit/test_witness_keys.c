@@ -192,6 +192,21 @@ static void no_more_pairs_are_taken_than_have_connections(void **state)
 	opens(SHARED, "web/init/force");
 }
 
+static void a_disk_that_the_shared_key_opens_is_named(void **state)
+{
+	(void)state;
+	run("add web", 0, "");
+	start("-f");
+	create_disk(WEB);
+	run("status", 0, "is for cluster web");
+	assert_null(strstr(text, "only the shared key"));
+	assert_int_equal(unlink(WEB), 0);
+	await_log("cluster-web.psk was deleted, so the shared key now opens");
+	run("status", 0, "key: cluster web has only the shared key");
+	run("revoke web", 0, "");
+	is_refused(SHARED, "web", "has no valid key");
+}
+
 static void status_shows_who_was_turned_away(void **state)
 {
 	char export[32];
@@ -379,6 +394,7 @@ int main(void)
 		TEST(a_revoked_key_ends_its_connections),
 		TEST(status_shows_every_key_and_no_secret),
 		TEST(no_more_pairs_are_taken_than_have_connections),
+		TEST(a_disk_that_the_shared_key_opens_is_named),
 		TEST(status_shows_who_was_turned_away),
 		TEST(a_broken_file_locks_nobody_out),
 		TEST(root_works_beside_the_user_of_the_service),
