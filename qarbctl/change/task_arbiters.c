@@ -6,12 +6,24 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/disk/disk.h"
 
+static bool an_arbiter_stays(const struct job *job)
+{
+	const struct config *old = &job->before.config, *new = &job->after.config;
+
+	if (node_common_arbiters(old, new) != 0)
+		return true;
+	for (uint32_t i = 0; i < new->policy.arbiter_count; i++)
+		if (disk_is_among(new, i, old))
+			return true;
+	return false;
+}
+
 bool task_initialise(const struct job *job)
 {
 	const struct config *goal = &job_goal(job)->config;
 
 	/* The old arbiters are untouched, unless one of them is also a new one. */
-	if (job->flags.back && node_common_arbiters(&job->before.config, &job->after.config) == 0)
+	if (job->flags.back && !an_arbiter_stays(job))
 		return true;
 	for (uint32_t i = 0; i < goal->policy.arbiter_count; i++)
 		disk_prepare(goal, i, DISK_RESET_OWN);
@@ -32,11 +44,12 @@ static bool try_to_reset(const struct config *c, uint32_t arbiter)
 	return pid > 0 && waitpid(pid, &status, 0) == pid && status == 0;
 }
 
-static void release(const struct config *c, uint32_t arbiter)
+static void release(const struct config *c, uint32_t arbiter, const struct config *goal)
 {
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 
-	if (node_reaches(c, arbiter) && try_to_reset(c, arbiter))
+	if (node_reaches(c, arbiter) &&
+	    (disk_is_among(c, arbiter, goal) || try_to_reset(c, arbiter)))
 		return;
 	if (a->label[0] != 0)
 		command_warn("the disk %s could not be emptied: a command that takes it again says "
@@ -60,6 +73,6 @@ bool task_release(const struct job *job)
 		return true;
 	for (uint32_t i = 0; i < source->policy.arbiter_count; i++)
 		if (!node_has_arbiter(goal, &source->arbiter[i]))
-			release(source, i);
+			release(source, i, goal);
 	return true;
 }

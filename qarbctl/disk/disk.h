@@ -49,6 +49,8 @@ enum disk_service {
 enum disk_service disk_look(const struct config *c, uint32_t arbiter);
 /* Watch it for some heartbeats.  returns: one of these nodes that writes to it, or 0. */
 uint32_t disk_find_writer(const struct config *c, uint32_t arbiter, const struct members *nodes);
+/* Does one of the arbiters of `others` lead to the same disk, perhaps by another address? */
+bool disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others);
 
 struct disk_slot {
 	enum rc rc[SLOTWIRE_COPIES];

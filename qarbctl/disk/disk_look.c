@@ -39,6 +39,20 @@ enum disk_service disk_look(const struct config *c, uint32_t arbiter)
 	return strcmp(header.cluster_name, c->cluster_name) == 0 ? DISK_IN_SERVICE : DISK_OF_OTHERS;
 }
 
+bool disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others)
+{
+	uint8_t uuid[UUID_SIZE];
+
+	if (!policy_has_slots(&others->policy) || disk_look(c, arbiter) != DISK_IN_SERVICE)
+		return false;
+	memcpy(uuid, header.facts.uuid, UUID_SIZE);
+	for (uint32_t i = 0; i < others->policy.arbiter_count; i++)
+		if (disk_look(others, i) == DISK_IN_SERVICE &&
+		    memcmp(header.facts.uuid, uuid, UUID_SIZE) == 0)
+			return true;
+	return false;
+}
+
 /* returns: the newest block of a slot, valid until the next call; NULL unless it is the block of
  * one of these nodes. */
 static const struct slot *look_at_slot(uint32_t index, const struct members *nodes)

@@ -15,6 +15,7 @@ enum arbiter_failure __wrap_access_failure(void);
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
 			     const struct witness_address *a, char *why);
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
+bool __wrap_disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others);
 bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
 const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
 const char *__wrap_qnetd_why_unusable(const struct config *c);
@@ -87,6 +88,16 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 	mock->retired &= ~(1U << (host[1] & 15));
 	if (purpose == DISK_RETIRE_OWN)
 		mock->retired |= 1U << (host[1] & 15);
+}
+
+/* The first two characters of a host name the witness, so w1 and w1.example.org are the same. */
+bool __wrap_disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others)
+{
+	for (uint32_t i = 0; i < others->policy.arbiter_count; i++)
+		if (strncmp(others->arbiter[i].device, c->arbiter[arbiter].device,
+			    strlen("witness:w1")) == 0)
+			return true;
+	return false;
 }
 
 #endif

@@ -467,6 +467,15 @@ static void the_undo_of_a_removal_still_knows_the_original_device(void **state)
 	demand(run(remove, "--yes") == 0 && cluster_has(qdevice));
 }
 
+static void an_arbiter_with_a_new_address_is_not_emptied(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	demand(run(arbiter, "replace", "--yes", "witness:w1", "witness:w1.example.org") == 0);
+	demand(!said("disk init"));
+	demand(run(undo, "--yes") == 0 && !said("disk init"));
+}
+
 static void remove_names_an_arbiter_that_it_could_not_empty(void **state)
 {
 	(void)state;
@@ -583,6 +592,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(an_unfinished_undo_names_the_way_back),
 		cmocka_unit_test(undo_names_the_only_key_if_that_was_edited),
 		cmocka_unit_test(the_undo_of_a_removal_still_knows_the_original_device),
+		cmocka_unit_test(an_arbiter_with_a_new_address_is_not_emptied),
 		cmocka_unit_test(remove_names_an_arbiter_that_it_could_not_empty),
 		cmocka_unit_test(set_warns_where_a_new_gateway_does_not_answer),
 	};

@@ -288,6 +288,24 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 	return COMMAND_NOT_RUNNING;
 }
 
+static void a_disk_is_recognised_under_another_name(void **state)
+{
+	static struct config old = { .cluster_name = "demo", .policy.arbiter_count = 1 }, new;
+	char *other = new.arbiter[0].device;
+
+	(void)state;
+	make_disk();
+	memcpy(old.arbiter[0].device, path, sizeof(path));
+	new = old;
+	fixture_path("alias", other);
+	assert_false(disk_is_among(&old, 0, &new));
+	assert_int_equal(symlink(path, other), 0);
+	assert_true(disk_is_among(&old, 0, &new));
+	assert_true(fixture_file("namesake", 1024 * 1024, other));
+	assert_int_equal(disk("init", "--lab", "--label=unit", "--config", conf, other, NULL), 0);
+	assert_false(disk_is_among(&old, 0, &new));
+}
+
 static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
 {
 	static struct disk_device dev;
@@ -334,6 +352,7 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(a_disk_is_recognised_under_another_name, good_conf),
 		cmocka_unit_test_setup(setup_takes_only_a_disk_that_is_known_to_be_this_clusters,
 				       good_conf),
 		cmocka_unit_test_setup(faults_of_corosync_conf_are_explained_in_one_line,
