@@ -540,7 +540,9 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 	if (rc == RC_OK || rc == RC_PARTIAL) {
 		i.label = present.label;
 		i.lab = present.lab;
-		i.own = i.own || qarbd_uses(&present); /* under another address */
+		/* This node may know the disk under another address. */
+		i.own = i.own || qarbd_uses(&present) ||
+			blkdev_was_used(c->cluster_name, present.facts.uuid);
 	}
 	i.hint = status_text(" ('%s' overwrites it)", disk_init_command(i.label, dev->path, i.lab));
 	inspect(dev, &i);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "arbiter/disk/blkdev.h"
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
@@ -125,6 +126,16 @@ static bool service_is_routine(struct shm_logged *logged, const struct log_event
 	       RULE(a_start_is_quiet);
 }
 
+/* This node has taken over its slot. Without the record, a command only refuses more. */
+static void service_note_use(struct service *s, uint32_t arbiter)
+{
+	struct shm_disk disk;
+
+	machine_remember();
+	if (LATEST_GET(&s->m->diskio[arbiter].disk, &disk) != 0)
+		(void)!blkdev_note_use(arbiter, s->config.cluster_name, disk.facts.uuid);
+}
+
 static void service_write_log_event(struct service *s, const struct log_event_record *r)
 {
 	const struct log_event_type *type = logline_type(&r->log);
@@ -133,8 +144,8 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 				   : THROTTLE_OF_NONE;
 	char line[LOGLINE_SIZE];
 
-	if (r->log.id == LOG_DISK_READY)
-		machine_remember();
+	if (r->log.id == LOG_DISK_READY && arbiter < ARBITERS_MAX)
+		service_note_use(s, arbiter);
 	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
 	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
 			   r->now_ms)) {

@@ -306,6 +306,41 @@ static void a_disk_is_recognised_under_another_name(void **state)
 	assert_false(disk_is_among(&old, 0, &new));
 }
 
+enum rc __real_statefile_read(const char *dir, const char *name, char *line, size_t size);
+enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
+enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size)
+{
+	(void)dir;
+	return __real_statefile_read(fixture_folder, name, line, size);
+}
+
+enum rc __real_statefile_write(const char *dir, const char *name, const char *line);
+enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
+enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line)
+{
+	(void)dir;
+	return __real_statefile_write(fixture_folder, name, line);
+}
+
+static void a_disk_that_this_node_has_used_is_its_own_without_qarbd(void **state)
+{
+	static struct disk_device dev;
+	static uint8_t block[SLOTWIRE_SIZE];
+	struct slot used = { .node_id = 1, .state = SLOT_LEAVING };
+	const struct disk_facts *facts = &dev.seen.h.facts;
+
+	(void)state;
+	make_disk();
+	assert_int_equal(disk_load(disk_begin(&dev), path), 0);
+	used.value.map = facts->map;
+	slotwire_encode(&used, facts->uuid, 0, 0, block);
+	assert_true(fixture_put(path, block, sizeof(block), HEADWIRE_SLOT_OFFSET));
+	assert_int_equal(blkdev_note_use(1, "demo", (uint8_t[UUID_SIZE]){ 1 }), RC_OK);
+	refused(prepare(DISK_CHECK_NEW), 4, "another cluster named 'demo'");
+	assert_int_equal(blkdev_note_use(1, "demo", facts->uuid), RC_OK);
+	assert_int_equal(prepare(DISK_CHECK_NEW), 0);
+}
+
 static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **state)
 {
 	static struct disk_device dev;
@@ -353,6 +388,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_disk_is_recognised_under_another_name, good_conf),
+		cmocka_unit_test_setup(a_disk_that_this_node_has_used_is_its_own_without_qarbd,
+				       good_conf),
 		cmocka_unit_test_setup(setup_takes_only_a_disk_that_is_known_to_be_this_clusters,
 				       good_conf),
 		cmocka_unit_test_setup(faults_of_corosync_conf_are_explained_in_one_line,

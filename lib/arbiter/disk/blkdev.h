@@ -127,6 +127,12 @@ struct blkdev_known blkdev_recall(const char *dir, const char *label, const char
 RC_MUST_CHECK enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_name,
 				      const uint8_t uuid[UUID_SIZE], const char *device);
 
+/* The same for arbiters of any kind, by their index in the configuration. These records only let a
+ * command recognise this node's disk under a new address. */
+RC_MUST_CHECK enum rc blkdev_note_use(uint32_t index, const char *cluster_name,
+				      const uint8_t uuid[UUID_SIZE]);
+bool blkdev_was_used(const char *cluster_name, const uint8_t uuid[UUID_SIZE]);
+
 /* blkstack.c: finds out what a block device is built on. All nodes must see the same data on a
  * quorum disk, and the disk must not need quorum itself. Some stacked drivers violate this. */
 

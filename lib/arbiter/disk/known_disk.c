@@ -63,3 +63,32 @@ enum rc blkdev_remember(const char *dir, const char *label, const char *cluster_
 	record_line(uuid, cluster_name, line);
 	return statefile_write(dir, record_name("disk", label, name), line);
 }
+
+/* out: name, of the record. */
+static bool use_is_noted(uint32_t index, const char *line, char name[NAME_SIZE])
+{
+	char noted[RECORD_SIZE];
+
+	(void)snprintf(name, NAME_SIZE, "arbiter-%u", index);
+	return statefile_read(STATE_DIR, name, noted, sizeof(noted)) == RC_OK &&
+	       strcmp(noted, line) == 0;
+}
+
+enum rc blkdev_note_use(uint32_t index, const char *cluster_name, const uint8_t uuid[UUID_SIZE])
+{
+	char name[NAME_SIZE], line[RECORD_SIZE];
+
+	record_line(uuid, cluster_name, line);
+	return use_is_noted(index, line, name) ? RC_OK : statefile_write(STATE_DIR, name, line);
+}
+
+bool blkdev_was_used(const char *cluster_name, const uint8_t uuid[UUID_SIZE])
+{
+	char name[NAME_SIZE], line[RECORD_SIZE];
+
+	record_line(uuid, cluster_name, line);
+	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
+		if (use_is_noted(i, line, name))
+			return true;
+	return false;
+}

@@ -19,6 +19,7 @@ scenario()
 	lab_device_stop node1
 	lab_device_start node1
 	lab_demand 20 clone "node1 records its machine" lab_in node1 grep -qs original /var/lib/qarb/machine
+	lab_demand 20 clone "node1 records its arbiter" lab_in node1 test -s /var/lib/qarb/arbiter-0
 	lab_split 1,2 3
 	scene_clone_node1
 	give_uuid node3 copy
