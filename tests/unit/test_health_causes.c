@@ -37,7 +37,8 @@ static void the_remedy_follows_the_code_and_not_the_text(void **state)
 		{ FAILURE_NOT_LISTENING, "arbiter-cut-off", "path", "witness-stopped", "start" },
 		{ FAILURE_REPLACED, "arbiter-changed", "restart qarbd", "arbiter-emptied",
 		  "replace" },
-		{ FAILURE_NOT_INITIALISED, "not-shared", "UUID", "arbiter-emptied", "replace" },
+		{ FAILURE_NOT_INITIALISED, "not-shared", "UUID; a qarbd that restarts",
+		  "arbiter-emptied", "replace" },
 		{ FAILURE_BANNED, "same-node-id", "restart qarbd", "same-node-id",
 		  "restart qarbd" },
 	};
@@ -188,7 +189,7 @@ static void a_witness_that_was_set_back_is_not_called_silent(void **state)
 	arbiters[0].slot[1] = before;
 	lab_run(l, 35000);
 	cluster_ask(l, 0, 0);
-	assert_first("older-state", "systemctl restart qarbd");
+	assert_first("older-state", "nodes are off; then run 'systemctl restart qarbd'");
 	cluster_start(l, 0, 101);
 	lab_run(l, 15000);
 	assert_true(l->node[0].arb.quorate);
