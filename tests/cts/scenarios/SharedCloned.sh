@@ -12,18 +12,19 @@ give_uuid()
 	lab_in "$1" sh -e -c "mount -t tmpfs tmpfs /sys/class; mkdir -p /sys/class/dmi/id; echo $2 >/sys/class/dmi/id/product_uuid"
 }
 
+scenario_boot() { give_uuid node1 original; }
+
 scenario()
 {
 	scene_both_vote
-	give_uuid node1 original
-	lab_device_stop node1
-	lab_device_start node1
 	lab_demand 20 clone "node1 records its machine" lab_in node1 grep -qs original /var/lib/qarb/machine
 	lab_demand 20 clone "node1 records its arbiter" lab_in node1 test -s /var/lib/qarb/arbiter-0
 	lab_split 1,2 3
+	cp "$LAB_DIR"/disk/node{1,3}.dev
+	lab_in node1 mkdir -p /etc/qarb
+	scene_asleep node1 node2
 	scene_clone_node1
 	give_uuid node3 copy
-	scene_asleep node1 node2
 	lab_expect casting node1 node2
 	lab_cluster_start node3
 	lab_expect novote node3
