@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#include "cib/cibpatch.h"
+
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {
 	return cibxml_property(c->properties, "cluster_property_set", name);
@@ -233,25 +235,31 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	cibusage_close(&c);
 }
 
-/* A change does not include the node's element, but pacemaker-attrd puts the node into the id. */
-static bool cluster_state_is_shutdown_of(const xmlNode *nvpair, uint32_t node_id)
+/* Does a change begin a shutdown, or decide whether services outlast one? */
+static bool cluster_state_is_urgent(const xmlNode *notice)
 {
-	char id[sizeof("status-4294967295-shutdown")];
+	static const char *const names[] = { "shutdown", "maintenance", "maintenance-mode",
+					     "is-managed" };
 
-	(void)snprintf(id, sizeof(id), "status-%u-shutdown", node_id);
-	return cibxml_has(nvpair, "id", id) &&
-	       cibvalue_score(cibxml_attribute(nvpair, "value")) != 0;
+	for (const xmlNode *n = notice; n != NULL; n = cibxml_walk(notice, n))
+		for (size_t i = 0; i < ARRAY_SIZE(names); i++)
+			if (cibxml_has(n, "name", names[i]))
+				return true;
+	return false;
 }
 
-void cluster_state_take_shutdowns(const xmlNode *diff, struct cluster_state *f)
+void cluster_state_follow(xmlNode *cib, const xmlNode *notice, struct cluster_state *f)
 {
-	for (const xmlNode *n = diff; n != NULL; n = cibxml_walk(diff, n)) {
-		if (!cibxml_has(n, "name", "shutdown"))
-			continue;
-		for (struct cibnode *node = f->node; node < f->node + f->node_count; node++) {
-			if (cluster_state_is_shutdown_of(n, node->node_id) &&
-			    !node->serving.detached)
-				node->serving.unable = UNABLE_SHUTDOWN;
-		}
+	struct cluster_state now;
+
+	cibpatch_apply(cib, notice);
+	if (!cluster_state_is_urgent(notice))
+		return;
+	cluster_state_read(cib, &now);
+	for (struct cibnode *node = f->node; node < f->node + f->node_count; node++) {
+		const struct cibnode *changed = cluster_state_find(&now, node->name);
+
+		if (changed != NULL)
+			node->serving = changed->serving;
 	}
 }

@@ -55,6 +55,7 @@ static struct {
 	enum rc refused; /* why qarbd refused a report; logged once */
 	enum rc silent;	 /* why qarbd gave no answer; logged once */
 	cib_t *cib;
+	xmlNode *patched; /* the last answer with the changes since; NULL if there are none */
 	bool cib_asked;
 	bool cib_changed;
 	guint qarbd_watch;
@@ -123,6 +124,7 @@ static void main_cib_lost(gpointer user)
 	main_set_connected(&m.to_cib, false);
 	memset(&m.bridge.cib, 0, sizeof(m.bridge.cib));
 	forecast_set_cib(&m.forecast, NULL);
+	g_clear_pointer(&m.patched, cibxml_free);
 }
 
 static gboolean main_cib_query(gpointer user);
@@ -138,6 +140,7 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 	(void)user;
 	cluster_state_read(rc == pcmk_ok ? output : NULL, f);
 	forecast_set_cib(&m.forecast, f->known ? output : NULL);
+	g_clear_pointer(&m.patched, cibxml_free);
 	if (f->disabled != NULL && !was_disabled)
 		bridge_log(LOG_ERR, "%s: no node can be evicted", f->disabled);
 	else if (f->known && f->disabled == NULL && was_disabled)
@@ -174,7 +177,9 @@ static gboolean main_cib_query(gpointer user)
 static void main_cib_changed(const char *event, xmlNode *msg)
 {
 	(void)event;
-	cluster_state_take_shutdowns(msg, &m.bridge.cib);
+	if (m.patched == NULL && m.forecast.cib != NULL)
+		m.patched = cibxml_parse(m.forecast.cib);
+	cluster_state_follow(m.patched, msg, &m.bridge.cib);
 	main_update_serving();
 	if (!m.cib_changed)
 		(void)g_timeout_add(MAIN_CIB_MS, main_cib_query, NULL);

@@ -115,30 +115,6 @@ static void a_shutdown_outlasts_its_attribute(void **state)
 	AFTER(0, gone, UNABLE_STOPPED, 0);
 }
 
-static enum unable after_diff(struct node_serving before, const char *id, const char *value)
-{
-	xmlNode *diff = xmlNewNode(NULL, (const xmlChar *)"diff");
-	xmlNode *nvpair = xmlNewChild(diff, NULL, (const xmlChar *)"nvpair", NULL);
-
-	xmlNewProp(nvpair, (const xmlChar *)"id", (const xmlChar *)id);
-	xmlNewProp(nvpair, (const xmlChar *)"name", (const xmlChar *)"shutdown");
-	xmlNewProp(nvpair, (const xmlChar *)"value", (const xmlChar *)value);
-	set(&live, before);
-	cluster_state_take_shutdowns(diff, &live);
-	xmlFreeNode(diff);
-	serving_update(&serving, now_ms, &live, &saved, NODE);
-	return serving.now.unable;
-}
-
-static void a_notification_shows_a_shutdown(void **state)
-{
-	(void)state;
-	assert_int_equal(after_diff(busy, "status-6-shutdown", "1798292801"), UNABLE_NO);
-	assert_int_equal(after_diff(busy, "status-7-shutdown", "0"), UNABLE_NO);
-	assert_int_equal(after_diff(detached, "status-7-shutdown", "1798292801"), UNABLE_NO);
-	assert_int_equal(after_diff(busy, "status-7-shutdown", "1798292801"), UNABLE_SHUTDOWN);
-}
-
 static void a_shutdown_that_was_not_seen_counts_later(void **state)
 {
 	(void)state;
@@ -179,7 +155,6 @@ int main(void)
 		cmocka_unit_test_setup(a_shutdown_counts_at_once_and_until_the_node_is_back, setup),
 		cmocka_unit_test_setup(a_node_with_only_clones_outlasts_a_crash_of_the_cib, setup),
 		cmocka_unit_test_setup(a_shutdown_outlasts_its_attribute, setup),
-		cmocka_unit_test_setup(a_notification_shows_a_shutdown, setup),
 		cmocka_unit_test_setup(a_shutdown_that_was_not_seen_counts_later, setup),
 		cmocka_unit_test_setup(services_outlast_a_stop_in_maintenance, setup),
 		cmocka_unit_test_setup(an_idle_node_that_is_stopped_in_maintenance_does_not_serve,
