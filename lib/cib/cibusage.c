@@ -362,6 +362,8 @@ struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *sta
 {
 	struct cibusage load = { 0 };
 
+	if (state != NULL && state == c->tie_winner)
+		load.weight = 1;
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
 		load.probed = true;
 		cibusage_add(c, state, history, &load);
@@ -394,6 +396,7 @@ void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 		return;
 	for (CIBXML_EACH(state, c->status, "node_state"))
 		cibusage_note_roles(c, state);
+	cibusage_break_ties(c);
 }
 
 void cibusage_close(struct cibusage_cluster *c)

@@ -12,11 +12,12 @@ struct cibusage_cluster {
 	xmlHashTable *ids;
 	const xmlNode *configuration, *properties, *status;
 	int node_count;
-	int top_role_priority;	  /* the highest priority of a promoted role */
-	int started_priority_sum; /* of all instances of the other services */
-	bool priorities;	  /* a service has a positive priority */
-	bool weighty_runs;	  /* a service with a priority runs, or a role is promoted */
-	bool unmanaged;		  /* some service would keep running if Pacemaker stopped */
+	int top_role_priority;	   /* the highest priority of a promoted role */
+	int started_priority_sum;  /* of all instances of the other services */
+	bool priorities;	   /* a service has a positive priority */
+	bool all_count;		   /* a service without a priority weighs 1 all the same */
+	const xmlNode *tie_winner; /* the node_state that weighs 1 more, or NULL */
+	bool unmanaged;		   /* some service would keep running if Pacemaker stopped */
 };
 
 struct cibusage {
@@ -26,6 +27,8 @@ struct cibusage {
 	uint32_t running;	      /* services, also on its remote and guest nodes */
 	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
 	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */
+	uint32_t weightless;	      /* how many services weigh nothing */
+	uint32_t divisor;	      /* the greatest common divisor of their priorities */
 };
 
 /* in: cib, the root element. out: c, to be released with cibusage_close(). */
@@ -66,6 +69,7 @@ bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state
 /* cibweight.c */
 void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum role role);
 void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state);
+void cibusage_break_ties(struct cibusage_cluster *c);
 void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
 		    enum role needed, struct cibusage *load);
 

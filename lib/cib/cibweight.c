@@ -81,12 +81,10 @@ void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state)
 		enum role needed = rsc != NULL ? cibusage_service_role(c, rsc) : ROLE_UNKNOWN;
 		int priority;
 
-		if (needed == ROLE_UNKNOWN || cibusage_role(c, rsc, history, &failed) != needed)
+		if (needed != ROLE_PROMOTED || cibusage_role(c, rsc, history, &failed) != needed)
 			continue;
 		priority = cibusage_priority(c, rsc);
-		if (priority > 0 || needed == ROLE_PROMOTED)
-			c->weighty_runs = true;
-		if (needed == ROLE_PROMOTED && priority > c->top_role_priority)
+		if (priority > c->top_role_priority)
 			c->top_role_priority = priority;
 	}
 }
@@ -116,13 +114,67 @@ static void cibusage_add_weight(struct cibusage *load, int weight)
 		load->weight = UINT32_MAX;
 }
 
+static uint32_t cibusage_gcd(uint32_t a, uint32_t b)
+{
+	while (b != 0) {
+		uint32_t rest = a % b;
+
+		a = b;
+		b = rest;
+	}
+	return a;
+}
+
+/*
+ * The services without a priority decide between sides of equal weight. Priorities cannot be scaled
+ * to make room for them, because agents and older nodes use the same unit. So they count only where
+ * they cannot outweigh a priority:
+ * - No running service has a weight.
+ * - Two nodes run all services, and weigh the same.
+ * - More nodes run services, and any two sums differ by more than the number of these services.
+ */
+void cibusage_break_ties(struct cibusage_cluster *c)
+{
+	const xmlNode *pair[2] = { NULL, NULL };
+	struct cibusage of[2] = { { .weight = 0 } };
+	uint32_t busy = 0, weightless = 0, divisor = 0;
+
+	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
+		const xmlNode *state = cibusage_child_with(c->status, "node_state", "id",
+							   cibxml_id(node));
+		struct cibusage load = cibusage_of(c, state);
+
+		if (cibxml_has(node, "type", "remote") || load.running == 0)
+			continue;
+		if (busy < 2) {
+			pair[busy] = state;
+			of[busy] = load;
+		}
+		busy++;
+		weightless += load.weightless;
+		divisor = cibusage_gcd(divisor, cibusage_gcd(load.weight, load.divisor));
+	}
+	if (divisor == 0)
+		c->all_count = true;
+	else if (busy > 2)
+		c->all_count = weightless < divisor;
+	else if (of[0].weight == of[1].weight && of[0].weightless != of[1].weightless)
+		c->tie_winner = of[0].weightless > of[1].weightless ? pair[0] : pair[1];
+}
+
 void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
 		    enum role needed, struct cibusage *load)
 {
 	int weight = cibusage_weight(c, rsc);
+	uint32_t priority = (uint32_t)cibusage_priority(c, rsc);
 
-	/* The priority of a service that is stopped must not make all nodes look idle. */
-	cibusage_add_weight(load, weight == 0 && !c->weighty_runs ? 1 : weight);
+	if (weight == 0 && c->all_count)
+		weight = 1;
+	cibusage_add_weight(load, weight);
+	load->weightless += weight == 0;
+	/* On an older node a primary without a priority weighs nothing, which leaves no room. */
+	if (weight != 0)
+		load->divisor = cibusage_gcd(load->divisor, max_u32(priority, 1));
 	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
 		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
 }

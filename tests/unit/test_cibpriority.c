@@ -175,6 +175,38 @@ static void a_priority_takes_the_weight_from_others_only_while_its_service_runs(
 	check_pairs("running", rows, ARRAY_SIZE(rows));
 }
 
+#define BOTH(one, two) SET("service", "priority", one), SET("vm", "priority", two)
+/* Three more services on node1. */
+#define MORE                                                                                       \
+	"//resources", "<primitive id='a'/><primitive id='b'/><primitive id='c'/>",                \
+		HISTORIES("1"), RAN("a", STARTED) RAN("b", STARTED) RAN("c", STARTED)
+/* A node with one service. It has no name, so read_cib() does not list it. */
+#define THIRD                                                                                      \
+	"//nodes", "<node id='3'/>", "//resources", "<primitive id='a'/>", "//status",             \
+		STATE("3", RAN("a", STARTED))
+
+static void other_services_break_a_tie_but_outweigh_no_priority(void **state)
+{
+	static const struct pair_row rows[] = {
+		{ "more on node2", 1, 2, { NO_ROLE, BOTH("1", "1") } },
+		{ "more on node1", 2, 1, { NO_ROLE, BOTH("1", "1"), MORE } },
+		{ "no tie", 2, 1, { NO_ROLE, BOTH("2", "1") } },
+		{ "beside an idle node",
+		  1,
+		  2,
+		  { NO_ROLE, BOTH("1", "1"), "//nodes", "<node id='3'/>" } },
+		{ "three nodes", 4, 6, { NO_ROLE, BOTH("4", "4"), THIRD } },
+		{ "too many for the difference", 33, 30, { NO_ROLE, BOTH("33", "30"), THIRD } },
+		{ "a primary that may be older",
+		  IRREPLACEABLE + PROMOTED + 300,
+		  100,
+		  { BOTH("100", "100"), THIRD } },
+	};
+
+	(void)state;
+	check_pairs("running", rows, ARRAY_SIZE(rows));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -184,6 +216,7 @@ int main(void)
 		cmocka_unit_test(
 			a_priority_takes_the_weight_from_others_only_while_its_service_runs),
 		cmocka_unit_test(priorities_decide_between_promoted_roles),
+		cmocka_unit_test(other_services_break_a_tie_but_outweigh_no_priority),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
