@@ -119,6 +119,9 @@ static void forecast_log(const struct forecast *f, const struct forecast_item *i
 	else if (strcmp(now->names, was->names) != 0 && now->down != 0)
 		f->log(LOG_NOTICE, "without node %u, %s would stay down", item->node_id,
 		       now->names);
+	else if (now->unseen && !was->unseen)
+		f->log(LOG_NOTICE, "only a node with a current copy of DRBD may evict node %u",
+		       item->node_id);
 	else if (item == &f->own && now->total != was->total)
 		f->log(LOG_NOTICE, "Pacemaker would start %s on this node",
 		       now->total ? "no service" : "services again");
@@ -201,7 +204,9 @@ static bool forecast_is_certain(const struct forecast_item *item, uint64_t now_m
 {
 	if (!item->answer.known)
 		return false;
-	return item->answer.down != 0 || now_ms - item->wanted_ms >= item->answer.lag_ms;
+	if (item->answer.down != 0)
+		return true;
+	return !item->answer.unseen && now_ms - item->wanted_ms >= item->answer.lag_ms;
 }
 
 /* Pacemaker no longer manages the services of a node that it has lost. Such a node is spared only

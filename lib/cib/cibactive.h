@@ -11,6 +11,7 @@ struct cibinstance {
 	uint32_t host_id;     /* the cluster node that it depends on */
 	enum role role;	      /* started or promoted */
 	bool stale;	      /* see cibdrbd_mark_stale() */
+	bool unseen;	      /* likewise */
 };
 
 struct cibactive {

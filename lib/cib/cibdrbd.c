@@ -104,6 +104,22 @@ static void cibdrbd_mark(struct cibactive *live, const struct cibinstance *own)
 			i->stale = i == own || own->role == ROLE_PROMOTED;
 }
 
+/* No node can ask about a copy on a remote node, so its score has to suffice. */
+static bool cibdrbd_is_unseen(const struct cibactive *live, const xmlNode *rsc,
+			      uint32_t own_node_id)
+{
+	bool elsewhere = false;
+
+	for (CIBACTIVE_EACH(i, live)) {
+		if (i->rsc != rsc || i->stale || !cibactive_is_member(i->state))
+			continue;
+		if (cibactive_node_id(i->state) == own_node_id)
+			return false;
+		elsewhere = elsewhere || i->role != ROLE_PROMOTED;
+	}
+	return elsewhere;
+}
+
 uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id)
 {
 	uint64_t digest = 0;
@@ -125,5 +141,11 @@ uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id)
 		digest = 3 * digest + (stale ? 2 : 1);
 	}
 	free(status);
+	for (size_t k = 0; k < live->count; k++) {
+		struct cibinstance *i = &live->instance[k];
+
+		if (i->role == ROLE_PROMOTED && cibdrbd_name(live, i->rsc) != NULL)
+			i->unseen = cibdrbd_is_unseen(live, i->rsc, own_node_id);
+	}
 	return digest;
 }

@@ -7,6 +7,7 @@
 
 /* Set `stale` in each instance that is cut off from its primary or lacks current data. Without a
  * clear answer, none is set. This waits for drbdsetup, but only if this node runs a copy.
+ * Set `unseen` in each primary that has a copy about which only other cluster nodes can ask.
  * returns: a number that changes with the result for this CIB; 0 if there was nothing to ask. */
 uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id);
 

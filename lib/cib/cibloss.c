@@ -197,14 +197,15 @@ static void cibloss_count(const struct cibloss_cluster *l, const struct cibloss_
 	r->total = cibloss_has_services(&l->settled) && !cibloss_has_services(after);
 }
 
-static uint64_t cibloss_lag_ms(const struct cibactive *live, const struct members *nodes)
+static void cibloss_note_doubts(const struct cibactive *live, const struct members *nodes,
+				struct cibloss *r)
 {
-	uint64_t lag_ms = 0;
-
-	for (CIBACTIVE_EACH(i, live))
-		if (i->role == ROLE_PROMOTED && members_contain(nodes, i->host_id))
-			lag_ms = max_u64(lag_ms, cibscore_lag_ms(live, i->rsc));
-	return lag_ms;
+	for (CIBACTIVE_EACH(i, live)) {
+		if (i->role != ROLE_PROMOTED || !members_contain(nodes, i->host_id))
+			continue;
+		r->lag_ms = max_u64(r->lag_ms, cibscore_lag_ms(live, i->rsc));
+		r->unseen = r->unseen || i->unseen;
+	}
 }
 
 /* Write a list such as "a, b and c", or "a, b, c and 2 more". */
@@ -328,7 +329,7 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 
 		cibloss_count(l, q, &after, &r);
 		cibloss_name(l, &after, &r);
-		r.lag_ms = cibloss_lag_ms(&l->live, &q->nodes);
+		cibloss_note_doubts(&l->live, &q->nodes, &r);
 		if (q->explain && kind > LOSS_INTENDED)
 			cibloss_explain(l, q, worst, &r.obstacle);
 	} else {

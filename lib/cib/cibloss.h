@@ -34,6 +34,7 @@ struct cibloss {
 	/* The nodes have a promoted role now, and such a role would stay down. If that is not
 	 * known: they have one, and some copy is not ready. */
 	bool primary;
+	bool unseen;	   /* this node's DRBD cannot show that their primary has a current copy */
 	uint64_t lag_ms;   /* a copy may be stale for this long before the CIB shows it */
 	uint32_t down;	   /* resources that would stay down */
 	uint32_t intended; /* how many of them are pinned or unmanaged */

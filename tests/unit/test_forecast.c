@@ -268,8 +268,6 @@ static void drbd_is_asked_although_the_cib_does_not_change(void **state)
 			      "  peer role:Secondary\n"
 			      "    volume:0 replication:Established peer-disk:UpToDate\n"
 			      "    volume:1 replication:SyncSource peer-disk:Inconsistent\n") },
-		/* This node has no copy. */
-		{ 3, true, DRBD_PRINTS(SECONDARY) },
 	};
 
 	(void)state;
@@ -280,7 +278,6 @@ static void drbd_is_asked_although_the_cib_does_not_change(void **state)
 		if (may_be_evicted_with(cases[i].drbdsetup) != cases[i].evicted)
 			fail_msg("case %zu", i);
 	}
-	assert_int_equal(settle(), 0);
 }
 
 static void a_broken_link_spares_only_a_primary_that_works(void **state)
@@ -341,6 +338,26 @@ static void an_older_qarbd_gets_only_what_it_can_read(void **state)
 	assert_int_equal(facts.unable, UNABLE_NO);
 }
 
+static void a_node_without_a_current_copy_evicts_no_primary_that_works(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	USE(3, IS_DRBD_R0, SCORED("3", "9999"));
+	assert_true(may_be_evicted_with(DRBD_PRINTS(SECONDARY DRBD_PEER("Primary", "UpToDate"))));
+	program_replace("drbdsetup", DRBD_PRINTS(SECONDARY DRBD_NO_PEER));
+	(void)settle();
+	program_replace("drbdsetup", NULL);
+	assert_true(node1->successor_unknown);
+	USE(3, IS_DRBD_R0, BAN("no", "db-clone", "3"));
+	answer.own_node_id = 3;
+	assert_int_equal(settle(), 1);
+	assert_int_equal(settle(), 0);
+	assert_true(node1->successor_unknown);
+	node1->lost = true;
+	(void)settle();
+	assert_true(may_be_evicted());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -359,6 +376,8 @@ int main(void)
 				       reset),
 		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
 		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),
+		cmocka_unit_test_setup(a_node_without_a_current_copy_evicts_no_primary_that_works,
+				       reset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
