@@ -149,6 +149,9 @@ static void check_node(struct health *h, uint32_t i, const struct node_answer *a
 	if (a->loss.down > a->loss.intended) {
 		raise_loss(h, &h->node[i], &a->loss);
 		health_depends_on(slot_bit(i));
+	} else if (a->loss.unseen) {
+		PROBLEM_RAISE(h, REPLICA_UNCHECKED, .node = &h->node[i]);
+		h->unchecked_nodes |= slot_bit(i);
 	}
 }
 

@@ -41,9 +41,10 @@ struct health {
 	struct health_node node[NODES_MAX];
 	const struct health_node *this_node; /* NULL if it is not in the node list */
 	uint64_t self, members, missing;
-	uint64_t voters;      /* members that have the vote, or have only yielded it */
-	uint64_t able;	      /* members that can run resources */
-	uint64_t fatal_nodes; /* the cluster would not survive the loss of one of these */
+	uint64_t voters;	  /* members that have the vote, or have only yielded it */
+	uint64_t able;		  /* members that can run resources */
+	uint64_t fatal_nodes;	  /* the cluster would not survive the loss of one of these */
+	uint64_t unchecked_nodes; /* only another node can check that */
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
 	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */

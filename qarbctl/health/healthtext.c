@@ -230,9 +230,10 @@ void health_print(const struct health *h, uint32_t rows)
 			     status_time(h->s->arb.round_age_ms));
 	(void)printf("\n");
 	if (h->verdict != HEALTH_NO_QUORUM && count != 0) {
-		print_failures(h, "survives one of:", h->members & ~h->fatal_nodes,
-			       h->reached & ~h->lost & ~h->fatal_arbiters,
-			       h->survives_split ? split_text(h) : NULL);
+		print_failures(
+			h, "survives one of:", h->members & ~h->fatal_nodes & ~h->unchecked_nodes,
+			h->reached & ~h->lost & ~h->fatal_arbiters,
+			h->survives_split ? split_text(h) : NULL);
 		print_failures(h, "does not survive:", h->fatal_nodes,
 			       h->reached & h->fatal_arbiters,
 			       count > 1 && !h->survives_split ? split : NULL);

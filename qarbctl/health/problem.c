@@ -197,7 +197,8 @@ enum problem_id problem_find(const char *code)
 
 bool problem_is_gap(enum problem_id id)
 {
-	return id == PROBLEM_UNEXAMINED || id == PROBLEM_NODE_UNASKED;
+	return id == PROBLEM_UNEXAMINED || id == PROBLEM_NODE_UNASKED ||
+	       id == PROBLEM_REPLICA_UNCHECKED;
 }
 
 static bool runs_pacemaker(const struct health *h)

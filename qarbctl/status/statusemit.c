@@ -307,7 +307,7 @@ static void emit_health(struct emit *e, const struct health *h)
 	      "Any split in two. If false, see qarbctl explain for each split.");
 	FIELD(e, "winner", winner != NULL ? winner->name : "",
 	      "The node that would win a split of two members. Empty if it is not known.");
-	emit_survived(e, h, quorate ? h->members & ~h->fatal_nodes : 0,
+	emit_survived(e, h, quorate ? h->members & ~h->fatal_nodes & ~h->unchecked_nodes : 0,
 		      quorate ? h->reached & ~h->lost & ~h->fatal_arbiters : 0);
 	field_close(e);
 	emit_problems(e, h);

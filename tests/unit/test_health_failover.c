@@ -206,6 +206,24 @@ static void an_accepted_problem_hides_no_other_one_and_no_lost_quorum(void **sta
 	free(l);
 }
 
+static void a_node_without_a_copy_promises_no_failover_of_drbd(void **state)
+{
+	static const char *const edits[] = { IS_DRBD_R0, BAN("no", "db-clone", "3"), NULL };
+	const struct health *h;
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	cluster_cib = scheduler_text(scheduler_cib(3, edits));
+	l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+	cluster_ask(l, 2, 0);
+	h = examine();
+	assert_int_equal(h->verdict, HEALTH_HEALTHY);
+	assert_true(health_has(h, PROBLEM_REPLICA_UNCHECKED));
+	assert_int_equal(h->unchecked_nodes, 1);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -213,6 +231,7 @@ int main(void)
 		cmocka_unit_test(the_scheduler_runs_again_only_after_a_change_or_a_failure),
 		cmocka_unit_test(a_broken_drbd_link_shows_without_a_change_of_the_cib),
 		cmocka_unit_test(an_accepted_problem_hides_no_other_one_and_no_lost_quorum),
+		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
