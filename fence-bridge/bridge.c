@@ -495,7 +495,6 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_report *out)
 {
 	out->quorum_ignored = b->cib.known && b->cib.quorum_ignored;
-	out->fences_off = b->cib.fences_off;
 	for (uint32_t i = 0; i < b->answer.node_count && b->cib.known && b->fencer; i++) {
 		const struct evict_node *n = &b->answer.node[i];
 		const struct cibnode *f = cluster_state_find(&b->cib, n->name);

@@ -50,6 +50,7 @@ static struct {
 	struct forecast forecast;
 	struct cluster_state saved; /* the CIB on disk at the start; it has no status */
 	uint32_t version;	    /* the newest message version that qarbd has not refused */
+	bool fences_off; /* of the last known CIB; poison may come when Pacemaker is dead */
 	bool reported;
 	struct main_link to_qarbd, to_fencer, to_cib;
 	enum rc refused; /* why qarbd refused a report; logged once */
@@ -145,6 +146,8 @@ static void main_cib_answer(xmlNode *msg, int call_id, int rc, xmlNode *output, 
 		bridge_log(LOG_ERR, "%s: no node can be evicted", f->disabled);
 	else if (f->known && f->disabled == NULL && was_disabled)
 		bridge_log(LOG_NOTICE, "fencing is enabled in Pacemaker");
+	if (f->known)
+		m.fences_off = f->fences_off;
 	devices_read(f->known ? output : NULL, &m.bridge.devices);
 	/* A device that has stopped is no longer verified. */
 	if (m.bridge.devices.count > device_count)
@@ -279,6 +282,7 @@ static bool main_sync(void)
 		return false;
 	main_update_serving();
 	bridge_make_sync(&m.bridge, &s);
+	s.pacemaker.fences_off = m.fences_off;
 	s.facts.unable = m.serving.now.unable;
 	forecast_update(&m.forecast, clock_now_ms(), &m.bridge.answer, &m.serving.now, &s.facts);
 	s.facts.weight = m.serving.now.weight;
@@ -478,6 +482,7 @@ int main(int argc, char **argv)
 	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);
 	saved = cibxml_read(CRM_CONFIG_DIR "/cib.xml");
 	cluster_state_read(saved, &m.saved);
+	m.fences_off = m.saved.fences_off;
 	cibxml_free(saved);
 	/* A shadow copy would hide the real CIB of the cluster. */
 	(void)unsetenv("CIB_shadow");

@@ -21,8 +21,8 @@ const char metadata_xml[] =
 	"It succeeds only if the node is certainly dead: its armed watchdog has fired, or, for reboot, the node "
 	"has booted again. A delivered order is not enough.\n"
 	"It refuses to fence a node if the node has no armed watchdog, if its qarbd was shut down cleanly, or if on_poison is stop. On the node where the agent runs, qarbd must be running and reach its arbiters.\n"
-	"It cannot keep a node off: the node reboots. So use the cluster property stonith-action=reboot, which "
-	"Pacemaker 3.0.2 and later call fencing-action.</longdesc>\n"
+	"The node switches itself off if the cluster property stonith-action or fencing-action is off, and "
+	"otherwise it reboots. A node that its watchdog resets always boots again.</longdesc>\n"
 	"<vendor-url>https://clusterlabs.org/</vendor-url>\n"
 	"<parameters>\n"
 	PARAMETER("action", "", "-o, --action=[action]", TEXT " default=\"reboot\"", "Fencing action")

@@ -33,6 +33,9 @@ uint64_t arb_deadline_ms(const struct arb *a);
  * returns: 0 if no round was completed, or if this node must not be kept alive. */
 uint64_t arb_alive_until_ms(const struct arb *a);
 
+/* Has this incarnation read a poison order for itself? */
+bool arb_is_poisoned(const struct arb *a);
+
 /* Does this node's slot publish that no watchdog is armed? Disarm the watchdog only then, because
  * other nodes rely on a published watchdog to reset this node. */
 bool arb_unwatched(const struct arb *a);

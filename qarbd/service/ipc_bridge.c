@@ -99,6 +99,7 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 	for (uint32_t i = 0; i < s->fencing_count; i++)
 		(void)fencings_add(&r->fenced, &s->fencing[i]);
 	LATEST_PUT(&bridge->m->pacemaker, &s->pacemaker);
+	atomic_store(&bridge->m->fences_off, s->pacemaker.fences_off);
 	ipc_bridge_publish();
 }
 

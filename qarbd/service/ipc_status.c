@@ -109,7 +109,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	s->gathers_since_ms = atomic_load(&m->gathers_since_ms);
 	s->lacks_force_gather = atomic_load(&m->lacks_force_gather) != 0;
 	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
-	if (s->pacemaker.fences_off && !config->evict_action_is_set)
+	if (atomic_load(&m->fences_off) && !config->evict_action_is_set)
 		s->arb.policy.evict_action = FENCE_OFF;
 	fill_fitness(m, s, &config->heuristics);
 	s->device_votes = config->device_votes;

@@ -180,7 +180,8 @@ struct shm {
 	_Atomic uint64_t snapshot_wanted;	/* counts requests for a snapshot in the trace */
 	LATEST_OF(struct bridge_record, bridge);
 	LATEST_OF(struct pacemaker_report, pacemaker); /* for the status */
-	_Atomic bool fences_first;		       /* for the decider */
+	_Atomic bool fences_off;	      /* of the last report; it outlasts the bridge */
+	_Atomic bool fences_first;	      /* for the decider */
 	LATEST_OF(struct cibfence, cibfence); /* the same with its reason, for the status */
 	struct shm_logged logged;
 	_Atomic bool wake_wanted; /* a rest shall end; the decider resets it */
@@ -221,6 +222,7 @@ struct shm {
 	QUEUE_OF(1 << 12, verdicts);		/* struct evict_verdict, to the service */
 	_Atomic uint64_t alive_until_ms; /* arb_alive_until_ms(), to the supervisor's watchdog */
 	_Atomic uint32_t self_wanted;	 /* enum self_act, to the supervisor; never reset */
+	_Atomic bool poisoned;		 /* set before self_wanted, if poison is its cause */
 	_Atomic bool left_out_marked;	 /* the service's answer to SELF_LEAVE, even if it failed */
 	LATEST_OF(struct hello_record, hello[ARBITERS_MAX]); /* to the service's cluster thread */
 	/* arb_extras(), to the same thread */

@@ -21,6 +21,9 @@ enum {
 	SELF_FENCE_METHOD_MS = 1000, /* after this time the next method is tried */
 	SELF_FENCE_AGAIN_MS = 10000, /* pause after all methods have failed */
 	SELF_FENCE_MARK_MS = 3000,   /* the local disk may hang */
+	/* A power-off shuts the devices down. That can stop the watchdog and then hang. So the
+	 * reboot follows before the shortest watchdog_timeout_ms has passed. */
+	SELF_FENCE_OFF_MS = 4000,
 };
 
 void self_fence_open(struct self_fence *s, const char *sysrq)
@@ -123,6 +126,12 @@ enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c
 	return marked || now_ms >= s->mark_until_ms ? c->policy.on_poison : SELF_NOTHING;
 }
 
+void self_fence_prefer_off(struct self_fence *s, const struct config *c)
+{
+	if (s->phase != SELF_FENCE_FENCE)
+		s->off_is_due = !c->evict_action_is_set || c->policy.evict_action == FENCE_OFF;
+}
+
 void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 {
 	if (act == SELF_REBOOT && s->phase != SELF_FENCE_FENCE) {
@@ -138,7 +147,17 @@ void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms)
 	s->next_ms = now_ms;
 }
 
-/* No sync before the reboot: it could hang for as long as the storage does. */
+/* No sync comes first: it could hang for as long as the storage does.
+ * returns: whether the kernel has accepted the request. */
+static bool self_fence_ask_kernel(const struct self_fence *s, enum self_fence_method method,
+				  bool off)
+{
+	if (method == SELF_FENCE_SYSRQ)
+		return write(s->sysrq_fd, off ? "o" : "b", 1) == 1;
+	return syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
+		       off ? LINUX_REBOOT_CMD_POWER_OFF : LINUX_REBOOT_CMD_RESTART, NULL) == 0;
+}
+
 static void self_fence_reboot(struct self_fence *s, const struct config *c, uint64_t now_ms)
 {
 	enum self_fence_method method;
@@ -146,13 +165,16 @@ static void self_fence_reboot(struct self_fence *s, const struct config *c, uint
 	if (c->self_fence_count == 0)
 		return;
 	method = s->contained ? SELF_FENCE_REBOOT : c->self_fence[s->tried % c->self_fence_count];
+	if (s->off_is_due) {
+		s->off_is_due = false;
+		s->next_ms = now_ms + SELF_FENCE_OFF_MS;
+		log_crit("switching this node off: %s", config_key_word(KEY_self_fence, method));
+		if (self_fence_ask_kernel(s, method, true))
+			return;
+	}
 	if (s->tried < c->self_fence_count)
 		log_crit("rebooting this node: %s", config_key_word(KEY_self_fence, method));
-	if (method == SELF_FENCE_SYSRQ)
-		(void)!write(s->sysrq_fd, "b", 1);
-	else
-		(void)syscall(SYS_reboot, LINUX_REBOOT_MAGIC1, LINUX_REBOOT_MAGIC2,
-			      LINUX_REBOOT_CMD_RESTART, NULL);
+	(void)self_fence_ask_kernel(s, method, false);
 	s->tried++;
 	s->next_ms = now_ms + (s->tried % c->self_fence_count != 0 ? SELF_FENCE_METHOD_MS
 								   : SELF_FENCE_AGAIN_MS);

@@ -119,6 +119,8 @@ static uint64_t supervisor_guard_node(struct supervisor *s)
 	if (act == SELF_LEAVE)
 		act = self_fence_await_mark(&s->self, &config, atomic_load(&s->m->left_out_marked),
 					    clock_now_ms());
+	if (atomic_load(&s->m->poisoned) && atomic_load(&s->m->fences_off))
+		self_fence_prefer_off(&s->self, &config);
 	self_fence_begin(&s->self, act, clock_now_ms());
 	return min_u64(feed_ms, self_fence_step(&s->self, &config, clock_now_ms()));
 }

@@ -84,6 +84,7 @@ struct self_fence {
 	uint64_t since_ms;
 	uint64_t next_ms; /* when to send the next signal or try the next method */
 	uint32_t tried;
+	bool off_is_due;	/* try to switch the node off before it is rebooted */
 	uint64_t mark_until_ms; /* the end of the wait for the mark; 0: there was none */
 };
 
@@ -97,6 +98,8 @@ void self_fence_open(struct self_fence *s, const char *sysrq);
  * returns: the action to begin now. */
 enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c, bool marked,
 				    uint64_t now_ms);
+/* Call this before self_fence_begin() if poison is the cause, and Pacemaker's action is "off". */
+void self_fence_prefer_off(struct self_fence *s, const struct config *c);
 /* Begin self-fencing, or escalate a stop to a reboot. Any other call has no effect. */
 void self_fence_begin(struct self_fence *s, enum self_act act, uint64_t now_ms);
 /* Do what is due. returns: when to call again; UINT64_MAX: nothing is in progress. */

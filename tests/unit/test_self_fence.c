@@ -430,6 +430,25 @@ static void a_file_that_hangs_does_not_hold_up_the_search_for_a_holder(void **st
 	assert_true(ended);
 }
 
+static void a_power_off_that_hangs_becomes_a_reboot(void **state)
+{
+	struct config reboots = only_sysrq;
+	struct self_fence s;
+
+	(void)state;
+	self_fence_open(&s, trigger);
+	reboots.evict_action_is_set = true;
+	self_fence_prefer_off(&s, &reboots);
+	assert_false(s.off_is_due);
+	for (uint64_t now_ms = 1000; now_ms <= 5000; now_ms += 1000) {
+		self_fence_prefer_off(&s, &only_sysrq);
+		self_fence_begin(&s, SELF_REBOOT, now_ms);
+		(void)self_fence_step(&s, &only_sysrq, now_ms);
+		assert_string_equal(triggered(), now_ms < 5000 ? "o" : "ob");
+	}
+	(void)close(s.sysrq_fd);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -458,6 +477,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(
 			a_file_that_hangs_does_not_hold_up_the_search_for_a_holder, open_trigger,
 			drop_trigger),
+		cmocka_unit_test_setup_teardown(a_power_off_that_hangs_becomes_a_reboot,
+						open_trigger, drop_trigger),
 	};
 	struct shm *m = shm_create();
 

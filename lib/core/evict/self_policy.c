@@ -28,6 +28,11 @@ void self_policy_round(struct step *st)
 	}
 }
 
+bool arb_is_poisoned(const struct arb *a)
+{
+	return a->evictor.poisoned;
+}
+
 bool self_policy_registered(const struct arb *a)
 {
 	return a->registered && !(a->evictor.poisoned && several_arbiters(a));
