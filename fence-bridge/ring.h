@@ -5,7 +5,7 @@
 
 #include "fence-bridge/bridge.h"
 
-/* End the node's corosync. This blocks while the local corosync hangs.
+/* End the node's corosync. This waits for the local corosync, for at most 3 s.
  * returns: NULL, or the reason why the node stays. */
 const char *ring_expel(const struct bridge *b, uint32_t node_id);
 
