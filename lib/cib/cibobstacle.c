@@ -42,12 +42,19 @@ static bool cibobstacle_clear(const struct cibusage_cluster *c, xmlNode *n, cons
 	return found;
 }
 
+/* in: prefix, of the ids that the author of such bans uses. */
+static bool remove_ban_of(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o,
+			  const char *prefix, enum cibobstacle_kind kind)
+{
+	if (!cibobstacle_clear(c, n, prefix))
+		return false;
+	cibobstacle_describe(o, kind, cibxml_attribute(n, "rsc"), NULL);
+	return true;
+}
+
 static bool remove_drbd_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
-	if (!cibobstacle_clear(c, n, "drbd-fence-by-handler"))
-		return false;
-	cibobstacle_describe(o, OBSTACLE_DRBD, cibxml_attribute(n, "rsc"), NULL);
-	return true;
+	return remove_ban_of(c, n, o, "drbd-fence-by-handler", OBSTACLE_DRBD);
 }
 
 static bool remove_score(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
@@ -61,10 +68,7 @@ static bool remove_score(const struct cibusage_cluster *c, xmlNode *n, struct ci
 
 static bool remove_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
-	if (!cibobstacle_clear(c, n, "cli-ban-"))
-		return false;
-	cibobstacle_describe(o, OBSTACLE_BAN, cibxml_attribute(n, "rsc"), NULL);
-	return true;
+	return remove_ban_of(c, n, o, "cli-ban-", OBSTACLE_BAN);
 }
 
 void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id)
