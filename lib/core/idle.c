@@ -87,7 +87,7 @@ uint32_t idle_reads(const struct arb *a)
 
 	if (a->policy.cold_start != COLD_START_LAST)
 		return 0;
-	if (bridge_facts_serving(&a->evictor.facts) && a->standing.unable == UNABLE_NO)
+	if (node_keeps_services(a))
 		return READS_SERVING;
 	if (a->idle.server_id == 0 || !pacemaker_ends(a) || !block_is_final(a))
 		return 0;

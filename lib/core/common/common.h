@@ -117,6 +117,8 @@ uint64_t node_ring_votes(const struct arb *a);
 bool node_ring_suffices(const struct arb *a);
 /* Does a service run on this node, whether or not weights count in the ranking? */
 bool node_serves(const struct arb *a);
+/* Does the bridge report services that stay here? In maintenance mode they outlast Pacemaker. */
+bool node_keeps_services(const struct arb *a);
 /* Until when the next ring of this slot counts as part of a loop; 0 unless its ring has formed
  * twice in a row. */
 uint64_t node_loops_until_ms(const struct arb *a, uint8_t i);

@@ -65,6 +65,11 @@ bool node_serves(const struct arb *a)
 	return a->weight != 0 || bridge_facts_serving(&a->evictor.facts);
 }
 
+bool node_keeps_services(const struct arb *a)
+{
+	return bridge_facts_serving(&a->evictor.facts) && a->standing.unable == UNABLE_NO;
+}
+
 /* A ring follows within token + consensus, or twice that if an attempt was aborted. */
 uint64_t node_loop_gap_ms(const struct arb *a)
 {

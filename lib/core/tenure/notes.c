@@ -75,15 +75,9 @@ void notes_view_changed(struct arb *a)
 		set_bequest(t, BEQUEST_NONE);
 }
 
-/* In maintenance mode, Pacemaker ends and leaves its services running. */
-static bool still_serves(const struct arb *a)
-{
-	return bridge_facts_serving(&a->evictor.facts) && a->standing.unable == UNABLE_NO;
-}
-
 void notes_offer(struct arb *a)
 {
-	if (still_serves(a))
+	if (node_keeps_services(a))
 		return;
 	if (a->tenure.answered && tenure_is_allowed(a) && RULE(a_leaving_node_pledges))
 		set_bequest(&a->tenure, BEQUEST_OFFERING);
