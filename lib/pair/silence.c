@@ -35,12 +35,10 @@ void silence_end(struct pair *p)
 /* Corosync takes the votes of `qarbctl alone` only after its wait. */
 void silence_override(struct pair *p)
 {
-	enum { RELOAD_MS = 10000 };
-
 	if (!is_silent(p) || !p->quorate)
 		return;
 	silence_end(p);
-	p->declared_until_ms = p->now_ms + RELOAD_MS;
+	p->declared_until_ms = p->now_ms + ALONE_RELOAD_MS;
 }
 
 /* After an outage the winner waits for the ring, so the loser need not give up before that. */

@@ -161,11 +161,10 @@ uint32_t wait_for_checks_ms(const struct arb *a)
  * would stop the services. */
 void wait_override(struct arb *a)
 {
-	enum { RELOAD_MS = 10000 };
 	bool arbiters_away = a->now_ms >= round_touch_ms(a) + a->policy.hold_ms;
 
 	if (a->now_ms < a->wait.until_ms && a->view.members.count == 1 && arbiters_away)
-		a->wait.declared_until_ms = a->now_ms + RELOAD_MS;
+		a->wait.declared_until_ms = a->now_ms + ALONE_RELOAD_MS;
 }
 
 void wait_run(struct arb *a)
