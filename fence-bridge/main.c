@@ -27,6 +27,7 @@
 #include "fence-bridge/forecast.h"
 #include "fence-bridge/relay.h"
 #include "fence-bridge/ring.h"
+#include "fence-bridge/serving.h"
 #include "model/status.h"
 #include "sys/clock.h"
 #include "sys/notify.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cluster_state.h"
+#include "fence-bridge/serving.h"
 
 static const struct node_serving *serving_find(const struct cluster_state *f, uint32_t node_id)
 {

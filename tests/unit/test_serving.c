@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/cluster_state.h"
+#include "fence-bridge/serving.h"
 
 enum { NODE = 7, HOUR_MS = 3600000 };
 
