@@ -12,7 +12,7 @@
 #ifndef QARB_FENCE_BRIDGE_BRIDGE_H
 #define QARB_FENCE_BRIDGE_BRIDGE_H
 
-#include "fence-bridge/cluster_state.h"
+#include "cibstate/cluster_state.h"
 #include "fence-bridge/contact.h"
 #include "fence-bridge/devices.h"
 #include "wire/evictwire.h"

@@ -9,7 +9,7 @@
 #include <sys/types.h>
 
 #include "cib/cibloss.h"
-#include "fence-bridge/cluster_state.h"
+#include "cibstate/cluster_state.h"
 #include "wire/evictwire.h"
 
 enum {

@@ -5,7 +5,7 @@
 #ifndef QARB_FENCE_BRIDGE_SERVING_H
 #define QARB_FENCE_BRIDGE_SERVING_H
 
-#include "fence-bridge/cluster_state.h"
+#include "cibstate/cluster_state.h"
 
 enum { SERVING_GRACE_MS = 10000 }; /* keep the old result this long if the CIB is unclear */
 

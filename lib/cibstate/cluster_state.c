@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/cluster_state.h"
+#include "cibstate/cluster_state.h"
 
 #include <stdio.h>
 
-#include "cib/cibpatch.h"
+#include "cibstate/cibpatch.h"
 
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {

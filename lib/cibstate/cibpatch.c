@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cib/cibpatch.h"
+#include "cibstate/cibpatch.h"
 
 #include <libxml/xpath.h>
 
