@@ -5,6 +5,8 @@
 
 #include <crm/common/results.h>
 
+#include "cib/cibscore.h"
+
 /* The promotion score that we assume if no agent has set one. */
 static const char simulate_promotion_score[] = "10";
 
@@ -36,22 +38,17 @@ xmlNode *simulate(const char *from, const char *to)
 static void add_state(const struct cluster_config *cfg, const struct cluster_node *n,
 		      xmlNode *status)
 {
-	const char *id = cibxml_id(n->xml);
-	xmlNode *all = dom_add(status, "node_state", "id", id, "uname", n->name, NULL);
+	xmlNode *state = dom_add(status, "node_state", "id", cibxml_id(n->xml), "uname", n->name,
+				 NULL);
 
-	cibsim_set_state(all, true);
-	all = dom_add(all, "transient_attributes", "id", id, NULL);
-	all = dom_add(all, "instance_attributes", "id", text_make("qarb-%s", id), NULL);
+	cibsim_set_state(state, true);
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
-		const char *rsc = cibxml_id(x);
-		const char *name, *kept;
+		const char *kept;
 
 		if (!cluster_is_promotable(cfg, x))
 			continue;
-		name = text_make("master-%s", rsc);
-		kept = cluster_parameter(cfg, n->xml, name, NULL);
-		dom_add(all, "nvpair", "id", text_make("qarb-%s-%s", id, rsc), "name", name,
-			"value", kept != NULL ? kept : simulate_promotion_score, NULL);
+		kept = cluster_parameter(cfg, n->xml, text_make("master-%s", cibxml_id(x)), NULL);
+		cibscore_set(state, x, kept != NULL ? kept : simulate_promotion_score);
 	}
 }
 

@@ -15,7 +15,7 @@ static xmlNode *cibscore_add(xmlNode *parent, const char *element, const char *i
 	return n;
 }
 
-static void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
+void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
 {
 	xmlNode *transient = cibxml_child(state, "transient_attributes");
 	xmlNode *pair = cibusage_score_in(transient, cibxml_id(rsc));

@@ -13,6 +13,8 @@ enum cibscore_copies {
 	COPIES_ALL,
 };
 
+/* Set the score of a primitive in a node_state. */
+void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score);
 /* Set the scores that the agents would set, or that they mean.
  * in: live, the cluster before a loss; c, a copy of its CIB after the loss, which is changed. */
 void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
