@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "cib/cibdrbd.h"
+#include "cib/ciblean.h"
 #include "cib/cibsim.h"
 #include "sys/clock.h"
 
@@ -18,19 +19,6 @@ enum loss_kind { LOSS_NONE = 0, LOSS_INTENDED, LOSS_STARTED, LOSS_PROMOTED };
 
 /* ---- the CIBs ---- */
 
-/* crm_simulate would validate the CIB after each action. But it needs an older schema to upgrade
- * the CIB. Pacemaker 2 has the schemas 3.x, and Pacemaker 3 has 4.x. */
-static void cibloss_skip_validation(struct cibactive *a)
-{
-	const char *schema = cibvalue_after(cibxml_attribute(a->cib, "validate-with"),
-					    "pacemaker-");
-	const char *release = cibxml_property(a->c.properties, "cluster_property_set",
-					      "dc-version");
-
-	if (cibvalue_number(schema, 0) > cibvalue_number(release, 2))
-		cibxml_set(a->cib, "validate-with", "none");
-}
-
 void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_ms)
 {
 	const xmlNode *all;
@@ -38,7 +26,7 @@ void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_
 	*l = (struct cibloss_cluster){ .deadline_ms = clock_now_ms() + timeout_ms };
 	cibactive_open(&l->live, cibxml_parse(text));
 	cibxml_set(l->live.cib, "have-quorum", "1");
-	cibloss_skip_validation(&l->live);
+	ciblean_prepare(&l->live);
 	all = l->live.c.properties;
 	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n))
 		if (cibxml_has(n, "name", "maintenance-mode"))

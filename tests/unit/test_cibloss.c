@@ -331,6 +331,28 @@ static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
 	}
 }
 
+#define MONITORED ID("app"), "<operations><op id='m' name='monitor' interval='10s'/></operations>"
+
+static void only_a_monitor_that_has_failed_is_simulated(void **state)
+{
+	(void)state;
+	skip_without_scheduler();
+	for (int failed = 0; failed < 2; failed++) {
+		const char *const edits[] = { MONITORED, THEN,
+					      "//lrm_rsc_op[@id='app_monitor_10000']",
+					      failed ? "rc-code=1" : "rc-code=0", NULL };
+		struct cibloss_cluster l;
+
+		cibloss_open(&l, scheduler_text(scheduler_cib(2, edits)), SCHEDULER_WAIT_MS);
+		assert_int_equal(cibxml_has(cibxml_find(l.live.c.ids, "m"), "enabled", "false"),
+				 !failed);
+		assert_int_equal(strstr(scheduler_text(cibxml_copy(l.live.cib)),
+					"app_monitor_10000") != NULL,
+				 failed);
+		cibloss_close(&l);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -342,6 +364,7 @@ int main(void)
 		cmocka_unit_test(guest_nodes_and_bundles),
 		cmocka_unit_test(node_states_may_hold_times),
 		cmocka_unit_test(node2_is_banned_if_obstacles_keep_all_services_away),
+		cmocka_unit_test(only_a_monitor_that_has_failed_is_simulated),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
