@@ -15,6 +15,7 @@ step "node2 is healthy" within 60 is_healthy
 
 step "qarbd is disabled, and so is the stand-in that would start it" on node2 systemctl disable qarbd corosync-qdevice
 step "health reports that" within 15 reports not-enabled
+step "so does the other node" within 30 eval 'on node1 qarbctl health | grep "node2 reports: qarbd is not enabled"'
 step "it names the command" advises "systemctl enable qarbd"
 step "the command is typed" on node2 systemctl enable qarbd
 step "node2 is healthy" within 15 is_healthy
