@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2016,SC2034
 SCENARIO_TEXT="The idle node could not take over, for reasons that the CIB does not show: qarbctl health on the serving node names each"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
