@@ -236,7 +236,7 @@ struct paths paths_compare(const struct config_items *items, const struct config
 		struct address w = address_of(&c->arbiter[i]);
 		char interface[IF_NAMESIZE] = "";
 
-		if (kind_of(c->arbiter[i].device)->is_one_machine && w.host_count != 0)
+		if (kind_of(c->arbiter[i].device)->is_remote)
 			kind = paths_to_machine(&w, &links, interface);
 		if (kind == PATHS_SEPARATE) {
 			separate_set |= 1U << i;

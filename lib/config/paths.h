@@ -11,7 +11,7 @@ enum paths_kind {
 	PATHS_ELSEWHERE = 0, /* this machine has no address of the node list */
 	PATHS_SEPARATE,	     /* most arbiters have another path, or are disks */
 	PATHS_SHARED,
-	PATHS_UNKNOWN, /* that depends on a witness without an address or a route */
+	PATHS_UNKNOWN, /* that depends on an arbiter without a known address or a route */
 };
 
 struct paths {

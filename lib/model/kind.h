@@ -27,14 +27,14 @@
 	WITH_SLOTS(ARBITER_WITNESS, "witness", witness_worker_run, witness_address_ops, \
 		witness_access_ops, .schemes = { WITNESS_SCHEME }, \
 		.key = KEY_witness, .key_omits_scheme = true, .section_keys = KEY_OF_WITNESS, \
-		.is_remote = true, .is_one_machine = true, .refuses_twins = true, \
+		.is_remote = true, .refuses_twins = true, \
 		.pairs_requests = true, .logs_waits = true) \
 	WITH_SLOTS(ARBITER_BUCKET, "bucket", bucket_worker_run, bucket_address_ops, \
 		bucket_access_ops, .schemes = { "s3:", "azure:" }, \
 		.key = KEY_bucket, .section_keys = KEY_OF_URL, \
 		.is_remote = true, .is_metered = true, .has_credentials = true) \
 	WITHOUT_SLOTS(ARBITER_QNETD, "qnetd", qnetd_worker_run, .schemes = { QNETD_SCHEME }, \
-		.is_remote = true, .is_one_machine = true)
+		.is_remote = true)
 /* clang-format on */
 
 #define WITNESS_SCHEME "witness:"
@@ -58,8 +58,6 @@ struct arbiter_kind {
 	/* It is reached over the network, so a node that loses it still has its storage. It must
 	 * reject a write that arrives after a newer one. All others are block devices or files. */
 	bool is_remote;
-	/* The hosts in its address are one machine, so the route to it is known. */
-	bool is_one_machine;
 	/* It refuses a second daemon of a node while the first one runs. */
 	bool refuses_twins;
 	/* A write and a read share one round trip, and carry only what has changed. */

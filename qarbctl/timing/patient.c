@@ -52,7 +52,7 @@ struct patient patient_check(const struct config_items *items, const struct conf
 	if (paths.kind == PATHS_UNKNOWN)
 		config_problem(problems,
 			       "fast-patient (end_consensus) needs a second path to the arbiter: "
-			       "this node has no address or no route for %.150s",
+			       "this node cannot find the route to %.150s",
 			       c->arbiter[paths.arbiter].device);
 	return found;
 }
