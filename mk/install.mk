@@ -107,7 +107,7 @@ remove = rm -f $(addprefix $(DESTDIR)$1/,$(or $5,$(notdir $3)))
 
 PARTS := node pacemaker witness qdevice cts plugin
 AGENT_MANUALS := $(AGENTS:%=$(BUILD)/man/ocf_qarb_%.7)
-.PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas dist deb rpm container
+.PHONY: install uninstall $(PARTS:%=install-%) $(PARTS:%=uninstall-%) schemas codes dist deb rpm container
 
 install: program-libraries install-node $(if $(WITH_PACEMAKER),install-pacemaker install-cts)
 	$(report-left-out)
@@ -132,6 +132,10 @@ $(BUILD)/schema/qarb%: $(BUILD)/release/generate-schema
 	$(call show,GEN) $< $(@F) >$(tmp) $(finish)
 $(BUILD)/schema/common.rng: doc/schema/common.rng
 	$(call show,GEN) cp $< $(tmp) $(finish)
+
+# The page is committed, so that a clone has it and a build needs no Python. Lint compares it.
+codes:
+	page=$$(doc/codes/generate) && printf '%s\n' "$$page" >doc/codes.md
 
 # The agents as the tests run them: they call the qarbctl of the build. One file stands for all.
 BUILT_AGENTS := $(BUILD)/ocf/resource.d/qarb/workload

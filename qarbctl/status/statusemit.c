@@ -223,7 +223,7 @@ static void emit_problems(struct emit *e, const struct health *h)
 
 		field_open(e, FIELD_OBJECT, "problem", "One problem.");
 		FIELD(e, "code", field_name(problem_types[p->id].code),
-		      "Stable name, listed in troubleshooting.md.");
+		      "Stable name, listed in codes.md.");
 		FIELD(e, "verdict", FIELD_WORD(health_words, health_verdict_of(h, p)),
 		      "The verdict that this problem causes. It is healthy for a mere advice.");
 		FIELD(e, "node", n != NULL ? n->name : "", "The node concerned, or empty.");

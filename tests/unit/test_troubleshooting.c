@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A user who searches troubleshooting.md for a code of `health` or of the log finds it. */
+/* A user who searches the two pages for a code of `health` or of the log finds it. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,17 +12,25 @@
 #include "model/log_event.h"
 #include "qarbctl/health/health.h"
 
-static char page[1 << 18];
+static char pages[1 << 18];
 
-static int read_page(void **state)
+static void append_page(const char *path)
 {
-	FILE *f = fopen("doc/troubleshooting.md", "re");
+	size_t used = strlen(pages);
+	FILE *f = fopen(path, "re");
 
-	(void)state;
 	assert_non_null(f);
-	page[fread(page, 1, sizeof(page) - 1, f)] = 0;
+	assert_true(fread(pages + used, 1, sizeof(pages) - 1 - used, f) > 0);
 	assert_true(feof(f));
-	return fclose(f);
+	assert_int_equal(fclose(f), 0);
+}
+
+static int read_pages(void **state)
+{
+	(void)state;
+	append_page("doc/codes.md");
+	append_page("doc/troubleshooting.md");
+	return 0;
 }
 
 static void assert_documented(const char *code)
@@ -30,8 +38,8 @@ static void assert_documented(const char *code)
 	char quoted[100];
 
 	(void)snprintf(quoted, sizeof(quoted), "`%s`", code);
-	if (strstr(page, quoted) == NULL)
-		fail_msg("doc/troubleshooting.md does not have %s", quoted);
+	if (strstr(pages, quoted) == NULL)
+		fail_msg("neither doc/codes.md nor doc/troubleshooting.md has %s", quoted);
 }
 
 static void every_problem_is_documented(void **state)
@@ -56,5 +64,5 @@ int main(void)
 		cmocka_unit_test(every_log_event_from_warning_up_is_documented),
 	};
 
-	return cmocka_run_group_tests(tests, read_page, NULL);
+	return cmocka_run_group_tests(tests, read_pages, NULL);
 }
