@@ -27,13 +27,14 @@ enum {
 	CHECKRUN_TERM_MS = 1000, /* from SIGTERM to SIGKILL */
 	CHECKRUN_KILL_MS = 10,	 /* first pause between attempts to kill descendants */
 	CHECKRUN_KILL_MAX_MS = 1000,
+	CHECKRUN_END_MS = 500, /* how long a command waits for processes that hang in the kernel */
 };
 
 /* State of the runner process. */
 struct run {
 	const struct check_config *c;
 	const char *const *extra_env;
-	bool trial; /* see checkrun_try() */
+	bool trial; /* see checkrun_all() */
 	uint64_t start_ms;
 	int signal_fd;
 	int output_fd; /* -1 after the end of the output */
@@ -343,11 +344,6 @@ bool checkrun_start(const struct check_config *c, const char *const *extra_env, 
 	return checkrun_start_runner(&(struct run){ .c = c, .extra_env = extra_env }, r);
 }
 
-bool checkrun_try(const struct check_config *c, struct checkrun *r)
-{
-	return checkrun_start_runner(&(struct run){ .c = c, .trial = true }, r);
-}
-
 bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 {
 	ssize_t n = read(r->fd, outcome, sizeof(*outcome));
@@ -366,6 +362,25 @@ bool checkrun_take(struct checkrun *r, struct check_outcome *outcome)
 	*outcome = (struct check_outcome){ .result = CHECK_NOT_STARTED, .code = ECANCELED };
 	r->outcome_taken = true;
 	return true;
+}
+
+/* Each runner keeps its own timeout, so the outcomes can be read in turn. */
+void checkrun_all(const struct heuristics *h, bool trial, struct check_outcome outcome[CHECKS_MAX])
+{
+	struct checkrun run[CHECKS_MAX];
+
+	for (uint32_t i = 0; i < h->count; i++)
+		if (!checkrun_start_runner(&(struct run){ .c = &h->check[i], .trial = trial },
+					   &run[i]))
+			outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED,
+							     .code = EAGAIN };
+	for (uint32_t i = 0; i < h->count; i++) {
+		struct pollfd p = { .fd = run[i].fd, .events = POLLIN };
+
+		while (run[i].pid != 0 &&
+		       poll(&p, 1, run[i].outcome_taken ? CHECKRUN_END_MS : -1) != 0)
+			(void)checkrun_take(&run[i], &outcome[i]);
+	}
 }
 
 void checkrun_drop(struct checkrun *r)

@@ -40,8 +40,10 @@ struct checkrun {
  * out: r.
  * returns: whether the check was started; if not, errno has the reason. */
 bool checkrun_start(const struct check_config *c, const char *const *extra_env, struct checkrun *r);
-/* The same in a command. It keeps the output of every check. */
-bool checkrun_try(const struct check_config *c, struct checkrun *r);
+/* For a command: run all checks at once, as the daemon does, and wait for them.
+ * in: trial, whether to drop the variables of a login session, and keep the output of every check.
+ */
+void checkrun_all(const struct heuristics *h, bool trial, struct check_outcome outcome[CHECKS_MAX]);
 /* Call this when r->fd is readable.
  * out: outcome, on true.
  * returns: whether there is an outcome. r->pid becomes 0 once all processes of the run are gone. */

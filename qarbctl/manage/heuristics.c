@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl heuristics`: shows or runs the checks that decide whether this node is fit. */
-#include <errno.h>
 #include <inttypes.h>
-#include <poll.h>
 #include <string.h>
 
 #include "sys/checkrun.h"
@@ -17,8 +15,6 @@ static const char heuristics_help[] =
 	"                        asked or changed. Exit status 1: the node would not be fit\n"
 	"  -c, --config=FILE     the file for --run (default /etc/corosync/corosync.conf)\n"
 	"  -o, --output-as=FORM  text (default), xml or json\n";
-
-enum { END_MS = 500 };
 
 /* ---- output ---- */
 
@@ -103,24 +99,6 @@ static void print_checks(const struct ipc_checks *all, enum command_form form)
 
 /* ---- running the checks without the daemon ---- */
 
-/* Run all checks at once, as the daemon does. Each runner keeps its own timeout, so the outcomes
- * can be read in turn. Wait only END_MS for processes that hang in the kernel. */
-static void run_all(const struct heuristics *h, struct check_outcome outcome[CHECKS_MAX])
-{
-	struct checkrun run[CHECKS_MAX];
-
-	for (uint32_t i = 0; i < h->count; i++)
-		if (!checkrun_try(&h->check[i], &run[i]))
-			outcome[i] = (struct check_outcome){ .result = CHECK_NOT_STARTED,
-							     .code = EAGAIN };
-	for (uint32_t i = 0; i < h->count; i++) {
-		struct pollfd p = { .fd = run[i].fd, .events = POLLIN };
-
-		while (run[i].pid != 0 && poll(&p, 1, run[i].outcome_taken ? END_MS : -1) != 0)
-			(void)checkrun_take(&run[i], &outcome[i]);
-	}
-}
-
 static int run_locally(const char *path, enum command_form form)
 {
 	static struct config config;
@@ -130,7 +108,7 @@ static int run_locally(const char *path, enum command_form form)
 	const struct heuristics *h = &config.heuristics;
 
 	ctl_config(path, &config);
-	run_all(h, outcome);
+	checkrun_all(h, true, outcome);
 	states.count = all.count = h->count;
 	for (uint32_t i = 0; i < h->count; i++) {
 		fitness_begin(&states.check[i], &h->check[i]);
