@@ -5,6 +5,9 @@
 
 #include <stdbool.h>
 
+/* Pacemaker saves its CIB here after each change of the configuration. */
+#define CIBFENCE_SAVED "/var/lib/pacemaker/cib/cib.xml"
+
 enum { CIBFENCE_REASON_SIZE = 160 };
 
 struct cibfence {

@@ -12,8 +12,6 @@
 #include "qarbd/shared/proc.h"
 #include "sys/clock.h"
 
-#define CIBWATCH_PATH "/var/lib/pacemaker/cib/cib.xml"
-
 enum {
 	CIBWATCH_INTERVAL_MS = 1000,
 	CIBWATCH_START_MS = 300, /* the longest delay of qarbd's start by a slow file system */
@@ -41,11 +39,11 @@ static void cibwatch_update(struct cibwatch *w)
 		w->result = (struct cibfence){ .reason = "Pacemaker is not installed" };
 		return;
 	}
-	if (stat(CIBWATCH_PATH, &file) == 0 && w->result.known &&
+	if (stat(CIBFENCE_SAVED, &file) == 0 && w->result.known &&
 	    cibwatch_is_same_file(&file, &w->file))
 		return;
 	w->file = file;
-	w->result = cibfence_decide(CIBWATCH_PATH);
+	w->result = cibfence_decide(CIBFENCE_SAVED);
 }
 
 static void *cibwatch_run(void *user)
