@@ -23,6 +23,7 @@ static const struct command_choice main_commands[] = {
 #define COMMAND(name, help) { #name, name##_main },
 #include "qarbctl/commands.def"
 	{ "own-problems", own_problems_main },
+	{ "rehearse", rehearse_main },
 	{ "standin", standin_main },
 	{ "step", step_main },
 	{ NULL, NULL },

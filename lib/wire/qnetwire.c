@@ -76,7 +76,9 @@ static void put_init(struct codec *l, const struct qnet_request *r)
 	/* The server names the options that it knows only to a client that names some. */
 	put_option(l, OPTION_KNOWN_OPTIONS, OPTION_KEEP_ACTIVE, 2);
 	put_option(l, OPTION_NODE_ID, r->init.node_id, 4);
-	put_option(l, OPTION_ALGORITHM, r->init.algorithm, 2);
+	/* A login without an algorithm only tries the server, which must refuse it. */
+	if (r->init.algorithm != 0)
+		put_option(l, OPTION_ALGORITHM, r->init.algorithm, 2);
 	put_option(l, OPTION_HEARTBEAT, r->init.heartbeat_ms, 4);
 	put_option_header(l, OPTION_TIE_BREAKER, 1 + 4);
 	put_number(l, modes[r->init.tie_breaker], 1);

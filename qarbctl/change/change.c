@@ -14,6 +14,7 @@
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
+#include "qarbctl/change/transport.h"
 #include "qarbctl/change/unit.h"
 #include "qarbctl/change/votes.h"
 
@@ -219,6 +220,30 @@ static bool change_check(struct change *change)
 	return change_all_pass(change, change->job.flags.back ? TASK_UNEDITED : TASK_CHECK);
 }
 
+/* While the cluster lacks a node or its device, no change is held up for a rehearsal. */
+static bool change_rehearse(struct change *change)
+{
+	const struct job *job = &change->job;
+	bool failed = false;
+
+	if (job->flags.resumed || job->flags.others_off || job_resizes(job))
+		return true;
+	for (uint32_t n = 0; n < change->node_count && !failed; n++) {
+		struct change_node *node = &change->node[n];
+		struct task_reply reply;
+
+		if (!team_ask(change, node, TASK_REHEARSE, &reply))
+			continue;
+		failed = reply.result != TASK_SUCCEEDED;
+		node->lost = reply.result == TASK_UNANSWERED || reply.result == TASK_NOT_RUN;
+		change->unsafe = reply.result == TASK_REFUSED;
+		if (failed)
+			transport_show_reply(node, &reply);
+		node->rehearsed = reply.text;
+	}
+	return team_meet(change, failed) == TEAM_DONE;
+}
+
 /* The question may have waited for hours, so everything is checked again.
  * in: maintenance, whether this node found that the change needs maintenance mode. */
 static bool change_check_again(struct change *change, bool maintenance)
@@ -299,7 +324,7 @@ static int change_make(struct change *change, const struct conf *f)
 		return change_report(change, COURSE_DONE);
 	}
 	f = change_ask_routers(change, f);
-	if (!change_check(change))
+	if (!change_check(change) || !change_rehearse(change))
 		return ending_refused(change);
 
 	plan_print(change, f);

@@ -22,6 +22,8 @@
  *   transport_*.c   how a task gets to a node: by ssh, or by commands that meet in corosync
  *   task.c          `qarbctl step`, which does one task on this node; tasks.def lists them
  *   task_*.c        the tasks
+ *   probe.c         what a rehearsal tries within a unit; unitcopy.c makes that unit
+ *   unitcheck.c     whether systemd would stop and start the device as the steps need it
  *   survey.c        what the file does not show: votequorum's options, the lines, Pacemaker
  *   storefiles.c    the credentials of a bucket, before they are installed
  *   history.c       what a node keeps of finished changes

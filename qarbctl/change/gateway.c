@@ -157,15 +157,3 @@ bool gateway_try(const struct job *job)
 		(void)command_refuse(COMMAND_FAILED, "note: %s", failure);
 	return failure == NULL;
 }
-
-void gateway_warn(const struct job *job, struct config_problems *warnings)
-{
-	const char *value = gateway_of(job->after.text);
-	const char *failure;
-
-	if (value[0] == 0 || strcmp(value, gateway_of(job->before.text)) == 0)
-		return;
-	failure = gateway_failure(value);
-	if (failure != NULL)
-		config_problem(warnings, "%s", failure);
-}

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The key `gateway`, which `qarbctl setup` writes if its check passes on all nodes, and the trial
- * of any new value of that key. */
+/* The key `gateway`, which `qarbctl setup` writes if its check passes on all nodes. */
 #ifndef QARBCTL_CHANGE_GATEWAY_H
 #define QARBCTL_CHANGE_GATEWAY_H
 
@@ -13,7 +12,5 @@ const struct conf *const *gateway_propose(struct conf *f, const char *unfinished
 
 /* returns: whether the check of the new file passes on this node; if not, it prints why. */
 bool gateway_try(const struct job *job);
-/* Warn if the job gives the key a new value, whose check fails on this node. */
-void gateway_warn(const struct job *job, struct config_problems *warnings);
 
 #endif

@@ -136,22 +136,29 @@ static void plan_print_file_warnings(const struct config *c, const struct conf *
 	confile_show(stdout, "warning: ", &warnings);
 }
 
-/* Without ssh, each command shows the warnings of its own node. */
-static void plan_print_node_warnings(const struct change *change, const struct change_node *node)
+/* in: lines, may be NULL. */
+static void plan_print_findings(const struct change_node *node, const char *lines)
 {
-	struct task_reply reply;
-	char *rest;
+	char *rest = lines != NULL ? status_text("%s", lines) : NULL;
 
-	if (!team_ask(change, node, TASK_WARN, &reply))
-		return;
-	if (reply.result != TASK_SUCCEEDED)
-		(void)printf("warning: %s: its warnings are not known\n", node->name);
-	rest = reply.text;
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
 		if (strncmp(line, SURVEY_NOTE, strlen(SURVEY_NOTE)) == 0)
 			(void)printf("note: %s: %s\n", node->name, line + strlen(SURVEY_NOTE));
 		else if (line[0] != 0)
 			(void)printf("warning: %s: %s\n", node->name, line);
+}
+
+/* Without ssh, each command shows the warnings of its own node. */
+static void plan_print_node_warnings(const struct change *change, const struct change_node *node)
+{
+	struct task_reply reply;
+
+	if (!team_ask(change, node, TASK_WARN, &reply))
+		return;
+	if (reply.result != TASK_SUCCEEDED)
+		(void)printf("warning: %s: its warnings are not known\n", node->name);
+	plan_print_findings(node, reply.text);
+	plan_print_findings(node, node->rehearsed);
 	free(reply.text);
 }
 

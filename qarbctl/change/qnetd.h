@@ -4,11 +4,17 @@
 #define QARBCTL_CHANGE_QNETD_H
 
 #include "model/config.h"
+#include "model/failure.h"
+
+struct qnetd_trial {
+	enum arbiter_failure failure;
+	const char *why; /* NULL with FAILURE_NONE */
+};
 
 /* returns: NULL if the host accepts a TCP connection, or else the reason. */
 const char *qnetd_why_unreachable(const char *host, const char *port);
-/* Connect as qarbd does, with this node's certificates. There is no login, so a corosync-qdevice
- * that runs here keeps its vote.  returns: NULL, or why qarbd could not connect. */
-const char *qnetd_why_unusable(const struct config *c);
+/* Connect as qarbd does, with this node's certificates, and send a login that cannot succeed. So a
+ * device that runs here keeps its session and its vote. */
+struct qnetd_trial qnetd_try(const struct config *c);
 
 #endif

@@ -208,7 +208,7 @@ static int standin_run(char **options)
 /* in: name, as the kernel shortens it. */
 static bool standin_unit_runs(const char *name)
 {
-	long pid = strtol(unit_property("MainPID"), NULL, 10);
+	long pid = strtol(unit_property(QDEVICE, "MainPID"), NULL, 10);
 	const char *found = node_load(status_text("/proc/%ld/comm", pid));
 
 	return found != NULL && strcmp(found, status_text("%s\n", name)) == 0;
@@ -231,7 +231,7 @@ static bool standin_take_over(const struct standin_file *f)
 		takeover_decline(f->why);
 		return false;
 	}
-	if (takeover_try(&f->config))
+	if (takeover_try(f->conf.text))
 		return true;
 	/* A stand-in that has not started could not go back. */
 	if (!standin_unit_runs("corosync-qdevic") && unit_switch_off())
@@ -251,7 +251,7 @@ static bool standin_update(void)
 	if (takeover_is_on_trial() && takeover_has_vote())
 		(void)node_mark(UNIT_TRIAL, false);
 	/* The stand-in of release 0.3.0 has no process. Its end does not stop qarbd any more. */
-	if (strcmp(unit_property("SubState"), "exited") == 0 &&
+	if (unit_has(QDEVICE, "SubState", "exited") &&
 	    CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		return CHANGE_RUN("systemctl", "restart", QDEVICE);
 	if (!standin_unit_runs("corosync-qdevic"))

@@ -2,9 +2,10 @@
 #include "qarbctl/change/takeover.h"
 
 #include <signal.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/unit.h"
 #include "qarbctl/shared/quorumstate.h"
@@ -41,17 +42,35 @@ void takeover_decline(const char *why)
 		(void)puts(TAKEOVER_AGAIN);
 }
 
-static const char *takeover_why_not_now(const struct config *c)
+/* returns: why the rehearsal has failed, or NULL. Then its findings were printed. */
+static const char *takeover_rehearse(const struct job *job)
 {
-	const char *why = qnetd_why_unusable(c);
-	/* Ask last, because a connection can take seconds. */
+	static const char prefix[] = "qarbctl: ";
+	struct task_reply reply = task_run_here(
+		&(struct task_call){ .job = job, .task = TASK_REHEARSE });
+	char *text = status_text("%s", reply.text != NULL ? reply.text : "");
+
+	free(reply.text);
+	if (reply.result == TASK_SUCCEEDED) {
+		(void)fputs(text, stdout);
+		return NULL;
+	}
+	if (strncmp(text, prefix, strlen(prefix)) == 0)
+		text += strlen(prefix);
+	return strsep(&text, "\n");
+}
+
+static const char *takeover_why_not_now(const struct job *job)
+{
+	const char *why = takeover_rehearse(job);
+	/* Ask last, because the rehearsal can take seconds. */
 	struct quorumstate state = quorumstate_ask();
 
 	if (!state.quorate || state.needs_device)
 		return TAKEOVER_NEEDED;
-	if (why != NULL)
-		return status_text("qarbd could not use the qnetd: %s", why);
-	return NULL;
+	if (unit_has("qarbd", "LoadState", "masked"))
+		return "qarbd.service is masked";
+	return why;
 }
 
 /* The next node must not be changed before one of the two programs votes here. */
@@ -64,10 +83,15 @@ static void takeover_await_end(const struct policy *p)
 		clock_sleep_ms(TASK_POLL_MS);
 }
 
-bool takeover_try(const struct config *c)
+bool takeover_try(const char *text)
 {
-	const char *why = takeover_why_not_now(c);
+	static struct job job;
+	const char *why;
 
+	node_parse_as(&job.before, text, false);
+	node_parse_as(&job.after, text, true);
+	job.flags = (struct job_flags){ .pause = true, .new_taken = true };
+	why = takeover_why_not_now(&job);
 	if (why == NULL && !CHANGE_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
 		why = UNIT_TRIAL " cannot be written";
 	if (why != NULL) {
@@ -79,7 +103,7 @@ bool takeover_try(const struct config *c)
 	 * corosync-qdevice still runs. */
 	change_catch_signals();
 	if (CHANGE_RUN("systemctl", "stop", QDEVICE) && CHANGE_RUN("systemctl", "start", QDEVICE))
-		takeover_await_end(&c->policy);
+		takeover_await_end(&job.after.config.policy);
 	if (takeover_has_vote()) {
 		(void)puts("qarbd has the vote: see 'qarbctl health'");
 		return true;

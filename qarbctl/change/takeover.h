@@ -15,9 +15,9 @@ bool takeover_is_on_trial(void);
 /* Whether qarbd has the vote, and corosync counts it. */
 bool takeover_has_vote(void);
 
-/* For an installation, while corosync-qdevice runs: replace it, and wait for the end of the trial.
- * returns: whether qarbd votes; the reason was printed. */
-bool takeover_try(const struct config *c);
+/* For an installation, while corosync-qdevice runs: rehearse, replace it, and wait for the end of
+ * the trial.  in: text, of corosync.conf.  returns: whether qarbd votes; the reason was printed. */
+bool takeover_try(const char *text);
 /* Leave the running corosync-qdevice in place, also at later starts of its unit. */
 void takeover_decline(const char *why);
 

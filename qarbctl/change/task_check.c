@@ -11,7 +11,6 @@
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/outdated.h"
 #include "qarbctl/change/storefiles.h"
-#include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/unit.h"
@@ -233,6 +232,21 @@ static void refuse_unfit_arbiters(const struct job *job)
 	}
 }
 
+bool task_reaches(const struct job *job, uint32_t arbiter)
+{
+	const struct config *c = with_new_keys(job);
+	char path[BLKDEV_PATH_SIZE];
+	bool reached;
+
+	/* The disk was read. Another node has initialised it, and qarbd follows that later. */
+	if (disk_locate(c, arbiter, path) == RC_BADUUID)
+		return true;
+	borrow_credentials(job, arbiter);
+	reached = node_reaches(c, arbiter);
+	storefiles_return();
+	return reached;
+}
+
 /* The command itself has measured those that have a trial. */
 static void measure_new_arbiters(const struct job *job, struct config_problems *warnings)
 {
@@ -256,18 +270,6 @@ static bool passes_qarbctl_check(const char *text)
 	return check_main(3, argv) == COMMAND_DONE;
 }
 
-static void refuse_unusable_qnetd(const struct job *job)
-{
-	const char *why;
-
-	task_require_qnetd(job, "");
-	if (!job->after.valid)
-		return; /* The check of the file says why. */
-	why = qnetd_why_unusable(&job->after.config);
-	if (why != NULL)
-		COMMAND_FAIL(COMMAND_FAILED, "qarbd could not use the qnetd: %s", why);
-}
-
 bool task_check(const struct job *job)
 {
 	refuse_foreign_file(job);
@@ -276,7 +278,7 @@ bool task_check(const struct job *job)
 		return task_check_leaving(job);
 	survey_require_votequorum(job);
 	if (job->after.suits_qdevice && job->flags.pause)
-		refuse_unusable_qnetd(job);
+		task_require_qnetd(job, "");
 	else if (job->flags.pause && (model_has_pcs() || job->after.config.model_net))
 		unit_refuse_foreign_whole();
 	if (job_resizes(job))
@@ -299,7 +301,6 @@ bool task_warn(const struct job *job)
 	check_patience(job, &warnings);
 	survey_votequorum(job, &warnings);
 	measure_new_arbiters(job, &warnings);
-	gateway_warn(job, &warnings);
 	confile_show(stderr, "", &warnings);
 	return true;
 }

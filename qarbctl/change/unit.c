@@ -38,11 +38,26 @@ static bool unit_copy(const char *name, const char *to)
 	return change_write(to, text, 0644) && unit_reload();
 }
 
-const char *unit_property(const char *name)
+const char *unit_property(const char *unit, const char *name)
 {
-	if (!CHANGE_ASK("systemctl", "show", "--value", "--property", name, QDEVICE))
+	if (!CHANGE_ASK("systemctl", "show", "--value", "--property", name, unit))
 		return "";
 	return change_output;
+}
+
+bool unit_has(const char *unit, const char *name, const char *word)
+{
+	char *rest = status_text("%s", unit_property(unit, name));
+
+	for (const char *found; (found = strsep(&rest, " \n")) != NULL;)
+		if (strcmp(found, word) == 0)
+			return true;
+	return false;
+}
+
+bool unit_has_systemd(void)
+{
+	return access(UNIT_RUNTIME, F_OK) == 0;
 }
 
 bool unit_is_standin(void)

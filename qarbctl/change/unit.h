@@ -14,6 +14,7 @@
 #include "qarbctl/change/node.h"
 
 #define QDEVICE "corosync-qdevice"
+#define UNIT_RUNTIME "/run/systemd/system"
 #define UNIT_WHOLE "/etc/systemd/system/" QDEVICE ".service"
 #define UNIT_DROPIN UNIT_WHOLE ".d/qarbd.conf"
 /* While this file exists, qarbd is on trial: see takeover.h. The package qarb-qdevice makes it
@@ -21,7 +22,11 @@
 #define UNIT_TRIAL "/var/lib/qarb/on-trial"
 
 /* returns: a property as `systemctl show` has it, or ""; valid until the next program runs. */
-const char *unit_property(const char *name);
+const char *unit_property(const char *unit, const char *name);
+/* Whether that text has this word.  in: name, may be a list with commas. */
+bool unit_has(const char *unit, const char *name, const char *word);
+/* Whether systemd has booted this machine. */
+bool unit_has_systemd(void);
 bool unit_is_standin(void);
 /* End the command if unit_install_whole() would have to replace a file of the administrator. */
 void unit_refuse_foreign_whole(void);

@@ -71,6 +71,7 @@ uint32_t evict_find(const struct ipc_status *s, const char *word);
 #define COMMAND_GROUP(heading)
 #define COMMAND(name, help) int name##_main(int argc, char **argv);
 #include "qarbctl/commands.def"
+int rehearse_main(int argc, char **argv);     /* internal: within the copy of a unit */
 int standin_main(int argc, char **argv);      /* internal: the unit corosync-qdevice */
 int own_problems_main(int argc, char **argv); /* internal: for the fence bridge */
 int step_main(int argc, char **argv);	      /* internal: one task of a change */

@@ -11,6 +11,7 @@
 #include "qarbctl/change/qnetd.h"
 
 enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode);
+void __wrap_access_use_config(const struct config *c);
 enum arbiter_failure __wrap_access_failure(void);
 bool __wrap_credentials_load(struct credentials *c, const char *dir, const char *key_file,
 			     const struct witness_address *a, char *why);
@@ -18,12 +19,16 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 bool __wrap_disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others);
 bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
 const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
-const char *__wrap_qnetd_why_unusable(const struct config *c);
+struct qnetd_trial __wrap_qnetd_try(const struct config *c);
 
-const char *__wrap_qnetd_why_unusable(const struct config *c)
+struct qnetd_trial __wrap_qnetd_try(const struct config *c)
 {
 	(void)c;
-	return mock->no_certificate && mock_here == 1 ? "the certificate is missing" : NULL;
+	if (mock->no_qnetd)
+		return (struct qnetd_trial){ FAILURE_NO_ANSWER, "no answer" };
+	if (mock->no_certificate && mock_here == 1)
+		return (struct qnetd_trial){ FAILURE_NO_KEY, "the certificate is missing" };
+	return (struct qnetd_trial){ FAILURE_NONE, NULL };
 }
 
 const char *__wrap_qnetd_why_unreachable(const char *host, const char *port)
@@ -50,10 +55,22 @@ static inline bool mock_has_key(const char *host)
 	       strcmp(mock_text(mock_here, path), "wrong") != 0;
 }
 
+/* It may name the file of a key. */
+static struct config mock_config;
+
+void __wrap_access_use_config(const struct config *c)
+{
+	mock_config = *c;
+}
+
 enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode)
 {
 	(void)mode;
 	io->ops = NULL;
+	for (uint32_t i = 0; i < mock_config.policy.arbiter_count; i++)
+		if (strcmp(mock_config.arbiter[i].device, path) == 0 &&
+		    mock_config.arbiter[i].key[0] != 0)
+			return RC_OK;
 	return mock_has_key(strchr(path, ':') + 1) ? RC_OK : RC_REFUSED;
 }
 

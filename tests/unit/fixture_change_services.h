@@ -3,6 +3,8 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_SERVICES_H
 #define QARB_TESTS_FIXTURE_CHANGE_SERVICES_H
 
+#include <errno.h>
+
 #include "fixture_change_state.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "config/paths.h"
@@ -22,6 +24,31 @@ struct quorumstate __wrap_quorumstate_ask(void);
 void __wrap_crmcheck_run(const char *config, uint32_t timeout_ms, struct crmcheck *c);
 
 void __wrap_ctl_wake(void);
+void __wrap_checkrun_all(const struct heuristics *h, bool trial,
+			 struct check_outcome outcome[CHECKS_MAX]);
+
+static inline struct check_outcome mock_check(const struct check_config *k)
+{
+	const struct mock_node *n = &mock->node[mock_here];
+
+	if (strcmp(k->program, "/bin/missing") == 0)
+		return (struct check_outcome){ .result = CHECK_NOT_STARTED, .code = ENOENT };
+	if (n->check_ms > k->timeout_ms)
+		return (struct check_outcome){ .result = CHECK_LATE, .took_ms = k->timeout_ms };
+	if (strcmp(k->name, "gateway") == 0 && !n->router_answers && !n->has_carrier)
+		return (struct check_outcome){ .result = CHECK_FAILED,
+					       .code = 1,
+					       .output = "0 of 1 answer" };
+	return (struct check_outcome){ .result = CHECK_PASSED, .took_ms = n->check_ms };
+}
+
+void __wrap_checkrun_all(const struct heuristics *h, bool trial,
+			 struct check_outcome outcome[CHECKS_MAX])
+{
+	(void)trial;
+	for (uint32_t i = 0; i < h->count; i++)
+		outcome[i] = mock_check(&h->check[i]);
+}
 
 void __wrap_ctl_wake(void)
 {

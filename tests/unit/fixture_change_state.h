@@ -35,6 +35,7 @@ struct mock_file {
 };
 
 struct mock_node {
+	uint32_t check_ms; /* how long each check takes */
 	struct mock_file file[MOCK_FILES];
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */

@@ -492,9 +492,9 @@ static void set_warns_where_a_new_gateway_does_not_answer(void **state)
 	(void)state;
 	begin(one_witness);
 	mock->node[0].router_answers = true;
-	demand(run(set, "--dry-run", "gateway=auto") == 0 && !said("10.0.0.1: gateway"));
-	demand(said("warning: 10.0.0.2: gateway: auto would fail here"));
-	demand(run(set, "--yes", "gateway=atuo") == 0 && said("gateway: atuo would fail here"));
+	demand(run(set, "--dry-run", "gateway=auto") == 0 && !said("warning: 10.0.0.1: check g"));
+	demand(said("warning: 10.0.0.2: check gateway would fail here: exit status 1: 0 of 1"));
+	demand(run(set, "--yes", "gateway=atuo") == 0 && said("gateway would fail here"));
 	demand(run(set, "--yes", "cold_start=all") == 0 && !said("would fail here"));
 }
 

@@ -243,6 +243,56 @@ static void a_file_without_ids_stays_without(void **state)
 	demand(run(remove, "--yes") == 0 && node_same(mock->node[1].loaded, file));
 }
 
+static void a_new_check_that_cannot_pass_is_refused(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0);
+	mock->changes = 0;
+	demand(run(set, "--dry-run", "heuristics.a.program=/bin/missing") == COMMAND_FAILED);
+	demand(said("check a: /bin/missing: cannot be run") && !said("Plan for"));
+	mock->node[1].check_ms = 3000;
+	demand(run(set, "--yes", "heuristics.a.program=/bin/a") == COMMAND_FAILED);
+	demand(said("10.0.0.2: check a does not end within") && mock->changes == 0);
+	demand(run(set, "--yes", "heuristics.a.program=/bin/a", "heuristics.a.interval_ms=8000") ==
+	       0);
+	demand(said("note: 10.0.0.2: check a passes in 3000 ms"));
+	demand(run(set, "--yes", "heuristics.a.timeout_ms=2000") == COMMAND_FAILED);
+	mock->node[1].check_ms = 9000;
+	demand(run(set, "--yes", "workload=off") == 0 && said("check a fails here: timed out"));
+}
+
+static void a_shorter_token_is_rehearsed(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	mock->node[0].router_answers = mock->node[1].router_answers = true;
+	mock->node[1].check_ms = 990;
+	demand(run(setup, "--yes") == 0 && run(set, "--yes", "gateway=auto") == 0);
+	demand(run(timing, "--apply", "--yes", "--token=500") == COMMAND_FAILED);
+	demand(said("check gateway does not end within") && !loaded("token"));
+}
+
+static void a_check_that_outlasts_a_split_gets_a_warning(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	mock->node[1].check_ms = 40000;
+	demand(run(setup, "--yes") == 0);
+	demand(run(set, "-n", "heuristics.a.program=/bin/a", "heuristics.a.interval_ms=100000") ==
+	       0);
+	demand(said("warning: 10.0.0.2: check a takes 40000 ms, but a split waits only"));
+}
+
+static void a_reload_that_would_bring_no_vote_is_refused(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0);
+	mock->no_qnetd = mock->vote_not_cast = true;
+	demand(run(set, "--yes", "workload=off") == COMMAND_FAILED && file_is_untouched());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -256,6 +306,10 @@ int main(void)
 		cmocka_unit_test(the_model_suits_the_tool),
 		cmocka_unit_test(a_copy_of_the_unit_is_found_before_any_change),
 		cmocka_unit_test(a_file_without_ids_stays_without),
+		cmocka_unit_test(a_new_check_that_cannot_pass_is_refused),
+		cmocka_unit_test(a_shorter_token_is_rehearsed),
+		cmocka_unit_test(a_check_that_outlasts_a_split_gets_a_warning),
+		cmocka_unit_test(a_reload_that_would_bring_no_vote_is_refused),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

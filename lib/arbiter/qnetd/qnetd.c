@@ -281,18 +281,25 @@ static enum rc qnetd_start_tls(struct qnetd *q, bool wants_certificate)
 	return RC_OK;
 }
 
-static enum rc qnetd_greet(struct qnetd *q)
+enum rc qnetd_ask(struct qnetd *q, const struct qnet_request *request, struct qnet_reply *reply)
 {
 	uint64_t end_ms = qnetd_deadline_ms(q, 1);
+	enum rc rc = qnetd_send(q, request);
+
+	while (rc == RC_OK && (rc = qnetd_receive(q, reply)) == RC_AGAIN)
+		rc = qnetd_wait_for(q, POLLIN, end_ms);
+	return rc;
+}
+
+static enum rc qnetd_greet(struct qnetd *q)
+{
 	enum net_tls own = q->config->net.tls;
 	struct qnet_request preinit = { .type = QNET_PREINIT };
 	struct qnet_reply reply = { 0 };
 	enum rc rc;
 
 	memcpy(preinit.cluster_name, q->config->cluster_name, sizeof(preinit.cluster_name));
-	rc = qnetd_send(q, &preinit);
-	while (rc == RC_OK && (rc = qnetd_receive(q, &reply)) == RC_AGAIN)
-		rc = qnetd_wait_for(q, POLLIN, end_ms);
+	rc = qnetd_ask(q, &preinit, &reply);
 	if (rc != RC_OK)
 		return rc;
 	/* Bytes that came in the clear must not count as sent with TLS. */

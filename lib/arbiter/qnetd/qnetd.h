@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A connection to a corosync-qnetd. Only qnetd_open() waits. It does not log in, so the server
+ * A connection to a corosync-qnetd. Only qnetd_open() and qnetd_ask() wait. The server
  * counts no node until the caller sends QNET_INIT.
  */
 #ifndef QARB_ARBITER_QNETD_QNETD_H
@@ -48,5 +48,8 @@ int qnetd_detach(struct qnetd *q);
 RC_MUST_CHECK enum rc qnetd_send(struct qnetd *q, const struct qnet_request *request);
 /* returns: RC_OK | RC_AGAIN: wait until `fd` is readable | RC_IO: the connection is closed. */
 RC_MUST_CHECK enum rc qnetd_receive(struct qnetd *q, struct qnet_reply *reply);
+/* Send a request, and wait for the next message.  returns: as qnetd_open(). */
+RC_MUST_CHECK enum rc qnetd_ask(struct qnetd *q, const struct qnet_request *request,
+				struct qnet_reply *reply);
 
 #endif

@@ -24,7 +24,6 @@ declines() {
 	step "the package is removed" remove_package "$1"
 }
 
-# Only qarbd is affected, so no check before its start can notice that.
 break_qarbd() { printf '%s\n' '[Service]' "${@:2}" | on "$1" sh -c "mkdir -p ${sandbox%/*} && cat >$sandbox"; }
 repair_qarbd() { on "$1" sh -c "rm $sandbox && systemctl daemon-reload"; }
 
@@ -40,13 +39,17 @@ declines node1 "could not use the qnetd: $nssdb.own"
 step "they are back" on node1 mv $nssdb.lost $nssdb.own
 
 step "qarbd will lack the certificates on node1" break_qarbd node1 InaccessiblePaths=$nssdb.own
+declines node1 "could not use the qnetd: $nssdb.own"
+
+# The rehearsal does not run the programs of a unit, and a stopped node is not rehearsed.
+step "qarbd will not run on node1" break_qarbd node1 Type=simple ExecStart= 'ExecStart=/bin/sleep infinity'
 step "it will lack the network on node2" break_qarbd node2 RestrictAddressFamilies= RestrictAddressFamilies=AF_UNIX
 step "the device of node2 is stopped" unit node2 stop
 step "node2 gets the package" install_package node2
 step "its device starts" unit node2 start
 step "the package goes back on node1" package_says node1 'qarbd got NO vote'
 step "corosync-qdevice votes there as soon as that ends" stock_votes node1
-step "the log names the cause" logged node1 corosync-qdevice "cannot use the qnetd: $nssdb.own"
+step "the log names the cause" logged node1 corosync-qdevice 'qarbd is not running'
 step "node2 goes back, too" within 15 stock_votes node2
 step "a restart would not start qarbd" both is_switched_off
 step "the cause is removed" both repair_qarbd

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Asks systemd for what a copy of a unit cannot show: how the unit itself stops and starts. */
+#ifndef QARBCTL_CHANGE_UNITCHECK_H
+#define QARBCTL_CHANGE_UNITCHECK_H
+
+#include "qarbctl/change/job.h"
+
+/* End the program unless the device of this node can be stopped, and the new one started. */
+void unitcheck_require(const struct job *job);
+
+#endif
