@@ -272,6 +272,9 @@ static const char *change_result_of_removal(const char *name)
 
 static const char *change_result(const struct job *job)
 {
+	if (job->flags.voteless)
+		return "qarb is removed: corosync-qdevice runs on all nodes, and waits for the "
+		       "qnetd";
 	if (job->after.device == NODE_QDEVICE)
 		return "qarb is removed: corosync-qdevice votes on all nodes";
 	if (job->after.device == NODE_NO_DEVICE)

@@ -9,6 +9,7 @@
  *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
  *   stranded.c      what `alone` must know while an unfinished change keeps qarbd stopped
  *   reunion.c       the automatic end of `alone`
+ *   giveback.c      `remove` on one node of a pair, which needs no team
  *   store.c         the trial of a bucket's store, and the times for it
  *   change.c        the checks, the question and the last line
  *   ending.c        the last line after a failure

@@ -16,7 +16,7 @@ static const size_t flag_offsets[] = {
 	offsetof(struct job_flags, too_few),	 offsetof(struct job_flags, unretired),
 	offsetof(struct job_flags, catch_up),	 offsetof(struct job_flags, dropped),
 	offsetof(struct job_flags, reverts),	 offsetof(struct job_flags, old_taken),
-	offsetof(struct job_flags, new_taken),
+	offsetof(struct job_flags, new_taken),	 offsetof(struct job_flags, voteless),
 };
 
 _Static_assert(ARRAY_SIZE(flag_offsets) * sizeof(bool) == sizeof(struct job_flags),

@@ -105,6 +105,7 @@ void plan_choose(struct change *change)
 	job->flags.initialise = plan_needs_initialise(change);
 	job->flags.pause = job->flags.initialise || job_keeps_file(job) || plan_needs_restart(job);
 	job->flags.maintenance = plan_needs_maintenance(job);
+	job->flags.voteless = task_leaves_without_vote(job);
 	job->flags.one_way = plan_is_one_way(job) || (job->flags.pause && job_lowers_quorum(job));
 }
 
@@ -180,6 +181,10 @@ static void plan_print_risks(const struct job *job)
 		(void)printf("warning: %s keeps the old corosync.conf, and must never start "
 			     "corosync with it.\n",
 			     node_name(&job->before, job_removed(job).node_id[0]));
+	if (job->flags.voteless)
+		(void)puts(
+			"warning: the qnetd cannot be used now, so the command does not wait for a "
+			"vote.");
 	if (absent_warn_of_quorum(job))
 		return;
 	if (plan_reload_drops_quorum(job))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbctl remove: gives the cluster the quorum device that it had before qarb, or none. */
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/giveback.h"
 #include "qarbctl/change/revert.h"
 
 static const char remove_help[] =
@@ -35,10 +36,15 @@ int remove_main(int argc, char **argv)
 		{ 0 },
 	};
 	const struct command_line line = { "remove", remove_help, options, 0, 0, NULL };
+	int code = COMMAND_GO_ON;
 	const char *goal;
 
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
+	if (!no_device && !change_is_unfinished())
+		code = giveback_if_alone(&o, &f);
+	if (code != COMMAND_GO_ON)
+		return code;
 	goal = remove_unfinished_goal(no_device);
 	if (goal != NULL) {
 		conf_begin(&f, goal);

@@ -68,13 +68,6 @@ static bool standin_is_needed(void)
 	return quorumstate_ask().needs_device && CHANGE_ASK("systemctl", "is-active", "pacemaker");
 }
 
-static bool standin_stop_qarbd(void)
-{
-	/* The bridge may not be installed. */
-	(void)CHANGE_ASK("systemctl", "--no-block", "stop", "qarb-fence-bridge");
-	return CHANGE_RUN("systemctl", "stop", "qarbd");
-}
-
 /* pcs stops the unit with the cluster, before it removes the device from corosync.conf, and for a
  * moment after `pcs quorum device update`. */
 static int standin_stop(void)
@@ -88,7 +81,7 @@ static int standin_stop(void)
 	else if (standin_is_needed())
 		(void)puts("qarbd keeps running: without its vote this node would lose quorum. To "
 			   "stop it: systemctl stop qarbd");
-	else if (!standin_stop_qarbd())
+	else if (!unit_stop_qarbd())
 		return COMMAND_FAILED;
 	return COMMAND_DONE;
 }
@@ -106,7 +99,7 @@ static int standin_become_qdevice(const struct standin_file *f, const char *why,
 	}
 	for (size_t i = 0; options[i] != NULL && i + 3 < ARRAY_SIZE(argv); i++)
 		argv[i + 2] = options[i];
-	if (!standin_stop_qarbd())
+	if (!unit_stop_qarbd())
 		return COMMAND_FAILED;
 	unit_restore_times(&f->conf.items);
 	(void)sigemptyset(&none);
@@ -214,17 +207,6 @@ static bool standin_unit_runs(const char *name)
 	return found != NULL && strcmp(found, status_text("%s\n", name)) == 0;
 }
 
-/* The drop-in must be gone or switched off. */
-static bool standin_restart_qdevice(const struct standin_file *f)
-{
-	if (!CHANGE_RUN("systemctl", "stop", QDEVICE) || !standin_stop_qarbd())
-		return false;
-	unit_restore_times(&f->conf.items);
-	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
-	return CHANGE_RUN("systemctl", "disable", "qarbd") &&
-	       CHANGE_RUN("systemctl", "start", QDEVICE);
-}
-
 static bool standin_take_over(const struct standin_file *f)
 {
 	if (f->refused) {
@@ -235,7 +217,7 @@ static bool standin_take_over(const struct standin_file *f)
 		return true;
 	/* A stand-in that has not started could not go back. */
 	if (!standin_unit_runs("corosync-qdevic") && unit_switch_off())
-		(void)standin_restart_qdevice(f);
+		(void)unit_restart_qdevice(&f->conf.items);
 	return false;
 }
 
@@ -298,7 +280,7 @@ static bool standin_leave(void)
 			" && corosync-cfgtool -R && systemctl start " QDEVICE);
 		return true;
 	}
-	return standin_restart_qdevice(f);
+	return unit_restart_qdevice(&f->conf.items);
 }
 
 /* For the removal of the package qarb, which stops qarbd. */

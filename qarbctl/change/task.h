@@ -50,9 +50,11 @@ struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh
 
 /* The part of task_check() for a new file without qarb. */
 bool task_check_leaving(const struct job *job);
+/* returns: the flag `voteless`, as this node finds it. */
+bool task_leaves_without_vote(const struct job *job);
 
-/* End the program unless corosync-qdevice is installed, and the qnetd of the new file answers.
- * in: other_way, for the end of the message. */
+/* End the program unless corosync-qdevice is installed, and the qnetd of the new file answers or
+ * the job is voteless.  in: other_way, for the end of the message. */
 void task_require_qnetd(const struct job *job, const char *other_way);
 
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */

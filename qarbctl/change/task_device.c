@@ -122,10 +122,7 @@ static bool start_with_qnetd(const struct job *job)
 	/* task_enable() was for the arbiters of the other file. */
 	if (!job_source(job)->suits_qdevice && !undo_enable(NODE_QDEVICE))
 		return false;
-	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
-	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
-	       CHANGE_RUN("systemctl", "start", "qarbd") &&
-	       CHANGE_RUN("systemctl", "enable", "qarbd");
+	return unit_start_standin();
 }
 
 static bool start_qdevice(const struct job *job)

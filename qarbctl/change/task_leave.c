@@ -32,10 +32,48 @@ void task_require_qnetd(const struct job *job, const char *other_way)
 	if (unit_find_qdevice() == NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qdevice is not installed: install it%s",
 			     other_way);
+	if (job->flags.voteless)
+		return;
 	why = qnetd_why_unreachable(host, port);
 	if (why != NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qnetd on %s, port %s: %s: start it%s", host,
 			     port, why, other_way);
+}
+
+static bool leave_blames_certificates(enum arbiter_failure failure)
+{
+	return failure == FAILURE_NO_KEY || failure == FAILURE_BAD_CERTIFICATE ||
+	       failure == FAILURE_TLS_DIFFERS;
+}
+
+bool task_leaves_without_vote(const struct job *job)
+{
+	bool keeps_qnetd = job->before.suits_qdevice && job->after.suits_qdevice;
+	enum arbiter_failure failure;
+
+	if (!job_leaves(job) || !keeps_qnetd || !job->before.valid)
+		return false;
+	failure = qnetd_try(&job->before.config).failure;
+	/* A connection outlasts its certificates, so there may still be a vote to lose. */
+	if (leave_blames_certificates(failure))
+		return !limit_ask_quorum().device_votes;
+	return failure != FAILURE_NONE;
+}
+
+static void refuse_wrong_certificates(const struct job *job, const struct conf *f)
+{
+	static struct config_problems ignored;
+	static struct config c;
+	struct qnetd_trial trial;
+
+	/* qarbd refuses a qnetd for more than two nodes, but the section net is read anyway. */
+	if (job->flags.voteless ||
+	    (config_parse(&f->items, &c, &ignored) != RC_OK && c.net.host[0] == 0))
+		return;
+	trial = qnetd_try(&c);
+	if (leave_blames_certificates(trial.failure))
+		COMMAND_FAIL(COMMAND_FAILED, "corosync-qdevice could not use the qnetd: %s",
+			     trial.why);
 }
 
 /* sbd follows the sync_timeout of any device. */
@@ -63,6 +101,7 @@ bool task_check_leaving(const struct job *job)
 	if (job->after.device == NODE_QDEVICE) {
 		conf_begin(&f, job->after.text);
 		task_require_qnetd(job, LEAVE_OR_NO_DEVICE);
+		refuse_wrong_certificates(job, &f);
 		refuse_qdevice_with_sbd(job, &f);
 	}
 	check_require_corosync(ctl_memory_file(job->after.text));
@@ -76,7 +115,7 @@ bool task_await_quorum(const struct job *job)
 	for (uint32_t ms = 0; ms < LEAVE_WAIT_MS; ms += TASK_POLL_MS) {
 		struct quorumstate state = limit_ask_quorum();
 
-		if (state.quorate && state.device_votes == needs_vote)
+		if (state.quorate && (state.device_votes == needs_vote || job->flags.voteless))
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}

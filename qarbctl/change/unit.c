@@ -160,3 +160,30 @@ void unit_restore_times(const struct config_items *file)
 			(void)CHANGE_ASK("corosync-cmapctl", "-d", keys[i]);
 	}
 }
+
+bool unit_start_standin(void)
+{
+	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
+	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
+	       CHANGE_RUN("systemctl", "start", "qarbd") &&
+	       CHANGE_RUN("systemctl", "enable", "qarbd");
+}
+
+bool unit_stop_qarbd(void)
+{
+	/* The bridge may not be installed. */
+	(void)CHANGE_ASK("systemctl", "--no-block", "stop", "qarb-fence-bridge");
+	return CHANGE_RUN("systemctl", "stop", "qarbd");
+}
+
+/* To disable a unit reloads systemd, which must not lengthen the time without a device. */
+bool unit_restart_qdevice(const struct config_items *file)
+{
+	if (!CHANGE_RUN("systemctl", "disable", "qarbd"))
+		return false;
+	if (!CHANGE_RUN("systemctl", "stop", QDEVICE) || !unit_stop_qarbd())
+		return false;
+	unit_restore_times(file);
+	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
+	return CHANGE_RUN("systemctl", "start", QDEVICE);
+}

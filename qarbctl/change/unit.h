@@ -51,4 +51,11 @@ const char *unit_find_qdevice(void);
  * corosync.conf. Call this after qarbd has stopped, right before corosync-qdevice starts. */
 void unit_restore_times(const struct config_items *file);
 
+/* For a qnetd: install the drop-in, start the stand-in, and let qarbd start with corosync. */
+bool unit_start_standin(void);
+bool unit_stop_qarbd(void);
+/* Put corosync-qdevice in the place of a running qarbd. The drop-in must be gone or switched off.
+ */
+bool unit_restart_qdevice(const struct config_items *file);
+
 #endif

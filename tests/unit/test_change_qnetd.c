@@ -293,6 +293,35 @@ static void a_reload_that_would_bring_no_vote_is_refused(void **state)
 	demand(run(set, "--yes", "workload=off") == COMMAND_FAILED && file_is_untouched());
 }
 
+static void remove_needs_no_qnetd_but_keeps_a_vote_that_works(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0);
+	mock->changes = 0;
+	mock->no_certificate = true;
+	demand(run(remove, "--yes") == COMMAND_FAILED && said("the certificate is missing"));
+	demand(mock->changes == 0);
+	mock->no_qnetd = mock->qnetd_refuses = true;
+	demand(run(remove, "--yes") == 0 && program_is(false) && said("waits for the qnetd"));
+}
+
+static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	install_package(0);
+	install_package(1);
+	mock->lost = mock->no_qnetd = mock->qnetd_refuses = true;
+	mock->node[0].started_with.needs_device = true;
+	demand(run(remove, "--yes") == COMMAND_UNSAFE && said("would lose it"));
+	mock->node[0].started_with.needs_device = false;
+	mock->vote_not_cast = true;
+	demand(run(remove, "--dry-run") == 0 && mock->changes == 0);
+	demand(run(remove, "--yes") == 0 && said("runs without a vote") && file_is_untouched());
+	demand(mock->node[0].qdevice && !mock->node[0].qarbd && !mock->node[0].enabled);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -310,6 +339,8 @@ int main(void)
 		cmocka_unit_test(a_shorter_token_is_rehearsed),
 		cmocka_unit_test(a_check_that_outlasts_a_split_gets_a_warning),
 		cmocka_unit_test(a_reload_that_would_bring_no_vote_is_refused),
+		cmocka_unit_test(remove_needs_no_qnetd_but_keeps_a_vote_that_works),
+		cmocka_unit_test(without_peer_and_qnetd_remove_takes_no_quorum_away),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

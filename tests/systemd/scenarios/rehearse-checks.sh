@@ -22,7 +22,7 @@ step "node1 has a certificate for another name" certify node1 other
 step "setup refuses" refuses "node1: .*does not accept this node's certificate" setup
 step "node1 has the right one" certify node1 lab
 step "setup names the missing one of node2" refuses "node2: .*$nssdb" setup
-step "node2 has it, too" on node1 scp -r $nssdb "node2:${nssdb%/*}"
+step "node2 gets one" certify node2 lab
 
 step "a check reads /tmp" both write_check 'test -e /tmp/primary'
 step "it is a heuristic" add_to 'model: net' 'heuristics {\nmode: sync\nexec_primary: /run/check\n}'
@@ -37,6 +37,10 @@ step "it passes under qarbd" within 30 prints 'this node is fit' on node2 qarbct
 step "the check is quick again" both write_check true
 step "node1 has a program that qarbd cannot see" on node1 cp /run/check /tmp/check
 step "set refuses it" refuses 'node1: check own: /tmp/check: cannot be run' set heuristics.own.program=/tmp/check
+step "node2 loses its certificates" on node2 mv $nssdb $nssdb.lost
+step "remove refuses" refuses 'node2: corosync-qdevice could not use the qnetd' remove
+step "they are back" on node2 mv $nssdb.lost $nssdb
+step "remove goes back" prints 'votes on all nodes' change remove
 step "the files are removed" both on rm -rf /tmp/check /tmp/primary $nssdb
 step "the edits are removed" eval 'both unedit && unedit arbiter'
 steady
