@@ -146,6 +146,10 @@ bool sbdfile_allows(const char *path, const struct policy *y, struct config_prob
  * default is assumed. This reads the disks as sbdfile_allows() does.  in: path, as there.
  * returns: UINT32_MAX without sbd. The result may be 0, or below the configured sync_timeout. */
 uint32_t sbdfile_sync_limit_ms(const char *path);
+/* returns: the watchdog timeout in sbd's file, or 0 unless this node has sbd without a disk. */
+uint32_t sbdfile_diskless_timeout_s(void);
+/* returns: the shortest one that allows the whole sync_timeout, but at least sbd's default. */
+uint32_t sbdfile_least_timeout_s(const struct policy *y);
 
 /* The timeout with which qarbd arms the watchdog. A reload does not change it. */
 uint32_t config_watchdog_ms(const struct config *c);

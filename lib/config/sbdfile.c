@@ -381,3 +381,23 @@ uint32_t sbdfile_sync_limit_ms(const char *path)
 	limit_ms = min_u64(limit_ms, UINT32_MAX) / 1000 * 1000;
 	return (uint32_t)(limit_ms - min_u64(limit_ms, SBDFILE_MARGIN_MS));
 }
+
+uint32_t sbdfile_diskless_timeout_s(void)
+{
+	struct sbdfile s;
+	uint64_t ms = 0;
+
+	if (!sbdfile_find(NULL, &s) || s.has_disk || s.has_disk_option)
+		return 0;
+	(void)duration_read(s.timeout[0] != 0 ? s.timeout : SBDFILE_DEFAULT, &ms);
+	return (uint32_t)min_u64(ms / 1000, UINT32_MAX);
+}
+
+uint32_t sbdfile_least_timeout_s(const struct policy *y)
+{
+	uint64_t default_ms = 0;
+
+	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
+	return (uint32_t)((max_u64(default_ms, y->sync_timeout_ms + SBDFILE_MARGIN_MS) + 999) /
+			  1000);
+}

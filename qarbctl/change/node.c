@@ -100,6 +100,17 @@ bool node_is_taken_over(const struct node_file *f)
 	return f->suits_qdevice && f->device == NODE_QARB;
 }
 
+uint32_t node_time_ms(const struct node_file *f, enum config_key_id id)
+{
+	static struct conf parsed;
+	uint64_t ms;
+
+	conf_begin(&parsed, f->text);
+	if (!number_read(node_value(&parsed, config_keys[id].name), UINT32_MAX, &ms))
+		return config_keys[id].fallback;
+	return (uint32_t)ms;
+}
+
 bool node_mark(const char *path, bool present)
 {
 	if (present)

@@ -3,6 +3,7 @@
 #ifndef QARBCTL_CHANGE_NODE_H
 #define QARBCTL_CHANGE_NODE_H
 
+#include "model/config_key.h"
 #include "qarbctl/change/local.h"
 
 /* The files of an unfinished change. */
@@ -43,6 +44,8 @@ void node_parse_as(struct node_file *f, const char *text, bool taken_over);
 void node_parse(struct node_file *f, const char *text);
 /* Whether qarbd votes with the file, and its arbiter is a qnetd. */
 bool node_is_taken_over(const struct node_file *f);
+/* returns: a time as the file has it, or else the default of its key. */
+uint32_t node_time_ms(const struct node_file *f, enum config_key_id id);
 /* Create or remove an empty file.  returns: whether it succeeded; the reason was printed. */
 bool node_mark(const char *path, bool present);
 /* returns: the text of a file, which the caller may free; NULL if it cannot be read. */

@@ -8,6 +8,7 @@
 #include "qarbctl/change/absent.h"
 #include "qarbctl/change/cost.h"
 #include "qarbctl/change/diff.h"
+#include "qarbctl/change/gain.h"
 #include "qarbctl/change/guard.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/maintenance.h"
@@ -232,6 +233,7 @@ void plan_print(const struct change *change, const struct conf *f)
 	}
 	if (change->options->survey_pacemaker)
 		survey_pacemaker(&change->job);
+	gain_print(&change->job);
 	cost_print(&change->job);
 	absent_warn_of_dropouts(change);
 	plan_print_risks(&change->job);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The check and the wait of a change whose new file does not have qarb. */
-#include "base/number.h"
 #include "model/config_key.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/maintenance.h"
@@ -77,15 +76,19 @@ static void refuse_wrong_certificates(const struct job *job, const struct conf *
 }
 
 /* sbd follows the sync_timeout of any device. */
-static void refuse_qdevice_with_sbd(const struct job *job, const struct conf *f)
+static void refuse_qdevice_with_sbd(const struct job *job)
 {
 	static struct config_problems problems;
 	struct policy p = job->after.cluster.policy;
-	uint64_t ms;
 
-	if (!number_read(leave_value(f, DEVICE "sync_timeout", ""), UINT32_MAX, &ms))
-		ms = config_keys[KEY_sync_timeout_ms].fallback;
-	p.sync_timeout_ms = (uint32_t)ms;
+	p.sync_timeout_ms = node_time_ms(&job->after, KEY_sync_timeout_ms);
+	if (sbdfile_diskless_timeout_s() != 0 &&
+	    p.sync_timeout_ms < node_time_ms(&job->after, KEY_timeout_ms))
+		COMMAND_FAIL(
+			COMMAND_UNSAFE,
+			"sync_timeout %u is below the timeout of corosync-qdevice, so sbd could "
+			"reset a node that survives: first restore the longer times (moving.md)",
+			p.sync_timeout_ms);
 	if (!sbdfile_spares(NULL, &p, &problems) || !sbdfile_is_in_force(&p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
@@ -102,7 +105,7 @@ bool task_check_leaving(const struct job *job)
 		conf_begin(&f, job->after.text);
 		task_require_qnetd(job, LEAVE_OR_NO_DEVICE);
 		refuse_wrong_certificates(job, &f);
-		refuse_qdevice_with_sbd(job, &f);
+		refuse_qdevice_with_sbd(job);
 	}
 	check_require_corosync(ctl_memory_file(job->after.text));
 	return true;

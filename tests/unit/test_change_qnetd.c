@@ -57,7 +57,7 @@ static void setup_and_remove_leave_the_file_alone(void **state)
 	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0 && program_is(true));
-	demand(said("the node that serves will win") && said("set gateway=auto") && !said("cost:"));
+	demand(said("the node that serves will win") && said("set gateway=auto"));
 	demand(run(setup, "--yes") == 0 && said("Nothing to do"));
 	demand(run(remove, "--yes") == 0 && program_is(false) && !said("cost:"));
 	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != NULL);
@@ -322,6 +322,20 @@ static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **state)
 	demand(mock->node[0].qdevice && !mock->node[0].qarbd && !mock->node[0].enabled);
 }
 
+static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
+{
+	(void)state;
+	mock_reset(pair);
+	demand(run(setup, "--yes") == 0 && said("gain: a failover begins within 6.6 s"));
+	demand(said("(now 12.0 s)") && said("#early-failover") && said("#holder-lease"));
+	demand(!said("#witness-state") && !said("#eviction") && !said("quorum needs"));
+	demand(run(set, "-n", "workload=off") == 0 && !said("gain:") && !said("cost:"));
+	demand(run(setup, "-n", "witness:w1") == 0 && said("#witness-state") && !said("(now 12"));
+	mock_reset("totem {\n token: 10000\n}\n" FILE_OF(NODE(1) NODE(2), NET));
+	demand(run(setup, "-n") == 0 && said("note: a failover begins within 22.0 s"));
+	demand(!said("#early-failover"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -341,6 +355,7 @@ int main(void)
 		cmocka_unit_test(a_reload_that_would_bring_no_vote_is_refused),
 		cmocka_unit_test(remove_needs_no_qnetd_but_keeps_a_vote_that_works),
 		cmocka_unit_test(without_peer_and_qnetd_remove_takes_no_quorum_away),
+		cmocka_unit_test(the_plan_has_the_gains_and_costs_of_this_cluster),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,25 +3,11 @@
 # With sbd and no disk, the last node survives after setup. A token that would reset the nodes is refused until sbd allows it.
 # Needs: own-cluster
 
-command -v sbd >/dev/null || skip "sbd is not installed"
+. "${here:?}/lab/sbd.sh"
 . "${here:?}/lab/change.sh"
 # shellcheck disable=SC2034 # for install_qarb
 from_source=yes
 
-# sbd gets no watchdog device. It ends its own machine with reboot(2), and the machine is a pid namespace.
-add_sbd() {
-	on "$1" sh -e -c 'printf "%s\n" SBD_WATCHDOG_DEV=/dev/null SBD_WATCHDOG_TIMEOUT=5 SBD_PACEMAKER=yes \
-			SBD_STARTMODE=always SBD_DELAY_START=no SBD_TIMEOUT_ACTION=noflush,reboot \
-			SBD_MOVE_TO_ROOT_CGROUP=no SBD_SYNC_RESOURCE_STARTUP=yes >/etc/default/sbd
-		systemctl enable sbd'
-}
-restart() {
-	step "the cluster stops" both on sh -c 'systemctl stop pacemaker && systemctl stop corosync'
-	step "the cluster starts" both on systemctl start pacemaker
-	step "the service runs" within 120 pacemaker_is_ready
-	step "sbd runs" both on systemctl is-active sbd
-	forget_events
-}
 apply() { on node1 qarbctl timing --apply --token 10000 --yes; }
 # refuses TEXT COMMAND...
 refuses() { ! "${@:2}" >"${lab:?}/said" 2>&1 && grep -F "$1" "$lab/said"; }
@@ -29,7 +15,7 @@ knet_waits() { on "$1" corosync-cmapctl -g runtime.config.totem.interface.0.knet
 
 make_cluster --enable
 step "qarb is installed on the nodes" both install_qarb
-step "sbd is enabled" both add_sbd
+step "sbd is enabled" both add_sbd 5
 restart
 step "the witness gets its command" add_witness arbiter
 step "a setup with the profile cloud is refused" \

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/gain.h"
+
+#include "cib/cibfence.h"
+#include "model/kind.h"
+#include "qarbctl/timing/timing.h"
+
+/* A smaller difference is lost in the noise of a failover. */
+enum { GAIN_LEAST_MS = 1000 };
+
+static double gain_seconds(uint64_t ms)
+{
+	return (double)ms / 1000;
+}
+
+/* From the death of a node until the others have quorum without it, at most. */
+static uint64_t gain_qarb_ms(const struct policy *p)
+{
+	if (!policy_has_slots(p))
+		return max_u64(timing_detection_ms(p), timing_qnetd_takeover_ms(p));
+	return times_advance(p, timing_own_takeover_ms(p), 0).failover_ms;
+}
+
+/* The heartbeat of corosync-qdevice is 0.8 of its timeout, and the qnetd waits for 1.5 of them. */
+static uint64_t gain_qdevice_ms(const struct node_file *old)
+{
+	return max_u64(timing_detection_ms(&old->cluster.policy),
+		       (uint64_t)node_time_ms(old, KEY_timeout_ms) * 6 / 5);
+}
+
+static bool gain_is_faster(const struct job *job)
+{
+	return job->before.device == NODE_QDEVICE &&
+	       gain_qarb_ms(&job->after.config.policy) + GAIN_LEAST_MS <=
+		       gain_qdevice_ms(&job->before);
+}
+
+static uint32_t gain_lease_ms(const struct policy *p)
+{
+	return !policy_has_slots(p) ? timing_qnetd_lease_ms(p) : timing_long_lease_ms(p);
+}
+
+static void gain_print_over_qdevice(const struct job *job)
+{
+	const struct policy *p = &job->after.config.policy;
+
+	(void)printf("%s: a failover begins within %.1f s of a node's death (now %.1f s).\n",
+		     gain_is_faster(job) ? "gain" : "note", gain_seconds(gain_qarb_ms(p)),
+		     gain_seconds(gain_qdevice_ms(&job->before)));
+	if (p->outage_ms != 0 && job->after.cluster.nodes.count == 2)
+		(void)printf("gain: the last node keeps quorum through an outage of the arbiter of "
+			     "%.0f s.\n",
+			     gain_seconds(p->outage_ms));
+}
+
+/* Pacemaker must never wait for less than a watchdog needs, so its property comes last. */
+static void gain_print_sbd(const struct job *job)
+{
+	const struct policy *p = &job->after.config.policy;
+	uint32_t now_s = sbdfile_diskless_timeout_s(), least_s = sbdfile_least_timeout_s(p);
+
+	if (least_s >= now_s)
+		return;
+	(void)printf("gain: sbd without a disk needs a watchdog of only %u s (now %u s), and "
+		     "Pacemaker a fencing wait of %u s. Afterwards, in this order (moving.md):\n",
+		     least_s, now_s, 2 * least_s);
+	if (!policy_has_slots(p))
+		(void)printf("  do: write 'sync_timeout: %u' into the section device of "
+			     "corosync.conf on all nodes, and reload it\n",
+			     p->sync_timeout_ms);
+	(void)printf("  do: set SBD_WATCHDOG_TIMEOUT=%u on all nodes\n"
+		     "  do: stop and start the cluster on one node after the other\n"
+		     "  do: set the cluster property stonith-watchdog-timeout (or "
+		     "fencing-watchdog-timeout) to %u\n",
+		     least_s, 2 * least_s);
+}
+
+static void gain_print_gains(const struct job *job, const struct cibfence *fence)
+{
+	const struct policy *p = &job->after.config.policy;
+
+	if (job->before.device == NODE_QDEVICE) {
+		gain_print_over_qdevice(job);
+		gain_print_sbd(job);
+	}
+	if (job->before.device == NODE_NO_DEVICE &&
+	    config_total_votes(&job->after.cluster) % 2 == 0)
+		(void)puts("gain: after a split into halves, the arbiter gives quorum to one of "
+			   "them.");
+	if (p->cold_start != COLD_START_ANY)
+		(void)puts(
+			"gain: after the whole cluster was down, a node with older data does not "
+			"start alone.");
+	if (p->evict && fence->fences_first)
+		(void)puts("gain: a node that hangs is fenced, even if it stays a member.");
+}
+
+static bool gain_needs_state_of_a_machine(const struct config *c)
+{
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		const struct arbiter_kind *kind = kind_of(c->arbiter[i].device);
+
+		if (kind->has_slots && kind->is_one_machine)
+			return true;
+	}
+	return false;
+}
+
+static void gain_print_cost(const char *id, const char *text)
+{
+	(void)printf("cost: %s (costs.md#%s).\n", text, id);
+}
+
+static void gain_print_costs(const struct job *job, const struct cibfence *fence)
+{
+	const struct policy *p = &job->after.config.policy;
+	bool has_weights = p->workload_auto && fence->known;
+
+	if (gain_needs_state_of_a_machine(&job->after.config))
+		gain_print_cost("witness-state",
+				"a witness that has lost its state needs a repair");
+	if (p->cold_start != COLD_START_ANY || has_weights)
+		gain_print_cost("newest-data",
+				"a node that may have older data waits for the node that served");
+	if (gain_is_faster(job) && !p->end_consensus)
+		gain_print_cost("early-failover",
+				status_text("a pause of over %.1f s counts as a death",
+					    gain_seconds(timing_detection_ms(p))));
+	if (p->end_consensus)
+		gain_print_cost(
+			"early-failover",
+			"a short pause can count as a death, and a lasting split is decided late");
+	if (p->outage_ms != 0)
+		gain_print_cost("holder-lease",
+				status_text("if the last node falls silent, another one waits for "
+					    "its lease of %.0f s",
+					    gain_seconds(gain_lease_ms(p))));
+	if (fence->fences_first)
+		gain_print_cost(
+			"isolated-waits",
+			"a node that is cut off serves until it is fenced, for at most 30 s more");
+	else
+		gain_print_cost("without-fencing",
+				status_text("in doubt a node stops or waits, because Pacemaker "
+					    "does not fence first: %s",
+					    fence->reason));
+	if (p->evict)
+		gain_print_cost("eviction",
+				"a node can be evicted although its services still work");
+	gain_print_cost("resources", "qarbd locks memory, and needs some traffic and CPU time");
+}
+
+void gain_print(const struct job *job)
+{
+	bool leaves_qnetd = job->before.suits_qdevice && !job->after.suits_qdevice;
+	struct cibfence fence;
+
+	if (!job->after.valid || (job->before.device == NODE_QARB && !leaves_qnetd))
+		return;
+	fence = cibfence_decide(CIBFENCE_SAVED);
+	gain_print_gains(job, &fence);
+	gain_print_costs(job, &fence);
+}
