@@ -111,13 +111,24 @@ static void probe_checks(const struct job *job)
 		probe_print(i, &outcome[i]);
 }
 
+/* The default of corosync-qdevice follows the device's sync_timeout. That of qarbd does not. */
+static uint32_t probe_heuristic_ms(const struct node_file *file)
+{
+	static struct conf f;
+
+	conf_begin(&f, file->text);
+	if (config_find(&f.items, config_keys[KEY_exec_sync_timeout].name) != NULL)
+		return node_time_ms(file, KEY_exec_sync_timeout);
+	return node_time_ms(file, KEY_sync_timeout_ms) / 2;
+}
+
 /* corosync-qdevice hands on all that it has got from its unit. So qarbd's runner must not be used.
  */
-static void probe_heuristic(uint32_t index, const struct check_config *k)
+static void probe_heuristic(uint32_t index, const struct check_config *k, uint32_t limit_ms)
 {
 	const struct child_options o = { .drop_stdout = true,
 					 .drop_stderr = true,
-					 .timeout_ms = k->split_timeout_ms };
+					 .timeout_ms = limit_ms };
 	struct check_outcome outcome = { .result = CHECK_FAILED };
 	char buffer[CHECK_PROGRAM_SIZE];
 	char *word[ARGWORDS_MAX + 1], *output;
@@ -147,7 +158,7 @@ int rehearse_main(int argc, char **argv)
 	probe_require_rights(argv[1]);
 	if (strcmp(argv[1], QDEVICE) == 0) {
 		for (uint32_t i = 0; i < h->count; i++)
-			probe_heuristic(i, &h->check[i]);
+			probe_heuristic(i, &h->check[i], probe_heuristic_ms(&job.before));
 	} else {
 		probe_options();
 		probe_arbiters(&job);

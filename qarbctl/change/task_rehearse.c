@@ -47,8 +47,8 @@ static const char *rehearse_judge(const struct job *job, const struct rehearsal 
 
 	if (now != CHECK_NONE && (now == CHECK_PASSED) != (then == CHECK_PASSED))
 		return status_text("heuristic %s %s under corosync-qdevice, but not under qarbd "
-				   "(%s): give both units the same settings, see 'systemctl cat "
-				   "corosync-qdevice qarbd'",
+				   "(%s): set heuristics.sync_timeout, or give both units the same "
+				   "settings (see 'systemctl cat corosync-qdevice qarbd')",
 				   k->name, now == CHECK_PASSED ? "passes" : "fails",
 				   rehearse_describe(&r->qarbd[i]));
 	if (rehearse_is_known(job, k))

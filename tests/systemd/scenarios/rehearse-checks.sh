@@ -31,6 +31,10 @@ step "the check passes there" on node2 touch /tmp/primary
 step "setup refuses" refuses 'node2: heuristic exec_primary passes under corosync-qdevice, but not' setup
 step "qarbd gets the same setting" edit node2 qarbd '[Service]' PrivateTmp=no
 step "the check takes 3 s" both write_check 'sleep 3; test -e /tmp/primary'
+step "corosync-qdevice allows it only 2 s" add_to 'model: net' 'sync_timeout: 4000'
+step "setup refuses" refuses 'node2: heuristic exec_primary fails under corosync-qdevice, but not' setup
+step "it allows 15 s again" both on sed -i /sync_timeout/d "$conf"
+step "corosync reloads" on node1 corosync-cfgtool -R
 step "setup works, and shows its time" prints 'node2: check exec_primary passes in [0-9]\{4,\} ms' change setup
 step "it passes under qarbd" within 30 prints 'this node is fit' on node2 qarbctl heuristics
 
