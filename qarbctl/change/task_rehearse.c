@@ -30,7 +30,7 @@ static bool rehearse_is_known(const struct job *job, const struct check_config *
 {
 	const struct heuristics *h = &job->before.config.heuristics;
 
-	if (job->before.suits_qdevice && check_is_exec(k))
+	if (job->before.device == NODE_QDEVICE && check_is_exec(k))
 		return true;
 	for (const struct check_config *old = h->check; old < h->check + h->count; old++)
 		if (strcmp(old->program, k->program) == 0 && old->shell == k->shell)

@@ -336,6 +336,19 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 	demand(!said("#early-failover"));
 }
 
+static void a_heuristic_must_fit_into_its_converted_time(void **state)
+{
+	(void)state;
+	mock_reset(FILE_OF(NODE(1) NODE(2),
+			   " device {\n votes: 1\n model: net\n sync_timeout: 2250\n"
+			   " net {\n host: qnetd\n }\n"
+			   " heuristics {\n mode: sync\n exec_a: /bin/a\n }\n }\n"));
+	install_package(0);
+	install_package(1);
+	mock->node[1].check_ms = 3000;
+	demand(run(setup, "--yes", "witness:w1") == COMMAND_FAILED && said("its 1125 ms"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -356,6 +369,7 @@ int main(void)
 		cmocka_unit_test(remove_needs_no_qnetd_but_keeps_a_vote_that_works),
 		cmocka_unit_test(without_peer_and_qnetd_remove_takes_no_quorum_away),
 		cmocka_unit_test(the_plan_has_the_gains_and_costs_of_this_cluster),
+		cmocka_unit_test(a_heuristic_must_fit_into_its_converted_time),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
