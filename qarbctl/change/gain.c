@@ -95,12 +95,13 @@ static void gain_print_gains(const struct job *job, const struct cibfence *fence
 		(void)puts("gain: a node that hangs is fenced, even if it stays a member.");
 }
 
+/* The provider of a metered store answers for its state. */
 static bool gain_needs_state_of_a_machine(const struct config *c)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
 		const struct arbiter_kind *kind = kind_of(c->arbiter[i].device);
 
-		if (kind->has_slots && kind->is_one_machine)
+		if (kind->has_slots && kind->is_remote && !kind->is_metered)
 			return true;
 	}
 	return false;
