@@ -35,7 +35,9 @@ void cluster_read_times(struct cluster_config *cfg, bool live)
 	const struct policy *running = live && cfg->qarb ? times_of_daemon() : NULL;
 	/* If no qarbd runs on a live node, its device may be corosync-qdevice. */
 	struct policy p = running != NULL ? *running : times_of_file(cfg->corosync, !live);
+	const char *written = config_find(cfg->corosync, config_keys[KEY_sync_timeout_ms].name);
 
-	cfg->sync_timeout_ms = p.sync_timeout_ms;
+	/* sbd also sees the time of the file, for a moment at each reload. */
+	cfg->sync_timeout_ms = max_u32(p.sync_timeout_ms, (uint32_t)cibvalue_number(written, 0));
 	cfg->detection_ms = p.token_ms + p.consensus_ms;
 }
