@@ -97,6 +97,49 @@ static bool trial_has_action(const struct trial *t, const char *agent, const cha
 	return found;
 }
 
+/* Would a device of another name get the same parameters from these pairs? */
+static bool trial_can_copy(const xmlNode *device, const xmlNode *set)
+{
+	if (cibxml_attribute(device, "template") != NULL || cibxml_attribute(set, "id-ref") != NULL)
+		return false;
+	if (cibxml_next(set) != NULL || cibxml_child(set, "rule") != NULL)
+		return false;
+	for (CIBXML_EACH(pair, set, "nvpair"))
+		if (cibxml_attribute(pair, "value") == NULL || cibxml_has(pair, "value", "lrm://"))
+			return false;
+	return true;
+}
+
+/* The fencer monitors a device only on the node where it is started. So register a copy that can
+ * fence no node. Without a copy, the monitor on that other node has to do. */
+static int trial_monitor_copy(const struct trial *t, const xmlNode *device, const char *agent)
+{
+	const xmlNode *set = cibxml_child(device, "instance_attributes");
+	stonith_key_value_t *parameters;
+	stonith_t *f = t->fencer;
+	char id[CIBUSAGE_ID_SIZE];
+	int rc;
+
+	if (!trial_can_copy(device, set))
+		return pcmk_ok;
+	parameters = stonith_key_value_add(NULL, "pcmk_host_check", "static-list");
+	parameters = stonith_key_value_add(parameters, "pcmk_host_list", INQUIRY_NAME);
+	for (CIBXML_EACH(pair, set, "nvpair")) {
+		const char *name = cibxml_attribute(pair, "name");
+
+		if (cibvalue_after(name, "pcmk_host_") == NULL)
+			parameters = stonith_key_value_add(parameters, name,
+							   cibxml_attribute(pair, "value"));
+	}
+	(void)snprintf(id, sizeof(id), INQUIRY_NAME "-%s", t->target);
+	rc = f->cmds->register_device(f, st_opt_sync_call, id, NULL, agent, parameters);
+	if (rc == pcmk_ok)
+		rc = f->cmds->monitor(f, st_opt_sync_call, id, TRIAL_ACTION_S);
+	(void)f->cmds->remove_device(f, st_opt_sync_call, id);
+	stonith_key_value_freeall(parameters, 1, 1);
+	return rc;
+}
+
 /* The action "status" also shows a plug that does not exist or is off, but not all agents have it.
  * returns: what is wrong with the device, or NULL. */
 static const char *trial_run_agent(const struct trial *t, const xmlNode *device, const char *agent)
@@ -104,13 +147,13 @@ static const char *trial_run_agent(const struct trial *t, const xmlNode *device,
 	const char *action = cibxml_setting(t->c->ids, device, "instance_attributes",
 					    "pcmk_reboot_action", NULL);
 	stonith_t *f = t->fencer;
+	int rc;
 
 	if (action != NULL && !trial_has_action(t, agent, action, true))
 		return "has a pcmk_reboot_action that its agent lacks";
 	if (cibvalue_after(agent, "fence_") != NULL) {
-		int rc = f->cmds->status(f, st_opt_sync_call, cibxml_id(device), t->target,
-					 TRIAL_ACTION_S);
-
+		rc = f->cmds->status(f, st_opt_sync_call, cibxml_id(device), t->target,
+				     TRIAL_ACTION_S);
 		if (rc == pcmk_ok)
 			return NULL;
 		if (rc == -ETIME)
@@ -118,9 +161,10 @@ static const char *trial_run_agent(const struct trial *t, const xmlNode *device,
 		if (trial_has_action(t, agent, "status", false))
 			return "fails the action status";
 	}
-	if (f->cmds->monitor(f, st_opt_sync_call, cibxml_id(device), TRIAL_ACTION_S) == pcmk_ok)
-		return NULL;
-	return "fails the action monitor";
+	rc = f->cmds->monitor(f, st_opt_sync_call, cibxml_id(device), TRIAL_ACTION_S);
+	if (rc == -ENODEV)
+		rc = trial_monitor_copy(t, device, agent);
+	return rc == pcmk_ok ? NULL : "fails the action monitor";
 }
 
 static bool trial_is_capable(const struct trial *t, const xmlNode *device)
