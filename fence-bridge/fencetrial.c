@@ -37,10 +37,12 @@ struct result {
 static struct record {
 	_Atomic uint32_t busy_until_s; /* the process that sets this writes the result */
 	struct result last;
+	char status_agent[CIBUSAGE_ID_SIZE]; /* it has that action; its metadata take long */
 } * records;
 
 struct trial {
 	const struct cibusage_cluster *c;
+	struct record *record;
 	const char *target;
 	stonith_t *fencer;
 	stonith_key_value_t *capable; /* the devices that the fencer would use for the target */
@@ -97,6 +99,16 @@ static bool trial_has_action(const struct trial *t, const char *agent, const cha
 	return found;
 }
 
+static bool trial_has_status(const struct trial *t, const char *agent)
+{
+	if (cibvalue_is(agent, t->record->status_agent))
+		return true;
+	if (cibvalue_after(agent, "fence_") == NULL || !trial_has_action(t, agent, "status", false))
+		return false;
+	(void)snprintf(t->record->status_agent, sizeof(t->record->status_agent), "%s", agent);
+	return true;
+}
+
 /* Would a device of another name get the same parameters from these pairs? */
 static bool trial_can_copy(const xmlNode *device, const xmlNode *set)
 {
@@ -151,15 +163,12 @@ static const char *trial_run_agent(const struct trial *t, const xmlNode *device,
 
 	if (action != NULL && !trial_has_action(t, agent, action, true))
 		return "has a pcmk_reboot_action that its agent lacks";
-	if (cibvalue_after(agent, "fence_") != NULL) {
+	if (trial_has_status(t, agent)) {
 		rc = f->cmds->status(f, st_opt_sync_call, cibxml_id(device), t->target,
 				     TRIAL_ACTION_S);
 		if (rc == pcmk_ok)
 			return NULL;
-		if (rc == -ETIME)
-			return "does not answer";
-		if (trial_has_action(t, agent, "status", false))
-			return "fails the action status";
+		return rc == -ETIME ? "does not answer" : "fails the action status";
 	}
 	rc = f->cmds->monitor(f, st_opt_sync_call, cibxml_id(device), TRIAL_ACTION_S);
 	if (rc == -ENODEV)
@@ -199,6 +208,7 @@ static _Noreturn void trial_run(const struct cibusage_cluster *c, const xmlNode 
 				uint64_t digest, struct record *r)
 {
 	struct trial t = { .c = c,
+			   .record = r,
 			   .target = cibxml_attribute(node, "uname"),
 			   .result.reason = "the fencer has no device or complete level for it" };
 	uint64_t began_ms = clock_now_ms();
