@@ -4,10 +4,10 @@
 #include <unistd.h>
 
 #include "qarbctl/change/limit.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/transport.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */

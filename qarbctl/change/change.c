@@ -15,8 +15,8 @@
 #include "qarbctl/change/plan.h"
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/transport.h"
-#include "qarbctl/change/unit.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/unit.h"
+#include "qarbctl/node/votes.h"
 
 /* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
 struct unfinished {

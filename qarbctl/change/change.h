@@ -39,7 +39,7 @@
 #ifndef QARBCTL_CHANGE_CHANGE_H
 #define QARBCTL_CHANGE_CHANGE_H
 
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 
 /* Whether this node has a change that can be finished or undone. It prints nothing, and is false
  * if the files cannot be read. */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "config/config_parser.h"
-#include "qarbctl/change/conf.h"
 #include "qarbctl/convert/convert.h"
+#include "qarbctl/node/conf.h"
 
 void conf_fit_votes(struct conf *f, enum algorithm algorithm)
 {

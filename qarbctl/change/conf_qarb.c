@@ -7,9 +7,9 @@
 
 #include "config/config_parser.h"
 #include "qarbctl/change/model.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/node/node.h"
 
 void conf_set_times(struct conf *f, const struct policy *p)
 {

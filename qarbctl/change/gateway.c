@@ -7,8 +7,8 @@
 
 #include "cib/cibxml.h"
 #include "model/gateway.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/convert/convert.h"
+#include "qarbctl/node/node.h"
 
 #define GATEWAY_LINE "gateway: " GATEWAY_AUTO
 

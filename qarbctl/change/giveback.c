@@ -12,9 +12,9 @@
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/transport.h"
-#include "qarbctl/change/unit.h"
 #include "qarbctl/change/unitcheck.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/unit.h"
+#include "qarbctl/node/votes.h"
 #include "sys/clock.h"
 
 /* returns: the name of the node that is down, or NULL unless exactly one of two is a member. */

@@ -6,7 +6,7 @@
 #ifndef QARBCTL_CHANGE_GIVEBACK_H
 #define QARBCTL_CHANGE_GIVEBACK_H
 
-#include "qarbctl/change/options.h"
+#include "qarbctl/node/options.h"
 
 /* in: f, from change_begin().  returns: the exit code, or COMMAND_GO_ON in any other situation. */
 int giveback_if_alone(const struct change_options *o, const struct conf *f);

@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "qarbctl/change/outdated.h"
+#include "qarbctl/node/outdated.h"
 
 /* The index is the number of the flag's bit. */
 static const size_t flag_offsets[] = {

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_CHANGE_JOB_H
 #define QARBCTL_CHANGE_JOB_H
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 /* Without ssh, a flag that one command sets is set in all commands at their next meeting. */
 struct job_flags {

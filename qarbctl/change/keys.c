@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include "arbiter/access.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/change/storefiles.h"
+#include "qarbctl/node/node.h"
 #include "sys/child.h"
 
 #define KEYS_DIGITS "0123456789abcdefABCDEF"

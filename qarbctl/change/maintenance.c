@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 
 /* A cluster property that exists while maintenance mode is on because of a change. */
 #define MAINTENANCE_MARK "qarb-change-maintenance"

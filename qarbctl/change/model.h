@@ -3,7 +3,7 @@
 #ifndef QARBCTL_CHANGE_MODEL_H
 #define QARBCTL_CHANGE_MODEL_H
 
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
 
 /* This file exists if pcs manages the cluster. */
 #define MODEL_PCS_HOSTS "/var/lib/pcsd/known-hosts"

@@ -15,7 +15,7 @@
 #include "qarbctl/change/operations.h"
 #include "qarbctl/change/steps.h"
 #include "qarbctl/change/survey.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/votes.h"
 #include "rules/timing.h"
 
 static bool plan_needs_initialise(const struct change *change)

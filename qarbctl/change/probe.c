@@ -14,8 +14,8 @@
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/unit.h"
 #include "qarbctl/change/unitcopy.h"
+#include "qarbctl/node/unit.h"
 #include "sys/checkrun.h"
 #include "sys/child.h"
 

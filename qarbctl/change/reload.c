@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 #include "sys/clock.h"
 
 enum {

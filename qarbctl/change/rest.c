@@ -3,7 +3,7 @@
 
 #include "model/config_key.h"
 #include "model/kind.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 #include "rules/timing.h"
 
 #define REST_KEY QARB "rest_ms"

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_CHANGE_REST_H
 #define QARBCTL_CHANGE_REST_H
 
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
 
 /* Switch rest on if the cluster gets its first witness, and off if its last witness goes. With a
  * bucket, the default applies. Call it after all other edits. f->origin is the file from before. */

@@ -10,10 +10,10 @@
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/maintenance.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/reload.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
 

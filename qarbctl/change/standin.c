@@ -22,7 +22,7 @@
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/reunion.h"
 #include "qarbctl/change/takeover.h"
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
 #include "sys/notify.h"

@@ -6,7 +6,7 @@
 #include "arbiter/access.h"
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 #include "qarbctl/timing/timing.h"
 
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_CHANGE_STORE_H
 #define QARBCTL_CHANGE_STORE_H
 
-#include "qarbctl/change/options.h"
+#include "qarbctl/node/options.h"
 
 /* Whether any arbiter is a bucket. */
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 
 /* The directory of the borrowed files, or NULL. */
 static char *borrowed;

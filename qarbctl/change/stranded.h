@@ -7,7 +7,7 @@
 #ifndef QARBCTL_CHANGE_STRANDED_H
 #define QARBCTL_CHANGE_STRANDED_H
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 bool stranded_is_this_node(void);
 /* returns: a status without arbiters. It has only this node's id, the members and their quorum. */

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
 

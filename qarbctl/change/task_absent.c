@@ -14,11 +14,11 @@
 
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/limit.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 
 /* This file exists if the unfinished change has taken over the votes, and not `qarbctl alone`. */
 #define TOOK_VOTES NODE_SAVED "/took-votes"

@@ -9,15 +9,15 @@
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/model.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/unit.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/manage/check.h"
-#include "qarbctl/timing/patient.h"
+#include "qarbctl/node/check.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/patient.h"
+#include "qarbctl/node/unit.h"
+#include "qarbctl/node/votes.h"
 
 static bool file_is_of_cluster(const char *cluster)
 {

@@ -8,7 +8,7 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 

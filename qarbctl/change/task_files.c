@@ -4,11 +4,11 @@
 
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/model.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 #include "sys/clock.h"
 
 #define TWO_NODE "quorum.two_node"

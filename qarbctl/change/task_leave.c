@@ -5,8 +5,8 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/unit.h"
-#include "qarbctl/manage/check.h"
+#include "qarbctl/node/check.h"
+#include "qarbctl/node/unit.h"
 #include "sys/clock.h"
 
 #define LEAVE_OR_NO_DEVICE ", or run 'qarbctl remove --no-device'"

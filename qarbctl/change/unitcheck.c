@@ -5,7 +5,7 @@
 
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/model.h"
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 
 static void unitcheck_refuse_unloaded(const char *unit)
 {

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 
 #define UNITCOPY_PATH UNIT_RUNTIME "/" UNITCOPY ".service"
 /* systemd ignores a section with such a name. */

@@ -4,7 +4,7 @@
 #define QARBCTL_CONVERT_CONVERT_H
 
 #include "model/config_key.h"
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
 #include "qarbctl/shared/ctl.h"
 
 #define CONVERT_SEARCH_NOTE                                                                        \

@@ -7,10 +7,10 @@
 #include <unistd.h>
 
 #include "client/ipc.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
 #include "qarbctl/health/winner.h"
+#include "qarbctl/node/node.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "client/peer.h"
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 #include "sys/smallfile.h"
 
 #define TABLE "table inet qarb_drill"

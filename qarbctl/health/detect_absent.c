@@ -2,9 +2,9 @@
 /* Finds the nodes that were off while the arbiters were changed, from either side, and the command
  * that lets the others go on without such a node. */
 #include "config/confile.h"
-#include "qarbctl/change/outdated.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 
 /* A listed node may have been brought up to date by hand. Then it uses the arbiters as we do. */
 static bool seems_outdated(const struct health *h, const struct health_node *n, bool member)

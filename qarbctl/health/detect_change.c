@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/outdated.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 #include "sys/child.h"
 
 enum { TAKER_WAIT_MS = 1000 };

@@ -5,11 +5,11 @@
 
 #include "client/qdevice.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/outdated.h"
-#include "qarbctl/change/unit.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
 

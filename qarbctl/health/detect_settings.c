@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds settings of qarb that do not suit this cluster. */
 #include "qarbctl/health/health.h"
-#include "qarbctl/timing/patient.h"
+#include "qarbctl/node/patient.h"
 
 /* A node keeps its weight when its cable is pulled. Only a check can show that it is useless. */
 static bool weighs_without_heuristics(const struct health *h)

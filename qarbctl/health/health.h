@@ -24,7 +24,7 @@ struct health_node {
 	enum answer vote;		/* ANSWER_SILENT: not known */
 	uint32_t reached, lost;		/* one bit for each arbiter */
 	uint32_t elsewhere;		/* in place of these arbiters it uses others */
-	bool outdated, unretired;	/* by the lists of change/outdated.h */
+	bool outdated, unretired;	/* by the lists of node/outdated.h */
 	bool cut_off;			/* its qarbd runs and knows that it has lost an arbiter */
 	uint64_t lost_ms[ARBITERS_MAX]; /* for how long; UINT64_MAX: not known */
 };

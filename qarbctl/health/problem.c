@@ -7,10 +7,10 @@
 
 #include "base/check.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/outdated.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 #include "sys/leftout.h"
 
 const struct remedy_type remedy_types[] = {

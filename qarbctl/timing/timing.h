@@ -3,9 +3,9 @@
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
+#include "qarbctl/node/patient.h"
 #include "qarbctl/status/statustext.h"
-#include "qarbctl/timing/patient.h"
 #include "rules/timing.h"
 
 enum {

@@ -8,7 +8,7 @@
 #include "config/confile.h"
 #include "model/config_key.h"
 #include "qarbctl/change/peers.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/votes.h"
 
 enum { TEXT_SIZE = 2048, STILL_WAITING = 124 };
 

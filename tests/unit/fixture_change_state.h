@@ -15,9 +15,9 @@
 #include <cmocka.h>
 
 #include "fixture_no_sbd.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/node.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "sys/child.h"
 

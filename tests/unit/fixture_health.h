@@ -7,7 +7,7 @@
 
 #include "config/confile.h"
 #include "fixture_cluster.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 #define NO_ANSWER "no answer: check host and port"
 

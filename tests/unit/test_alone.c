@@ -3,7 +3,7 @@
 #include "fixture_alone.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/reunion.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/votes.h"
 
 #define alone(...) call(alone_main, "alone", "--yes", __VA_ARGS__, NULL)
 

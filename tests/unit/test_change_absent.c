@@ -4,9 +4,9 @@
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/history.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 
 #define FILE_WITH(arbiters) FILE_OF("", "", arbiters)
 #define FILE_OF(nodes, device, arbiters)                                                           \

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` on both sides, when node3 was off while a dead witness was replaced. */
 #include "fixture_health.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/node/outdated.h"
 
 #define SYNC_FIRST                                                                                 \
 	"\ndo:      if the arbiters were changed while this node was off, keep the old ones off, " \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/change/unit.h"
+#include "qarbctl/node/unit.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What end_consensus, and so the profile fast-patient, needs of this node. */
-#ifndef QARBCTL_TIMING_PATIENT_H
-#define QARBCTL_TIMING_PATIENT_H
+#ifndef QARBCTL_NODE_PATIENT_H
+#define QARBCTL_NODE_PATIENT_H
 
 #include "config/paths.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/votes.h"
 
 #include <stdlib.h>
 #include <string.h>

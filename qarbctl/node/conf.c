@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Sets and removes lines. conf_qarb.c knows what the keys mean. */
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
 
 #include <stdlib.h>
 #include <string.h>

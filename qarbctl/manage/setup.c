@@ -6,11 +6,11 @@
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/gateway.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
-#include "qarbctl/change/undo.h"
 #include "qarbctl/convert/convert.h"
+#include "qarbctl/manage/undo.h"
+#include "qarbctl/node/node.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =

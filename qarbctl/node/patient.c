@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/timing/patient.h"
+#include "qarbctl/node/patient.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -6,9 +6,9 @@
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
-#include "qarbctl/change/sync.h"
-#include "qarbctl/change/votes.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/manage/sync.h"
+#include "qarbctl/node/votes.h"
 
 static const char arbiter_help[] =
 	"Usage: qarbctl arbiter list\n"

@@ -8,10 +8,10 @@
  *
  * A function that returns bool has printed the reason for a failure.
  */
-#ifndef QARBCTL_CHANGE_UNIT_H
-#define QARBCTL_CHANGE_UNIT_H
+#ifndef QARBCTL_NODE_UNIT_H
+#define QARBCTL_NODE_UNIT_H
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 #define QDEVICE "corosync-qdevice"
 #define UNIT_RUNTIME "/run/systemd/system"

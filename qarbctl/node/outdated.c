@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/change/outdated.h"
+#include "qarbctl/node/outdated.h"
 
 #include <stdlib.h>
 #include <string.h>

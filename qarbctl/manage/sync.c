@@ -5,18 +5,18 @@
  * members go on voting. Only a node that took part in a change has a list of these nodes, and a
  * node refuses the file of one that is on its own list. So the command cannot spread an old file.
  */
-#include "qarbctl/change/sync.h"
+#include "qarbctl/manage/sync.h"
 
 #include <string.h>
 #include <unistd.h>
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/keys.h"
-#include "qarbctl/change/outdated.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/transport.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/outdated.h"
+#include "qarbctl/node/votes.h"
 
 /* Do a task on the second node of the team. */
 static bool sync_ask(struct change *change, enum task task)

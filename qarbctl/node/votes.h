@@ -4,10 +4,10 @@
  * corosync.conf, and keeps the usual file as CHANGE_ALONE. The other members need no edit, because
  * votequorum counts for each node the votes that this node announces.
  */
-#ifndef QARBCTL_CHANGE_VOTES_H
-#define QARBCTL_CHANGE_VOTES_H
+#ifndef QARBCTL_NODE_VOTES_H
+#define QARBCTL_NODE_VOTES_H
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 /* Whether these nodes have quorum with the votes of c.  in: device, whether it votes for them. */
 bool votes_suffice(const struct config *c, const struct members *nodes, bool device);

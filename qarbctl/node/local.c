@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The question, the signals, and asking qarbd, running a program or writing a file on this node. */
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 
 #include <errno.h>
 #include <fcntl.h>

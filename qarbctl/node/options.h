@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a command asks of the engine, apart from the new file. */
-#ifndef QARBCTL_CHANGE_OPTIONS_H
-#define QARBCTL_CHANGE_OPTIONS_H
+#ifndef QARBCTL_NODE_OPTIONS_H
+#define QARBCTL_NODE_OPTIONS_H
 
-#include "qarbctl/change/conf.h"
+#include "qarbctl/node/conf.h"
 
 struct change_options {
 	bool yes;

@@ -3,7 +3,7 @@
  * qarbctl undo: takes back the last change. The steps of an unfinished one are undone. A finished
  * one is taken out of the file, and that file is the goal of a new change, with all its checks.
  */
-#include "qarbctl/change/undo.h"
+#include "qarbctl/manage/undo.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 #include "qarbctl/shared/links.h"
 
 #define RESIZE_HOST LETTERS_AND_DIGITS "._-"

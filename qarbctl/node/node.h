@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The files of a node that a change reads: its corosync.conf, and the saved copies. */
-#ifndef QARBCTL_CHANGE_NODE_H
-#define QARBCTL_CHANGE_NODE_H
+#ifndef QARBCTL_NODE_NODE_H
+#define QARBCTL_NODE_NODE_H
 
 #include "model/config_key.h"
-#include "qarbctl/change/local.h"
+#include "qarbctl/node/local.h"
 
 /* The files of an unfinished change. */
 #define NODE_SAVED "/var/lib/qarb/change"

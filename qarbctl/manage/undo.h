@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#ifndef QARBCTL_CHANGE_UNDO_H
-#define QARBCTL_CHANGE_UNDO_H
+#ifndef QARBCTL_MANAGE_UNDO_H
+#define QARBCTL_MANAGE_UNDO_H
 
 #include "qarbctl/change/change.h"
 

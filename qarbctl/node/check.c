@@ -11,8 +11,8 @@
 #include "config/confile.h"
 #include "config/harm.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/manage/check.h"
-#include "qarbctl/timing/patient.h"
+#include "qarbctl/node/check.h"
+#include "qarbctl/node/patient.h"
 #include "sys/child.h"
 
 enum {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Lists of the nodes that have missed a change of the arbiters: a node id in each line. */
-#ifndef QARBCTL_CHANGE_OUTDATED_H
-#define QARBCTL_CHANGE_OUTDATED_H
+#ifndef QARBCTL_NODE_OUTDATED_H
+#define QARBCTL_NODE_OUTDATED_H
 
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 /* The nodes that every run of an unfinished change has left out. */
 #define NODE_SAVED_ABSENT NODE_SAVED "/absent"

@@ -5,9 +5,9 @@
 
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/node.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/health/accept.h"
+#include "qarbctl/node/node.h"
 
 enum { SET_WORDS_MAX = 100 };
 

@@ -13,7 +13,7 @@
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/reunion.h"
 #include "qarbctl/change/stranded.h"
-#include "qarbctl/change/votes.h"
+#include "qarbctl/node/votes.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 

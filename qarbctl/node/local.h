@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Helpers for every command that changes something. They concern only this node. */
-#ifndef QARBCTL_CHANGE_LOCAL_H
-#define QARBCTL_CHANGE_LOCAL_H
+#ifndef QARBCTL_NODE_LOCAL_H
+#define QARBCTL_NODE_LOCAL_H
 
 #include <signal.h>
 
-#include "qarbctl/change/options.h"
+#include "qarbctl/node/options.h"
 #include "qarbctl/shared/ctl.h"
 
 /* Ask whether to go on, unless `yes` is set. Any other answer ends the program, and so does a dry

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/change/node.h"
+#include "qarbctl/node/node.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -6,8 +6,8 @@
  * An edit that is already made changes nothing. After an error, each function prints the reason and
  * ends the program.
  */
-#ifndef QARBCTL_CHANGE_CONF_H
-#define QARBCTL_CHANGE_CONF_H
+#ifndef QARBCTL_NODE_CONF_H
+#define QARBCTL_NODE_CONF_H
 
 #include "config/config.h"
 
