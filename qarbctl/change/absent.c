@@ -8,6 +8,7 @@
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/votes.h"
+#include "qarbctl/status/statustext.h"
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */

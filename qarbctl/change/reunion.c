@@ -15,6 +15,7 @@
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/votes.h"
 #include "qarbctl/shared/quorumstate.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 enum { REUNION_LOOK_MS = 2000, REUNION_LOOKS = 6 };

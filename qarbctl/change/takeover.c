@@ -9,6 +9,7 @@
 #include "qarbctl/change/task.h"
 #include "qarbctl/node/unit.h"
 #include "qarbctl/shared/quorumstate.h"
+#include "qarbctl/status/statustext.h"
 #include "sys/clock.h"
 
 #define TAKEOVER_AGAIN "To try again, run this on this node while both are up: qarbctl setup"

@@ -9,6 +9,7 @@
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/node/unit.h"
+#include "qarbctl/status/statustext.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 

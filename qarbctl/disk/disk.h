@@ -9,7 +9,6 @@
 #include "arbiter/address.h"
 #include "arbiter/disk/blkdev.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
 #include "wire/slotwire.h"
 
 int disk_init_main(int argc, char **argv);

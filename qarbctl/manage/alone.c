@@ -14,6 +14,7 @@
 #include "qarbctl/change/reunion.h"
 #include "qarbctl/change/stranded.h"
 #include "qarbctl/node/votes.h"
+#include "qarbctl/status/statustext.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 

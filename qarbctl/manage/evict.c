@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl evict` and `qarbctl poison`: fence another node by hand. */
-#include <string.h>
 
 #include "qarbctl/shared/ctl.h"
 
@@ -15,23 +14,6 @@ static const char poison_help[] =
 	"Write an order for a node, given by name or ID, to the arbiters. That node then gives\n"
 	"up the vote and fences itself as on_poison specifies. A written order does not prove\n"
 	"that the node is dead; fence_qarb(8) waits until that is certain.\n";
-
-uint32_t evict_find(const struct ipc_status *s, const char *word)
-{
-	static struct config c;
-	uint32_t i;
-
-	c.nodes.count = s->node_count;
-	for (i = 0; i < s->node_count; i++) {
-		c.nodes.node_id[i] = s->node[i].node_id;
-		memcpy(c.node_name[i], s->node[i].name, NAME_SIZE);
-	}
-	i = ctl_find_node(&c, word, "", ": nothing was ordered");
-	if (i == c.nodes.count)
-		COMMAND_FAIL(COMMAND_USAGE, "%s: no node of this cluster has this name or id",
-			     word);
-	return c.nodes.node_id[i];
-}
 
 static int evict_order(int argc, char **argv, enum ipc_type type, const char *help)
 {

@@ -3,8 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "sys/checkrun.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/status/statustext.h"
+#include "sys/checkrun.h"
 
 static const char heuristics_help[] =
 	"Usage: qarbctl heuristics [--run] [--config=FILE] [--output-as=text|xml|json]\n"

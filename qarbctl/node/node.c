@@ -8,6 +8,7 @@
 #include "base/number.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/status/statustext.h"
 
 static char *node_copy(const char *text)
 {

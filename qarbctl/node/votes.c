@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "model/config_key.h"
+#include "qarbctl/status/statustext.h"
 
 #define EXPECTED "quorum.expected_votes"
 

@@ -119,3 +119,32 @@ const char *ctl_local_time(time_t at)
 		return "";
 	return status_text("%s", text);
 }
+
+enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
+			       char **argv)
+{
+	enum command_form form = FORM_TEXT;
+	const struct command_option options[] = {
+		{ "output-as", 'o', .form = &form, .allowed = forms }, { 0 }
+	};
+
+	ctl_parse(&(struct command_line){ name, help, options, 0, 0, NULL }, &argc, &argv);
+	return form;
+}
+
+uint32_t evict_find(const struct ipc_status *s, const char *word)
+{
+	static struct config c;
+	uint32_t i;
+
+	c.nodes.count = s->node_count;
+	for (i = 0; i < s->node_count; i++) {
+		c.nodes.node_id[i] = s->node[i].node_id;
+		memcpy(c.node_name[i], s->node[i].name, NAME_SIZE);
+	}
+	i = ctl_find_node(&c, word, "", ": nothing was ordered");
+	if (i == c.nodes.count)
+		COMMAND_FAIL(COMMAND_USAGE, "%s: no node of this cluster has this name or id",
+			     word);
+	return c.nodes.node_id[i];
+}

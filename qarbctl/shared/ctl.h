@@ -8,8 +8,10 @@
 
 #include <time.h>
 
+#include "cli/field.h"
 #include "config/config.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/shared/text.h"
+#include "wire/ipcwire.h"
 
 #define CTL_CONFIG "/etc/corosync/corosync.conf"
 
@@ -17,6 +19,9 @@
 void ctl_require(int exit_code);
 /* Like command_read(). It returns only if the command is to go on. */
 void ctl_parse(const struct command_line *c, int *argc, char ***argv);
+/* Parse a command line whose only option is --output-as. */
+enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
+			       char **argv);
 
 /* End the program unless a file was read. in: rc and error, as from confile_read(). */
 void ctl_require_file(enum rc rc, const char *error);

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "client/peer.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/shared/text.h"
 #include "sys/child.h"
 
 enum { LINKS_WAIT_MS = 1000 };

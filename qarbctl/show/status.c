@@ -296,18 +296,6 @@ void status_print(const struct health *h)
 	}
 }
 
-enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
-			       char **argv)
-{
-	enum command_form form = FORM_TEXT;
-	const struct command_option options[] = {
-		{ "output-as", 'o', .form = &form, .allowed = forms }, { 0 }
-	};
-
-	ctl_parse(&(struct command_line){ name, help, options, 0, 0, NULL }, &argc, &argv);
-	return form;
-}
-
 int status_main(int argc, char **argv)
 {
 	static struct ipc_response r;

@@ -4,6 +4,7 @@
 
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/status/statustext.h"
 
 static const char why_help[] =
 	"Usage: qarbctl why [--output-as=text|xml|json]\n"

@@ -1,72 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/status/statustext.h"
 
-#include <inttypes.h>
-#include <stdarg.h>
-#include <stdlib.h>
-
 #include "rules/timing.h"
 
 /* A slow arbiter counts as silent after so many missed answers, or after that time. A new
  * connection alone takes six round trips. */
 enum { SLOW_ANSWERS_MISSED = 8, SLOW_SILENCE_MAX_MS = 30000 };
-
-/* All texts that were made, oldest first. */
-static struct {
-	char **text;
-	size_t count, capacity;
-} made;
-
-static void status_text_keep(char *text)
-{
-	if (made.count == made.capacity) {
-		size_t capacity = 2 * made.capacity + 64;
-		char **larger = reallocarray(made.text, capacity, sizeof(*larger));
-
-		if (larger == NULL)
-			COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-		made.text = larger;
-		made.capacity = capacity;
-	}
-	made.text[made.count++] = text;
-}
-
-char *status_text(const char *format, ...)
-{
-	char *text;
-	va_list ap;
-	int length;
-
-	va_start(ap, format);
-	length = vasprintf(&text, format, ap);
-	va_end(ap);
-	if (length < 0)
-		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	status_text_keep(text);
-	return text;
-}
-
-size_t status_text_mark(void)
-{
-	return made.count;
-}
-
-void status_text_release(size_t mark)
-{
-	while (made.count > mark)
-		free(made.text[--made.count]);
-}
-
-const char *status_time(uint64_t ms)
-{
-	static const uint64_t unit_ms[] = { 1000, 60000, 3600000, 86400000 };
-	static const char *const unit[] = { "s", "min", "h", "days" };
-	size_t i = ARRAY_SIZE(unit) - 1;
-
-	while (i > 0 && ms < 2 * unit_ms[i])
-		i--;
-	return status_text("%" PRIu64 " %s", max_u64(ms / unit_ms[i], 1), unit[i]);
-}
 
 const char *status_reason(enum vote_reason reason)
 {

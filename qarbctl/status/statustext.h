@@ -4,20 +4,8 @@
 #define QARBCTL_STATUS_STATUSTEXT_H
 
 #include "cli/field.h"
+#include "qarbctl/shared/text.h"
 #include "wire/ipcwire.h"
-
-enum { STATUS_TEXT_SIZE = 1024 }; /* for a sentence in a struct */
-
-/* Format a text. It lasts until the command ends. */
-char *status_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* A loop without an end takes a mark, and after each round frees the texts that were made since. */
-size_t status_text_mark(void);
-void status_text_release(size_t mark);
-/* returns: a time for people, such as "3 min", as status_text(). */
-const char *status_time(uint64_t ms);
-/* Parse a command line whose only option is --output-as. */
-enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
-			       char **argv);
 
 const char *status_reason(enum vote_reason reason);
 /* returns: why this node has the vote or lacks it, as status_text(). */
