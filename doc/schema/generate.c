@@ -11,6 +11,8 @@
 
 #include "base/check.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/manage/heuristics.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/timeline/timeline.h"
 #include "qarbctl/timing/timing.h"
 #include "witness/options.h"

@@ -66,8 +66,6 @@ const struct health *health_glance(const struct ipc_response *r);
 const struct health *health_examine_node(const struct ipc_response *r);
 /* The health of a node whose qarbd has given no status. It knows no node and no arbiter. */
 const struct health *health_without_status(const struct ctl_reply *reply);
-/* Print that health. form is not FORM_TEXT. */
-void health_emit_without_status(const struct health *h, enum command_form form);
 /* returns: the verdict that this problem alone would give to a node with quorum. */
 enum health_verdict health_verdict_of(const struct health *h, const struct problem *p);
 bool health_has(const struct health *h, enum problem_id id);
@@ -104,6 +102,7 @@ const char *health_last_resort(const struct health *h);
 const struct health_node *health_winner(const struct health *h);
 /* returns: a text as status_text(). in: last, the word between the last two names. */
 const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last);
+void health_print_problems(const struct health *h);
 /* in: rows, how many nodes to show at most. */
 void health_print(const struct health *h, uint32_t rows);
 void health_print_table(const struct health *h, uint32_t rows);

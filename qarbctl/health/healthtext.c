@@ -1,40 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* `qarbctl health` and its text format, and `qarbctl monitor`, which repeats it. */
+/* The health as text. */
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "qarbctl/health/accept.h"
-#include "qarbctl/health/inquiry.h"
 #include "qarbctl/health/winner.h"
 #include "qarbctl/shared/ctl.h"
-#include "sys/clock.h"
 
-enum { NAMES_WIDTH = 100, PROBLEMS_SHOWN = 4, OTHER_ROWS = 18, LEAST_ROWS = 24 };
-enum { WAIT_POLL_MS = 500, WAIT_SECONDS_MAX = 86400 };
-/* The verdict is added to this, so that no exit status of a failure is taken for a verdict. */
-enum { EXIT_VERDICTS = 10 };
+enum { NAMES_WIDTH = 100, PROBLEMS_SHOWN = 4 };
 /* The numbers of ECMA-48. */
 enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
-
-static const char health_help[] =
-	"Usage: qarbctl health [OPTION]...\n"
-	"Show the verdict for the whole cluster, what it would survive right now, which node\n"
-	"reaches which arbiter, and what to do.\n"
-	"\n"
-	"      --check           exit with 0 only if HEALTHY: 11 AT RISK, 12 UNPROTECTED,\n"
-	"                        13 NO QUORUM; do not wake a cluster that rests\n"
-	"      --wait[=SECONDS]  like --check, but first wait for HEALTHY; default: no limit\n"
-	"      --accept=CODES    these problems, between commas, do not decide the verdict\n"
-	"  -o, --output-as=FORM  text (default), xml, json or env\n";
-
-static const char monitor_help[] =
-	"Usage: qarbctl monitor [--once]\n"
-	"Show 'qarbctl health', and refresh it every second until Ctrl-C.\n"
-	"\n"
-	"      --once            print once and exit; needs no terminal\n"
-	"  -h, --help            print this and exit\n";
 
 const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last)
 {
@@ -164,7 +139,7 @@ static void print_failures(const struct health *h, const char *head, uint64_t no
 		(void)printf("%-18s%s\n", nodes != 0 || arbiters != 0 ? "" : head, split);
 }
 
-static void print_problems(const struct health *h)
+void health_print_problems(const struct health *h)
 {
 	uint32_t count = 0;
 
@@ -221,7 +196,7 @@ void health_print(const struct health *h, uint32_t rows)
 		     health_names(h, h->self, false, ""));
 	print_cell(colours[h->verdict], 0, health_titles[h->verdict]);
 	(void)printf("%s\n", reservation(h));
-	print_problems(h);
+	health_print_problems(h);
 	print_accepted(h);
 	if (h->s->arb.tenure)
 		(void)printf("tenure:  %s\n", status_tenure(h->s));
@@ -241,111 +216,4 @@ void health_print(const struct health *h, uint32_t rows)
 	}
 	health_print_table(h, rows);
 	status_print_release(h->r);
-}
-
-/* returns: the health, or NULL if this user may not ask. */
-static const struct health *look(struct ctl_reply *reply)
-{
-	static struct ipc_response r;
-
-	*reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
-	if (reply->exit_code == COMMAND_DONE)
-		return health_examine(&r);
-	return reply->exit_code != COMMAND_NOT_PERMITTED ? health_without_status(reply) : NULL;
-}
-
-static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
-		uint32_t rows)
-{
-	if (reply->exit_code == COMMAND_DONE) {
-		if (form == FORM_TEXT)
-			health_print(h, rows);
-		else
-			status_emit(h, form);
-		return COMMAND_DONE;
-	}
-	(void)command_refuse(reply->exit_code, "%s", reply->message);
-	if (h != NULL && form == FORM_TEXT)
-		print_problems(h);
-	else if (h != NULL)
-		health_emit_without_status(h, form);
-	return reply->exit_code;
-}
-
-static int show_frame(uint32_t rows)
-{
-	struct ctl_reply reply;
-	const struct health *h = look(&reply);
-
-	return show(h, &reply, FORM_TEXT, rows);
-}
-
-int health_main(int argc, char **argv)
-{
-	enum command_form form = FORM_TEXT;
-	bool check = false, wait = false;
-	uint64_t seconds = UINT32_MAX, end_ms;
-	const char *accepted = "";
-	const struct command_option options[] = {
-		{ "check", 0, .flag = &check },
-		{ "wait", 0, .flag = &wait, .number = &seconds, .most = WAIT_SECONDS_MAX },
-		{ "accept", 0, .text = &accepted },
-		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or env" },
-		{ 0 },
-	};
-	const struct command_line line = { "health", health_help, options, 0, 0, NULL };
-	struct ctl_reply reply;
-	size_t mark = status_text_mark();
-	const struct health *h;
-	int exit_code;
-
-	ctl_parse(&line, &argc, &argv);
-	accept_require_valid("--accept", accepted);
-	accept_add(accepted);
-	end_ms = wait ? clock_now_ms() + 1000 * seconds : 0;
-	/* Monitoring calls --check again and again. */
-	if (!check) {
-		ctl_wake();
-		inquiry_demand_trials(true);
-	}
-	h = look(&reply);
-	/* A device can lock its account after many wrong passwords. */
-	inquiry_demand_trials(false);
-	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
-		status_text_release(mark);
-		clock_sleep_ms(WAIT_POLL_MS);
-		h = look(&reply);
-	}
-	exit_code = show(h, &reply, form, NODES_MAX);
-	if (h == NULL || exit_code != COMMAND_DONE)
-		return exit_code;
-	if ((check || wait) && h->verdict != HEALTH_HEALTHY)
-		return EXIT_VERDICTS + (int)h->verdict;
-	return COMMAND_DONE;
-}
-
-int monitor_main(int argc, char **argv)
-{
-	bool once = false;
-	const struct command_option options[] = { { "once", 0, .flag = &once }, { 0 } };
-	const struct command_line line = { "monitor", monitor_help, options, 0, 0, NULL };
-
-	ctl_parse(&line, &argc, &argv);
-	if (!once && !isatty(STDOUT_FILENO))
-		return command_refuse(COMMAND_USAGE,
-				      "standard output is not a terminal: use --once");
-	for (; ferror(stdout) == 0; (void)sleep(1)) {
-		size_t mark = status_text_mark();
-		struct winsize w = { 0 };
-
-		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
-		(void)fflush(stdout);
-		if (once)
-			return show_frame(NODES_MAX);
-		/* More rows would push the verdict out of sight. */
-		(void)ioctl(STDOUT_FILENO, TIOCGWINSZ, &w);
-		(void)show_frame(max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
-		status_text_release(mark);
-	}
-	return COMMAND_FAILED;
 }

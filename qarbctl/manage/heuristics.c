@@ -3,7 +3,9 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "qarbctl/manage/heuristics.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/status/statustext.h"
 #include "sys/checkrun.h"
 

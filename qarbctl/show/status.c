@@ -5,6 +5,7 @@
 
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/show/show.h"
 #include "rules/timing.h"
 
 static const char status_help[] =
@@ -238,13 +239,6 @@ static void print_latency(const char *what, const struct ipc_latency *l)
 	(void)printf("  %-5s last %" PRIu64 " us, p50 %" PRIu64 " us, p99 %" PRIu64
 		     " us, max %" PRIu64 " us, %" PRIu64 " done\n",
 		     what, l->last_us, l->p50_us, l->p99_us, l->max_us, l->count);
-}
-
-void status_print_release(const struct ipc_response *r)
-{
-	if (r->version < IPCWIRE_VERSION)
-		(void)printf("info: qarbd is from an earlier release than qarbctl: restart it to "
-			     "complete the upgrade\n");
 }
 
 void status_print(const struct health *h)

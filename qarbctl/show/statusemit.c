@@ -4,6 +4,7 @@
 #include "model/config_key.h"
 #include "model/kind.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/show/show.h"
 #include "rules/timing.h"
 
 #define EMIT_FIELD(key, value, about) FIELD(e, key, value, about);

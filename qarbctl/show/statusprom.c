@@ -6,6 +6,7 @@
 
 #include "cli/utf8.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/show/show.h"
 
 static void print_header(const char *name, const char *help)
 {

@@ -4,6 +4,7 @@
 
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/status/statustext.h"
 
 static const char why_help[] =
@@ -21,22 +22,6 @@ uint64_t why_fit_votes(const struct decision_status *n, const struct decision_vi
 		if ((v->set & n->fit & slot_bit(i)) != 0)
 			votes += n->votes[i];
 	return votes;
-}
-
-const char *why_unable(enum unable unable)
-{
-	static const char *const words[] = {
-		[UNABLE_NO] = "",
-		[UNABLE_STANDBY] = "it is in standby",
-		[UNABLE_MAINTENANCE] = "it is in maintenance and runs no service",
-		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
-		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
-		[UNABLE_UNHEALTHY] = "its node health score bans resources",
-		[UNABLE_HALTED] = "its machine was shut down",
-		[UNABLE_BANNED] = "Pacemaker would start no service there",
-	};
-
-	return COMMAND_WORD(words, unable);
 }
 
 static bool lost_to_borrowed_votes(const struct decision_status *n, const struct decision_view *w,

@@ -277,3 +277,26 @@ const char *status_nodes(const uint32_t *node_id, uint64_t set)
 				       node_id[i]);
 	return set != 0 ? status_text("%s", text) : "nobody";
 }
+
+const char *why_unable(enum unable unable)
+{
+	static const char *const words[] = {
+		[UNABLE_NO] = "",
+		[UNABLE_STANDBY] = "it is in standby",
+		[UNABLE_MAINTENANCE] = "it is in maintenance and runs no service",
+		[UNABLE_SHUTDOWN] = "its Pacemaker is shutting down",
+		[UNABLE_STOPPED] = "its Pacemaker is stopped or has not joined",
+		[UNABLE_UNHEALTHY] = "its node health score bans resources",
+		[UNABLE_HALTED] = "its machine was shut down",
+		[UNABLE_BANNED] = "Pacemaker would start no service there",
+	};
+
+	return COMMAND_WORD(words, unable);
+}
+
+void status_print_release(const struct ipc_response *r)
+{
+	if (r->version < IPCWIRE_VERSION)
+		(void)printf("info: qarbd is from an earlier release than qarbctl: restart it to "
+			     "complete the upgrade\n");
+}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the output formats of `qarbctl status` and `why` share, and their entry points. */
+/* What the status of qarbd means, and the words for it. */
 #ifndef QARBCTL_STATUS_STATUSTEXT_H
 #define QARBCTL_STATUS_STATUSTEXT_H
 
@@ -37,23 +37,10 @@ const char *status_node_name(const struct ipc_status *s, uint32_t node_id);
 /* For a sentence. returns: "node ID" for a node without a name. */
 const char *status_node_called(const struct ipc_status *s, uint32_t node_id);
 
-struct health;
-
-/* form is FORM_JSON, FORM_XML or FORM_ENV. */
-void status_emit(const struct health *h, enum command_form form);
-void heuristics_emit(const struct ipc_checks *all, enum command_form form);
-void status_emit_fitness(struct emit *e, const struct fitness *fitness);
-void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
-		       const char *about);
-void status_emit_times(struct emit *e, const struct policy *p);
-/* The only metric that is printed if the daemon does not run. */
-void status_prometheus_up(bool up);
-void status_prometheus(const struct health *h);
 /* returns: the nodes in a set of slots, or "nobody", as status_text(). node_id is by slot. */
 const char *status_nodes(const uint32_t *node_id, uint64_t set);
 /* Print a line if qarbd is from an earlier release. */
 void status_print_release(const struct ipc_response *r);
-void status_print(const struct health *h);
 
 /* A status has a copy of the decision for each arbiter. The copies differ only if the daemon is of
  * release 0.1.0, where each arbiter had its own decision. */
@@ -115,12 +102,6 @@ const struct facts *statusfacts_collect(const struct ipc_status *s);
 /* returns: the text with the name of its arbiter, as status_text(). */
 const char *statusfacts_line(const struct fact *f);
 
-void why_print(const struct ipc_response *r);
-void why_emit(const struct ipc_response *r, enum command_form form);
-/* returns: the votes of the fit nodes of a partition. */
-uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v);
-/* returns: why a partition was not ranked, or "" if it was. */
-const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
 /* returns: why a node cannot run resources, or "" if it can. */
 const char *why_unable(enum unable unable);
 /* Whether a live node runs with other settings of quorum.device than this one. */

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "config/confile.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/status/statustext.h"
 #include "sys/tracefile.h"
 

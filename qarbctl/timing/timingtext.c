@@ -3,6 +3,7 @@
 #include <stdarg.h>
 
 #include "config/config.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/timing/timing.h"
 
 static const char *const timing_bounds[] = { TIMES_BOUNDS(ROW_WORD) };

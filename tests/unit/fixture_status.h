@@ -9,6 +9,7 @@
 #include "fixture_arb.h"
 #include "fixture_tool.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/show/show.h"
 
 static struct ipc_response shown;
 

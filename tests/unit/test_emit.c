@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fixture_tool.h"
 #include "base/util.h"
+#include "qarbctl/show/show.h"
 #include "qarbctl/status/statustext.h"
 
 static const char *shown;

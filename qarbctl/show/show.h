@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The output formats of `qarbctl status`, `health` and `why`. */
+#ifndef QARBCTL_SHOW_SHOW_H
+#define QARBCTL_SHOW_SHOW_H
+
+#include "qarbctl/status/statustext.h"
+
+struct health;
+
+void status_print(const struct health *h);
+/* form is FORM_JSON, FORM_XML or FORM_ENV. */
+void status_emit(const struct health *h, enum command_form form);
+/* Print the result of health_without_status(). form is not FORM_TEXT. */
+void health_emit_without_status(const struct health *h, enum command_form form);
+void status_emit_fitness(struct emit *e, const struct fitness *fitness);
+void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
+		       const char *about);
+void status_emit_times(struct emit *e, const struct policy *p);
+/* The only metric that is printed if the daemon does not run. */
+void status_prometheus_up(bool up);
+void status_prometheus(const struct health *h);
+
+void why_print(const struct ipc_response *r);
+void why_emit(const struct ipc_response *r, enum command_form form);
+/* returns: the votes of the fit nodes of a partition. */
+uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v);
+/* returns: why a partition was not ranked, or "" if it was. */
+const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
+
+#endif
