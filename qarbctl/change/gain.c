@@ -3,7 +3,7 @@
 
 #include "cib/cibfence.h"
 #include "model/kind.h"
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 
 /* A smaller difference is lost in the noise of a failover. */
 enum { GAIN_LEAST_MS = 1000 };

@@ -6,6 +6,7 @@
 
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/line.h"
+#include "qarbctl/predict/times.h"
 #include "qarbctl/shared/crmcheck.h"
 
 enum { SURVEY_PACEMAKER_MS = 20000 };

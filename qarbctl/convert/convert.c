@@ -6,7 +6,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 
 enum { CONVERT_COLUMNS = 78, CONVERT_WORD_MAX = 240 };
 

@@ -174,12 +174,8 @@ void disk_latency_add(struct disk_latency *s, uint64_t us);
  * value. */
 uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
 
-/* in: beat_us, the duration of the slowest heartbeat.
- * returns: the smallest dead_ms that tolerates such a heartbeat, and the recommended dead_ms. Both
- * may be above DEAD_MS_MAX. */
-uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
-uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
-/* returns: one line with both values. A value above the maximum is never suggested. */
+/* returns: one line with the smallest and the recommended dead_ms for such a heartbeat. A value
+ * above the maximum is never suggested. */
 const char *disk_latency_advise(uint64_t beat_us);
 
 /* in: the latencies of a witness; written is empty without --write.

@@ -6,7 +6,7 @@
 
 #include "base/number.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
 
@@ -73,19 +73,6 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 			return min_u64(bucket_us(i), s->worst_us);
 	}
 	return s->worst_us;
-}
-
-/* The lease lasts dead_ms / 2 from the start of a heartbeat. The next heartbeat begins after
- * dead_ms / 8 and must finish within that lease. So a heartbeat may take 3/8 of dead_ms. */
-uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
-{
-	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
-}
-
-/* Allow for twice the slowest heartbeat, because a measurement rarely sees the worst case. */
-uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
-{
-	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
 }
 
 const char *disk_latency_advise(uint64_t beat_us)

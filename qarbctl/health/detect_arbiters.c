@@ -5,7 +5,7 @@
 
 #include "model/kind.h"
 #include "qarbctl/health/health.h"
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 
 /* The problem for a failure on this node, if no member reaches the arbiter and if one does.
  * PROBLEM_NONE: the path of this node is to blame. DISK_SILENT and DISK_SLOW stand for the problems

@@ -2,7 +2,7 @@
 /* Finds what a slow line costs, and what keeps a cluster from its rest. */
 #include "model/kind.h"
 #include "qarbctl/health/health.h"
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 
 enum { AWAKE_AFTER_DECISION_MS = 60000 };
 

@@ -6,8 +6,9 @@
 
 #include "config/confile.h"
 #include "model/config_key.h"
+#include "qarbctl/node/totem.h"
+#include "qarbctl/predict/times.h"
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/timing/timing.h"
 
 static bool uses_knet(const struct config_items *items)
 {

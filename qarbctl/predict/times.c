@@ -1,7 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/timing/timing.h"
+#include "qarbctl/predict/times.h"
 
-#include "qarbctl/disk/disk.h"
+/* The lease lasts dead_ms / 2 from the start of a heartbeat. The next heartbeat begins after
+ * dead_ms / 8 and must finish within that lease. So a heartbeat may take 3/8 of dead_ms. */
+uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
+{
+	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
+}
+
+/* Allow for twice the slowest heartbeat, because a measurement rarely sees the worst case. */
+uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
+{
+	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
+}
 
 static void times_policy_for(const struct policy *now, uint32_t dead_ms, struct policy *p)
 {

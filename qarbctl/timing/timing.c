@@ -2,16 +2,15 @@
 /* qarbctl timing: finds the times to show, in the running daemon or in a file. */
 #include "qarbctl/timing/timing.h"
 
-#include <corosync/cmap.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/peer.h"
 #include "config/confile.h"
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
+#include "qarbctl/node/totem.h"
 
 static const char timing_help[] =
 	"Usage: qarbctl timing [OPTION]...\n"
@@ -108,42 +107,6 @@ static void timing_view_complete(struct timing_view *v)
 	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
 	if (!policy_has_slots(&v->policy))
 		timing_qnetd_complete(v);
-}
-
-enum rc totem_ask(uint32_t *token_ms, uint32_t *consensus_ms)
-{
-	cmap_handle_t handle;
-	unsigned int error;
-	enum rc rc = RC_GONE;
-
-	if (cmap_connect(&handle, &error) != RC_OK)
-		return RC_GONE;
-	if (cmap_get_uint32(handle, "runtime.config.totem.token", token_ms) == CS_OK &&
-	    cmap_get_uint32(handle, "runtime.config.totem.consensus", consensus_ms) == CS_OK)
-		rc = RC_OK;
-	(void)cmap_finalize(handle);
-	return rc;
-}
-
-/* corosync creates the key with "no", and restores that after each write. In a corosync without
- * it, a write by qarbd creates an ordinary key. */
-enum rc totem_ask_force_gather(void)
-{
-	cmap_handle_t handle;
-	unsigned int error;
-	char *value = NULL;
-	enum rc rc = RC_GONE;
-
-	if (cmap_connect(&handle, &error) != RC_OK)
-		return RC_GONE;
-	error = cmap_get_string(handle, "runtime.force_gather", &value);
-	if (error == CS_OK)
-		rc = strcmp(value, "no") == 0 ? RC_OK : RC_NOTFOUND;
-	else if (error == CS_ERR_NOT_EXIST)
-		rc = RC_NOTFOUND;
-	free(value);
-	(void)cmap_finalize(handle);
-	return rc;
 }
 
 /* Set a key, or remove it if value is NULL. The notes name the change. */

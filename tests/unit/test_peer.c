@@ -9,11 +9,11 @@
 
 #include "base/util.h"
 #include "client/peer.h"
+#include "qarbctl/disk/disk.h"
+#include "qarbctl/node/totem.h"
 #include "qarbd/service/service.h"
 #include "qarbd/voter/voter.h"
 #include "tests/unit/fixture_mock_server.h"
-#include "qarbctl/disk/disk.h"
-#include "qarbctl/timing/timing.h"
 
 static enum rc connect_votes(void)
 {

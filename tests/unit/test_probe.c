@@ -6,6 +6,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/predict/times.h"
 #include "rules/timing.h"
 
 static char path[BLKDEV_PATH_SIZE];
