@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The engine that takes a running cluster to a new corosync.conf, as doc/qarbctl-setup.8 describes.
- * A command calls change_begin(), edits the text, and calls change_apply().
+ * A command in qarbctl/manage calls change_begin(), edits the text, and calls change_apply().
  *
  * A change is a list of steps. A step is a list of tasks, and a task is done by a node. Each file
  * calls only files that are further down:
  *
- *   undo.c ...      a file for each command; revert.c makes the new file for `undo` and `remove`
+ *   revert.c        the new file for `undo` and `remove`
  *   stranded.c      what `alone` must know while an unfinished change keeps qarbd stopped
  *   reunion.c       the automatic end of `alone`
  *   giveback.c      `remove` on one node of a pair, which needs no team
@@ -30,27 +30,12 @@
  *   storefiles.c    the credentials of a bucket, before they are installed
  *   history.c       what a node keeps of finished changes
  *   job.c           what a task is told about the change
- *   votes.c         the votes that a node takes over while others are off
- *   outdated.c      the lists of the nodes that were left out
- *   unit.c          the unit corosync-qdevice of a node
  *   limit.c         the time limit for calls to corosync
- *   node.c          the files of a node
  */
 #ifndef QARBCTL_CHANGE_CHANGE_H
 #define QARBCTL_CHANGE_CHANGE_H
 
 #include "qarbctl/node/local.h"
-
-/* Whether this node has a change that can be finished or undone. It prints nothing, and is false
- * if the files cannot be read. */
-bool change_is_unfinished(void);
-/* Whether there is such a change, and qarbd has the same arbiters before and after it. */
-bool change_keeps_the_arbiters(void);
-
-/* returns: the new file of that change, or NULL if there is none. */
-const char *change_unfinished_goal(void);
-/* As taken_over of struct conf, for that file. */
-bool change_goal_is_taken_over(void);
 
 /* Load the file to edit: corosync.conf, or after an unfinished change the file that was in force
  * before it. So the same command computes the same result again. */

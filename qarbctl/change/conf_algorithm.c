@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "config/config_parser.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/node/conf.h"
 

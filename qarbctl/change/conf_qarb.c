@@ -1,52 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Writes the device, its times and its arbiters into corosync.conf. */
-#include <stdlib.h>
+/* Writes the device and its arbiters into corosync.conf. */
 #include <ctype.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "config/config_parser.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/node/node.h"
-
-void conf_set_times(struct conf *f, const struct policy *p)
-{
-	const char *dead = config_find(&f->items, QARB "dead_ms");
-
-	/* The longest interval, which a far bucket gets, suits only its own dead_ms. */
-	if (dead != NULL &&
-	    conf_has(f, QARB "interval_ms", status_text("%lu", strtoul(dead, NULL, 10) / 6)))
-		conf_remove(f, QARB "interval_ms");
-	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
-	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
-	conf_set_number(f, QARB "dead_ms", p->dead_ms);
-}
-
-bool conf_has_key_in(const struct conf *f, const char *section)
-{
-	size_t length = strlen(section);
-
-	for (uint32_t i = 0; i < f->items.count; i++)
-		if (strncmp(f->items.item[i].key, section, length) == 0 &&
-		    f->items.item[i].key[length] == '.')
-			return true;
-	return false;
-}
-
-void conf_unset(struct conf *f, const char *path)
-{
-	char *section = status_text("%s", path);
-
-	conf_remove(f, path);
-	while (strncmp(section, QARB, strlen(QARB)) == 0 &&
-	       strchr(section + strlen(QARB), '.') != NULL) {
-		*strrchr(section, '.') = 0;
-		if (!conf_has_key_in(f, section))
-			conf_remove(f, section);
-	}
-}
 
 /* Set a key unless the administrator has done so, and give the reason. */
 static void conf_choose(struct conf *f, const char *key, const char *value, const char *why)
@@ -118,26 +81,6 @@ void conf_use_qarb(struct conf *f, bool pacemaker)
 				       k->name);
 		conf_remove(f, k->name);
 	}
-}
-
-static const char *conf_node_section(const struct conf *f, uint32_t node_id)
-{
-	const char *id = status_text("%u", node_id);
-
-	for (uint32_t i = 0; i < NODES_MAX; i++)
-		if (conf_has(f, status_text("nodelist.node.%u.nodeid", i), id))
-			return status_text("nodelist.node.%u", i);
-	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
-}
-
-const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word)
-{
-	return status_text("%s.%s", conf_node_section(f, node_id), word);
-}
-
-void conf_remove_node(struct conf *f, uint32_t node_id)
-{
-	conf_remove(f, conf_node_section(f, node_id));
 }
 
 uint32_t conf_find_arbiter(const struct config *c, const char *word)

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "qarbctl/change/conf_qarb.h"
+
 #define HISTORY_COPY "corosync.conf."
 
 /* returns: a path that has the time in UTC, and that no other text has. */

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "model/config_key.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/node/node.h"
 
 #define MODEL_NO_HOST "localhost"

@@ -13,6 +13,7 @@
 #include "qarbctl/change/peers.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 #include "qarbctl/shared/quorumstate.h"
 #include "qarbctl/status/statustext.h"

@@ -11,6 +11,7 @@
 
 #include "config/confile.h"
 #include "model/config_key.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/diff.h"
 #include "qarbctl/change/rest.h"
 

@@ -7,6 +7,7 @@
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/node/node.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/predict/times.h"
 
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */

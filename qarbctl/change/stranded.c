@@ -3,6 +3,7 @@
 
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/limit.h"
+#include "qarbctl/node/unfinished.h"
 
 bool stranded_is_this_node(void)
 {

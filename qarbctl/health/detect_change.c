@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "qarbctl/change/change.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 #include "sys/child.h"
 

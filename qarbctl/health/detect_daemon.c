@@ -4,11 +4,11 @@
 #include <unistd.h>
 
 #include "client/qdevice.h"
-#include "qarbctl/change/change.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/unit.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"

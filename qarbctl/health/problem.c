@@ -6,10 +6,10 @@
 #include <unistd.h>
 
 #include "base/check.h"
-#include "qarbctl/change/change.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 #include "sys/leftout.h"
 

@@ -3,11 +3,13 @@
 #include <string.h>
 
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/manage/sync.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 
 static const char arbiter_help[] =

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/node/node.h"
 #include "qarbctl/shared/links.h"
 

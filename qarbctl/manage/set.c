@@ -5,6 +5,7 @@
 
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/node/node.h"

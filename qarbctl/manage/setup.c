@@ -5,12 +5,14 @@
 
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/change/store.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/manage/undo.h"
 #include "qarbctl/node/node.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/timing/timing.h"
 
 static const char setup_help[] =

@@ -16,6 +16,7 @@
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 
 /* Do a task on the second node of the team. */

@@ -9,6 +9,7 @@
 
 #include "config/confile.h"
 #include "qarbctl/change/revert.h"
+#include "qarbctl/node/unfinished.h"
 
 static const char undo_help[] =
 	"Usage: qarbctl undo [OPTION]...\n"

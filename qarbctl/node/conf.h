@@ -41,34 +41,12 @@ bool conf_has_key_in(const struct conf *f, const char *section);
 /* Whether the text has the section, even an empty one. */
 bool conf_has_section(const struct conf *f, const char *section);
 
-/* Whether qarb is the quorum device. */
-bool conf_has_qarb(const struct conf *f);
-/* Whether it is, and uses disks or witnesses. */
+/* Whether qarb is the quorum device, and uses disks or witnesses. */
 bool conf_has_slots(const struct conf *f);
-/* Prepare the device for disks or witnesses, with the times for the token, and remove the options
- * of votequorum that conflict with it. The settings of corosync-qdevice are converted. If the
- * device has such arbiters already, its settings stay.  in: pacemaker, whether it is installed. */
-void conf_use_qarb(struct conf *f, bool pacemaker);
-/* Give the device the votes that an algorithm needs with this node list. */
-void conf_fit_votes(struct conf *f, enum algorithm algorithm);
-/* Read a value of the key `algorithm`.  out: algorithm, only if the result is true. */
-bool conf_read_algorithm(const char *word, enum algorithm *algorithm);
-/* Set the algorithm and its votes. */
-void conf_set_algorithm(struct conf *f, enum algorithm algorithm);
-/* Choose ffsplit if a majority of the nodes then needs no arbiter, but would with lms. */
-void conf_choose_algorithm(struct conf *f);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
 /* returns: the path of `word` in the section of this node, as status_text(). */
 const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word);
 void conf_remove_node(struct conf *f, uint32_t node_id);
-
-/* Set the arbiters. Those that the file already has keep their names and settings.
- * in: arbiters, each a label, a path, witness:HOST, the address of a bucket, or the name of an
- * arbiter in the file. */
-void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count);
-
-/* in: word, as for conf_set_arbiters().  returns: its index, or the number of arbiters. */
-uint32_t conf_find_arbiter(const struct config *c, const char *word);
 
 #endif

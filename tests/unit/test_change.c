@@ -5,6 +5,7 @@
 #include "fixture_change.h"
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/node/unfinished.h"
 
 #define NODES                                                                                      \
 	"nodelist {\n node {\n  ring0_addr: 10.0.0.1\n  nodeid: 1\n }\n"                           \

@@ -6,6 +6,7 @@
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/votes.h"
 
 #define FILE_WITH(arbiters) FILE_OF("", "", arbiters)

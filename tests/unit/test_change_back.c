@@ -6,7 +6,9 @@
 #include "fixture_change.h"
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/revert.h"
+#include "qarbctl/node/unfinished.h"
 #include "sys/smallfile.h"
 
 #define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"

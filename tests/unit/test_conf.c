@@ -5,6 +5,7 @@
 #include "fixture_tool.h"
 #include "config/confile.h"
 #include "model/config_key.h"
+#include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/shared/ctl.h"

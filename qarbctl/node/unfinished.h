@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The saved files of a change that was begun on this node, and has not ended. */
+#ifndef QARBCTL_NODE_UNFINISHED_H
+#define QARBCTL_NODE_UNFINISHED_H
+
+#include <stdbool.h>
+
+/* The files of an unfinished change, for the caller to free. Both are NULL if there is none. */
+struct unfinished {
+	char *old, *new;
+};
+
+struct unfinished change_find_unfinished(void);
+
+/* Whether this node has a change that can be finished or undone. It prints nothing, and is false
+ * if the files cannot be read. */
+bool change_is_unfinished(void);
+/* Whether there is such a change, and qarbd has the same arbiters before and after it. */
+bool change_keeps_the_arbiters(void);
+
+/* returns: the new file of that change, or NULL if there is none. */
+const char *change_unfinished_goal(void);
+/* As taken_over of struct conf, for that file. */
+bool change_goal_is_taken_over(void);
+
+#endif
