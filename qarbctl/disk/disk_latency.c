@@ -77,8 +77,8 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 
 const char *disk_latency_advise(uint64_t beat_us)
 {
-	uint64_t least = disk_latency_least_dead_ms(beat_us);
-	uint64_t advised = disk_latency_advised_dead_ms(beat_us);
+	uint64_t least = times_least_dead_ms(beat_us);
+	uint64_t advised = times_advised_dead_ms(beat_us);
 
 	if (least > DEAD_MS_MAX)
 		return status_text("the device is too slow for any dead_ms: the maximum is %d",
@@ -289,7 +289,7 @@ static void show_text(const struct disk_device *dev, const struct probe *p)
 			"qarbctl timing --suggest --round-trip=%" PRIu64 "\n",
 			p->write ? "with two flushes, or with three lost packets on a lossy line"
 				 : "without the witness's storage: use --write",
-			disk_latency_least_dead_ms(p->beat_us), p->round_trip_ms);
+			times_least_dead_ms(p->beat_us), p->round_trip_ms);
 	else
 		(void)printf(
 			"%s\n%s\n  why: a node has the vote for dead_ms / 2 after a heartbeat, "
@@ -329,12 +329,12 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 
 static void show_json(const struct disk_device *dev, const struct probe *p)
 {
-	uint64_t least = disk_latency_least_dead_ms(p->beat_us);
-	uint64_t advised = disk_latency_advised_dead_ms(p->beat_us);
+	uint64_t least = times_least_dead_ms(p->beat_us);
+	uint64_t advised = times_advised_dead_ms(p->beat_us);
 	struct emit j;
 
 	if (p->paired)
-		advised = disk_latency_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
+		advised = times_least_dead_ms(times_line_beat_ms(p->round_trip_ms) * 1000);
 	emit_begin(&j, FORM_JSON, stdout, NULL);
 	emit_object(&j, NULL);
 	emit_text(&j, "device", dev->path);

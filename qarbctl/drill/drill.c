@@ -363,7 +363,7 @@ int drill_main(int argc, char **argv)
 		return fault_cause(d.fault, (uint32_t)cause);
 	}
 	s = &ctl_answer(&status_request)->status;
-	d.node_id = argc > 1 ? evict_find(s, argv[1]) : s->arb.node_id;
+	d.node_id = argc > 1 ? ctl_find_node_id(s, argv[1]) : s->arb.node_id;
 	(void)members_add(&d.hit, d.node_id);
 	h = require_health();
 	if (d.fault == FAULT_SPLIT)

@@ -119,7 +119,7 @@ static void take_live(struct explain_options *o, uint32_t weight[NODES_MAX])
 			(void)printf("Node %u (%s) currently has weight %u%s%s%s.\n", n->node_id,
 				     n->name, p->weight, p->fit ? "" : ", is not fit",
 				     p->unable == UNABLE_NO ? "" : ", and cannot run resources: ",
-				     why_unable(p->unable));
+				     status_unable(p->unable));
 	}
 }
 

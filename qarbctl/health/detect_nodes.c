@@ -134,7 +134,7 @@ static void raise_for_node(struct health *h, const struct health_node *n, enum p
 	else if (id == PROBLEM_NO_VOTE && n == h->this_node)
 		f.detail = status_vote_reason(h->s);
 	else if (id == problem_of_unable(n->peer->unable))
-		f.detail = why_unable(n->peer->unable);
+		f.detail = status_unable(n->peer->unable);
 	if (off && cannot_be_fenced(h, n->peer))
 		id = PROBLEM_NODE_UNFENCEABLE;
 	else if (off && n->peer->unable == UNABLE_HALTED)

@@ -25,7 +25,7 @@ static int evict_order(int argc, char **argv, enum ipc_type type, const char *he
 
 	ctl_parse(&line, &argc, &argv);
 	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
-	q.u.evict.node_id = evict_find(s, argv[0]);
+	q.u.evict.node_id = ctl_find_node_id(s, argv[0]);
 	if (!policy_has_slots(&s->arb.policy))
 		return command_refuse(COMMAND_FAILED, "nothing was ordered: " NEEDS_WITNESS);
 	ctl_wake();

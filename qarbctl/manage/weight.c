@@ -104,8 +104,8 @@ static int weight_clear(int argc, char **argv)
 static int weight_list(int argc, char **argv)
 {
 	const struct ipc_request q = { .type = IPC_WEIGHT_LIST };
-	enum command_form form = status_parse("weight list", weight_help, "text or json", argc,
-					      argv);
+	enum command_form form = ctl_parse_form("weight list", weight_help, "text or json", argc,
+						argv);
 
 	(form == FORM_JSON ? weight_print_json : weight_print)(&ctl_answer(&q)->weights);
 	return COMMAND_DONE;

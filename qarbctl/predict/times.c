@@ -3,15 +3,15 @@
 
 /* The lease lasts dead_ms / 2 from the start of a heartbeat. The next heartbeat begins after
  * dead_ms / 8 and must finish within that lease. So a heartbeat may take 3/8 of dead_ms. */
-uint64_t disk_latency_least_dead_ms(uint64_t beat_us)
+uint64_t times_least_dead_ms(uint64_t beat_us)
 {
 	return max_u64((beat_us * 8 + 2999) / 3000, DEAD_MS_MIN);
 }
 
 /* Allow for twice the slowest heartbeat, because a measurement rarely sees the worst case. */
-uint64_t disk_latency_advised_dead_ms(uint64_t beat_us)
+uint64_t times_advised_dead_ms(uint64_t beat_us)
 {
-	return (disk_latency_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
+	return (times_least_dead_ms(2 * beat_us) + 49) / 50 * 50;
 }
 
 static void times_policy_for(const struct policy *now, uint32_t dead_ms, struct policy *p)
@@ -69,7 +69,7 @@ static void suggest_at_least(const struct policy *now, uint32_t beat_ms, uint64_
 void times_suggest(const struct policy *now, uint32_t slowest_beat_ms, struct times_suggestion *s)
 {
 	suggest_at_least(now, slowest_beat_ms,
-			 disk_latency_advised_dead_ms((uint64_t)slowest_beat_ms * 1000), s);
+			 times_advised_dead_ms((uint64_t)slowest_beat_ms * 1000), s);
 }
 
 /* Each loss costs at most one retransmission timeout. The timeout does not double, because both
@@ -87,8 +87,8 @@ void times_suggest_line(const struct policy *now, uint32_t round_trip_ms,
 	uint64_t worst_ms = beat_ms + 2 * (uint64_t)round_trip_ms;
 	struct policy *p = &s->policy, longer = *now;
 
-	suggest_at_least(now, round_trip_ms,
-			 (disk_latency_least_dead_ms(worst_ms * 1000) + 49) / 50 * 50, s);
+	suggest_at_least(now, round_trip_ms, (times_least_dead_ms(worst_ms * 1000) + 49) / 50 * 50,
+			 s);
 	if (s->bound == TIMES_BY_STORAGE)
 		s->bound = TIMES_BY_LINE;
 	decided_ms = times_advance(p, timing_own_takeover_ms(p), round_trip_ms).decided_ms;
@@ -118,7 +118,7 @@ struct policy times_for_store(const struct policy *now, struct times_rounds roun
 {
 	/* Steps, so that a second measurement usually gives the same times. */
 	enum { STEP_MS = 250, FINE_STEP_MS = 50 };
-	uint64_t advised_ms = disk_latency_advised_dead_ms((uint64_t)rounds.worst_ms * 1000);
+	uint64_t advised_ms = times_advised_dead_ms((uint64_t)rounds.worst_ms * 1000);
 	uint64_t split_ms = (uint64_t)TIMES_SPLIT_ROUNDS * min_u32(rounds.median_ms, DEAD_MS_MAX);
 	struct policy p = *now, fine;
 

@@ -100,7 +100,7 @@ uint64_t times_one_path_cut_ms(const struct policy *p);
 /* in: beat_us, the duration of the slowest heartbeat.
  * returns: the smallest dead_ms that tolerates such a heartbeat, and the recommended dead_ms. Both
  * may be above DEAD_MS_MAX. */
-uint64_t disk_latency_least_dead_ms(uint64_t beat_us);
-uint64_t disk_latency_advised_dead_ms(uint64_t beat_us);
+uint64_t times_least_dead_ms(uint64_t beat_us);
+uint64_t times_advised_dead_ms(uint64_t beat_us);
 
 #endif

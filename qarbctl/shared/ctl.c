@@ -120,8 +120,8 @@ const char *ctl_local_time(time_t at)
 	return status_text("%s", text);
 }
 
-enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
-			       char **argv)
+enum command_form ctl_parse_form(const char *name, const char *help, const char *forms, int argc,
+				 char **argv)
 {
 	enum command_form form = FORM_TEXT;
 	const struct command_option options[] = {
@@ -132,7 +132,7 @@ enum command_form status_parse(const char *name, const char *help, const char *f
 	return form;
 }
 
-uint32_t evict_find(const struct ipc_status *s, const char *word)
+uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word)
 {
 	static struct config c;
 	uint32_t i;

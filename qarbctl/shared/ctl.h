@@ -20,8 +20,8 @@ void ctl_require(int exit_code);
 /* Like command_read(). It returns only if the command is to go on. */
 void ctl_parse(const struct command_line *c, int *argc, char ***argv);
 /* Parse a command line whose only option is --output-as. */
-enum command_form status_parse(const char *name, const char *help, const char *forms, int argc,
-			       char **argv);
+enum command_form ctl_parse_form(const char *name, const char *help, const char *forms, int argc,
+				 char **argv);
 
 /* End the program unless a file was read. in: rc and error, as from confile_read(). */
 void ctl_require_file(enum rc rc, const char *error);
@@ -70,7 +70,7 @@ const struct ipc_response *ctl_answer(const struct ipc_request *q);
 void ctl_wake(void);
 
 /* returns: the id of the daemon's node with this name or id. */
-uint32_t evict_find(const struct ipc_status *s, const char *word);
+uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word);
 
 /* The commands. in: argv[0], the command's name. returns: the exit code. */
 #define COMMAND_GROUP(heading)

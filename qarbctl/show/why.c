@@ -92,7 +92,7 @@ static void print_member(const struct ipc_status *s, const struct decision_statu
 			     (n->before & bit) != 0 ? ", had the vote before" : "",
 			     (n->fit & bit) != 0 ? "" : ", not fit",
 			     n->unable[slot] != UNABLE_NO ? ", cannot run resources: " : "",
-			     why_unable(n->unable[slot]));
+			     status_unable(n->unable[slot]));
 	else
 		(void)puts((n->live & bit) == 0	       ? "not live on the arbiter"
 			   : (n->available & bit) == 0 ? "not available"
@@ -232,7 +232,7 @@ void why_print(const struct ipc_response *r)
 
 int why_main(int argc, char **argv)
 {
-	enum command_form form = status_parse("why", why_help, "text, xml or json", argc, argv);
+	enum command_form form = ctl_parse_form("why", why_help, "text, xml or json", argc, argv);
 	const struct ipc_request q = { .type = IPC_WHY };
 
 	if (form == FORM_TEXT)

@@ -278,7 +278,7 @@ const char *status_nodes(const uint32_t *node_id, uint64_t set)
 	return set != 0 ? status_text("%s", text) : "nobody";
 }
 
-const char *why_unable(enum unable unable)
+const char *status_unable(enum unable unable)
 {
 	static const char *const words[] = {
 		[UNABLE_NO] = "",

@@ -103,7 +103,7 @@ const struct facts *statusfacts_collect(const struct ipc_status *s);
 const char *statusfacts_line(const struct fact *f);
 
 /* returns: why a node cannot run resources, or "" if it can. */
-const char *why_unable(enum unable unable);
+const char *status_unable(enum unable unable);
 /* Whether a live node runs with other settings of quorum.device than this one. */
 bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p);
 

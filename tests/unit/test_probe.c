@@ -200,8 +200,8 @@ static void dead_ms_leaves_the_beat_its_room(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(beat_ms); i++) {
-		uint64_t least = disk_latency_least_dead_ms(beat_ms[i] * 1000);
-		uint64_t advised = disk_latency_advised_dead_ms(beat_ms[i] * 1000);
+		uint64_t least = times_least_dead_ms(beat_ms[i] * 1000);
+		uint64_t advised = times_advised_dead_ms(beat_ms[i] * 1000);
 
 		assert_true(least >= DEAD_MS_MIN && advised >= least);
 		/* T/2 - T/8 >= beat, and no smaller T does. */
