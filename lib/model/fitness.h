@@ -89,17 +89,6 @@ static inline bool fitness_in_split(const struct fitness *f)
 	return f->fit != f->reversed;
 }
 
-/* returns: the longest split_timeout_ms; 0 without checks. */
-uint32_t fitness_run_ms(const struct heuristics *h);
-/* Initialise a check that has never run. Its score counts until the first result. */
-void fitness_begin(struct check_state *s, const struct check_config *c);
-/* Record the outcome of one run. The first outcome takes effect at once. After that, a change needs
- * `tko` consecutive equal outcomes.
- * returns: whether `passes` changed. */
-bool fitness_take(struct check_state *s, const struct check_config *c,
-		  const struct check_outcome *outcome, uint64_t now_ms);
-/* Compute f. s has one state for each check of h. */
-void fitness_compute(const struct heuristics *h, const struct check_states *s, struct fitness *f);
 /* returns: whether its name begins with CHECK_EXEC_PREFIX. */
 bool check_is_exec(const struct check_config *c);
 /* returns: "passed", "failed" ... */

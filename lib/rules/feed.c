@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/util.h"
+#include "rules/fitness.h"
 #include "rules/timing.h"
 
 #define EMIT(f, ...) (f)->emit((f)->user, &(struct event){ .type = __VA_ARGS__ })

@@ -7,6 +7,7 @@
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/change/unitcheck.h"
+#include "rules/fitness.h"
 #include "rules/recheck.h"
 #include "rules/timing.h"
 #include "sys/checkrun.h"

@@ -7,6 +7,7 @@
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/show/show.h"
 #include "qarbctl/status/statustext.h"
+#include "rules/fitness.h"
 #include "sys/checkrun.h"
 
 static const char heuristics_help[] =

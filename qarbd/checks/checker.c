@@ -6,8 +6,9 @@
 #include <sys/wait.h>
 
 #include "base/util.h"
-#include "sys/clock.h"
 #include "qarbd/shared/log.h"
+#include "rules/fitness.h"
+#include "sys/clock.h"
 
 enum {
 	CHECKER_GONE_MS = 50,	 /* the processes of a run are usually gone after this time */

@@ -11,11 +11,12 @@
 #include "base/check.h"
 #include "base/mutant.h"
 #include "base/util.h"
-#include "sys/clock.h"
 #include "qarbd/decider/pairio.h"
 #include "qarbd/decider/tenureio.h"
-#include "qarbd/shared/proc.h"
 #include "qarbd/shared/log.h"
+#include "qarbd/shared/proc.h"
+#include "rules/weight.h"
+#include "sys/clock.h"
 
 #define TIMER_UNARMED UINT64_MAX
 

@@ -5,6 +5,7 @@
  * and expires their leases, so weights expire even if the service hangs.
  */
 #include "qarbd/service/ipc_server.h"
+#include "rules/weight.h"
 
 #include <stdio.h>
 #include <string.h>

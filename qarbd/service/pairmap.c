@@ -5,6 +5,7 @@
  * takes them out again, also one that is refused.
  */
 #include "qarbd/service/service.h"
+#include "rules/fitness.h"
 
 #include <string.h>
 

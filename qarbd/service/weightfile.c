@@ -4,6 +4,7 @@
  * An agent renews its lease itself, and its service may have stopped while no daemon ran.
  */
 #include "qarbd/service/service.h"
+#include "rules/weight.h"
 
 #include <errno.h>
 #include <fcntl.h>

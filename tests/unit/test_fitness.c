@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The fitness of a node, from the results of its checks (model/fitness.c). */
+/* The fitness of a node, from the results of its checks (rules/fitness.c). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "model/fitness.h"
+#include "rules/fitness.h"
 
 static const struct check_config gateway = { .name = "gateway", .score = 2, .tko = 3 };
 

@@ -13,6 +13,7 @@
 
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/service.h"
+#include "rules/weight.h"
 
 static struct shm *shm;
 static struct ipc_response answer;

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "model/weight.h"
+#include "rules/weight.h"
 
 static struct weight_table leases;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "model/weight.h"
+#include "rules/weight.h"
 
 #include <string.h>
 
