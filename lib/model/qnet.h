@@ -34,7 +34,6 @@ enum qnet_vote { QNET_ACK = 1, QNET_NACK, QNET_ASK_LATER, QNET_WAIT, QNET_NO_CHA
 /* The errors that a correct client can get. A reply may have any other number, too. */
 enum qnet_error {
 	QNET_NO_ERROR = 0,
-	QNET_ERROR_NEEDS_TLS = 3,
 	QNET_ERROR_NO_LOGIN = 11,  /* for each request that follows a refused login */
 	QNET_ERROR_HEARTBEAT = 13, /* outside the limits that the server was started with */
 	QNET_ERROR_OTHER_TIE_BREAKER = 15,

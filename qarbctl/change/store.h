@@ -5,8 +5,6 @@
 
 #include "qarbctl/node/options.h"
 
-/* Whether any arbiter is a bucket. */
-
 enum store_scope { STORE_NEW_BUCKETS, STORE_ALL_BUCKETS };
 
 /* Call this after all other edits of arbiters and times. It only raises times, and adds notes. If

@@ -264,7 +264,9 @@ static enum rc check_conditions(struct bucket_link *c)
 	return rc;
 }
 
-enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h)
+/* Make one attempt to read the header, and to check that the store obeys conditions.
+ * returns: RC_OK | RC_PARTIAL, as headwire_choose() | RC_NOTFOUND. */
+static enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h)
 {
 	enum rc rc;
 
@@ -284,7 +286,8 @@ enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h)
 	return rc;
 }
 
-void bucket_link_use(struct bucket_link *c, const uint8_t uuid[UUID_SIZE])
+/* From now on, accept only this disk. */
+static void bucket_link_use(struct bucket_link *c, const uint8_t uuid[UUID_SIZE])
 {
 	memcpy(c->bucket.uuid, uuid, UUID_SIZE);
 	c->bucket.is_disk = true;
@@ -303,7 +306,8 @@ static enum rc open_again(struct bucket_link *c)
 	return RC_OK;
 }
 
-enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writing)
+/* returns: RC_OK | RC_IO | RC_GONE: this process must end. */
+static enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writing)
 {
 	const struct store *s = &c->bucket.store;
 	enum rc rc = RC_IO;
@@ -338,7 +342,9 @@ enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writ
 	return rc;
 }
 
-uint32_t bucket_link_reconnect_ms(const struct bucket_link *c)
+/* A store closes idle connections. New ones after a rest do not show that the line is slow.
+ * returns: how much of the last transfer went into their handshakes. */
+static uint32_t bucket_link_reconnect_ms(const struct bucket_link *c)
 {
 	bool counts = c->after_rest && c->failures == 0 && c->failed_ms == 0;
 
@@ -358,7 +364,8 @@ static void check_header(struct bucket_link *c)
 		c->header_lost = rc == RC_IO;
 }
 
-void bucket_link_watch(struct bucket_link *c)
+/* Call this between rounds. Now and then it takes a round trip (B7, B9). */
+static void bucket_link_watch(struct bucket_link *c)
 {
 	if (!c->opened || c->banned || c->failed_ms != 0)
 		return;

@@ -55,18 +55,4 @@ struct bucket_link {
 	atomic_bool reached;
 };
 
-/* Make one attempt to read the header, and to check that the store obeys conditions.
- * returns: RC_OK | RC_PARTIAL, as headwire_choose() | RC_NOTFOUND. */
-RC_MUST_CHECK enum rc bucket_link_open(struct bucket_link *c, struct disk_header *h);
-/* From now on, accept only this disk. */
-void bucket_link_use(struct bucket_link *c, const uint8_t uuid[UUID_SIZE]);
-
-/* returns: RC_OK | RC_IO | RC_GONE: this process must end. */
-RC_MUST_CHECK enum rc bucket_link_transfer(struct bucket_link *c, struct transfer t, bool writing);
-/* A store closes idle connections. New ones after a rest do not show that the line is slow.
- * returns: how much of the last transfer went into their handshakes. */
-uint32_t bucket_link_reconnect_ms(const struct bucket_link *c);
-/* Call this between rounds. Now and then it takes a round trip (B7, B9). */
-void bucket_link_watch(struct bucket_link *c);
-
 #endif
