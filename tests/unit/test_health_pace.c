@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What `qarbctl health` and `status` say of a rest, a slow line, a shared lease and a hand-over. */
 #include "fixture_health.h"
+#include "model/kind.h"
 #include "qarbctl/health/health.h"
-#include "wire/qnetlink.h"
 
 static const struct shape resting = { .nodes = 2, .arbiters = 1, .line = true, .rest_ms = 10000 };
 
@@ -239,7 +239,7 @@ static void slow_answers_announce_no_end_of_a_long_lease(void **state)
 	assert_string_equal(assert_first("witness-slow")->next, "");
 	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "s3://bucket/lab");
 	assert_string_equal(assert_first("bucket-slow")->next, "");
-	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, QNETLINK_SCHEME "host");
+	(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, QNETD_SCHEME "host");
 	assert_string_equal(assert_first("qnetd-slow")->next, "");
 	shown.status.arb.policy.qnetd = true;
 	shown.status.arb.disk[0].beat_age_ms = 0;
