@@ -20,7 +20,8 @@ scenario_boot()
 	done
 }
 
-# The bridges of node1 and node2 go on as they are. node3 is not upgraded yet when it loses its disk.
+# The bridges of node1 and node2 go on as they are. node3 is upgraded before it loses its disk, because the first
+# release cannot report that loss.
 upgrade_all()
 {
 	local n
@@ -28,6 +29,7 @@ upgrade_all()
 	lab_upgrade node1
 	lab_upgrade node2
 	LAB_KEPT_BRIDGE=no
+	lab_upgrade node3
 	lab_expect fenced node3
 	lab_disk_fail node3
 	lab_require 30 "the fencer is asked for node3" lab_was_requested node3
