@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
 FOR_ADMINISTRATORS = ["README.md", *(f"doc/{name}.md" for name in (
-    "by-hand", "codes", "concepts", "costs", "install", "moving", "pacemaker", "procedures", "storage", "timing",
-    "troubleshooting", "upgrading", "witness")),
+    "by-hand", "codes", "concepts", "costs", "install", "moving", "pacemaker", "procedures", "qnetd", "storage",
+    "timing", "troubleshooting", "upgrading", "witness")),
     *sorted(glob.glob("doc/*.[578]"))]
 # What a user reads, apart from the manual pages. So a new page counts until it is listed here.
 FOR_DEVELOPERS = {f"doc/{name}.md" for name in (
