@@ -7,14 +7,14 @@ import textwrap
 from collections.abc import Iterator
 
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
-FOR_ADMINISTRATORS = ["README.md", *(f"doc/{name}.md" for name in (
+FOR_ADMINISTRATORS = ["README.md", "NEWS.md", *(f"doc/{name}.md" for name in (
     "by-hand", "codes", "concepts", "costs", "install", "moving", "pacemaker", "procedures", "qnetd", "storage",
     "timing", "troubleshooting", "upgrading", "witness")),
     *sorted(glob.glob("doc/*.[578]"))]
 # What a user reads, apart from the manual pages. So a new page counts until it is listed here.
 FOR_DEVELOPERS = {f"doc/{name}.md" for name in (
     "architecture", "borrowed", "core", "corosync", "disk-format", "protocol", "qnetd-protocol", "safety", "testing")}
-FOR_USERS = ["README.md", *sorted(set(glob.glob("doc/*.md")) - FOR_DEVELOPERS)]
+FOR_USERS = ["README.md", "NEWS.md", *sorted(set(glob.glob("doc/*.md")) - FOR_DEVELOPERS)]
 PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*.md"), *glob.glob("tests/*/README.md")})
 
 
