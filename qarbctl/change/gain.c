@@ -44,7 +44,7 @@ static void gain_print_over_qdevice(const struct job *job)
 {
 	const struct policy *p = &job->after.config.policy;
 
-	(void)printf("%s: a failover begins within %.1f s of a node's death (now %.1f s).\n",
+	(void)printf("%s: a failover begins within about %.1f s of a death (now %.1f s).\n",
 		     gain_is_faster(job) ? "gain" : "note", gain_seconds(gain_qarb_ms(p)),
 		     gain_seconds(gain_qdevice_ms(&job->before)));
 	if (p->outage_ms != 0 && job->after.cluster.nodes.count == 2)
@@ -120,9 +120,12 @@ static void gain_print_costs(const struct job *job, const struct cibfence *fence
 	if (gain_needs_state_of_a_machine(&job->after.config))
 		gain_print_cost("witness-state",
 				"a witness that has lost its state needs a repair");
-	if (p->cold_start != COLD_START_ANY || has_weights)
+	if (p->cold_start != COLD_START_ANY)
 		gain_print_cost("newest-data",
 				"a node that may have older data waits for the node that served");
+	else if (has_weights)
+		gain_print_cost("newest-data",
+				"after an outage of the arbiter, an idle node waits some seconds");
 	if (gain_is_faster(job) && !p->end_consensus)
 		gain_print_cost("early-failover",
 				status_text("a pause of over %.1f s counts as a death",
