@@ -34,7 +34,7 @@ enum ipcwire_version {
 
 enum {
 	IPCWIRE_REQUEST_SIZE = 256, /* the size of the longest request */
-	IPCWIRE_RESPONSE_SIZE = 72 * 1024,
+	IPCWIRE_RESPONSE_SIZE = 80 * 1024,
 	IPCWIRE_TEXT_SIZE = 256,
 	IPCWIRE_DEVICE_SIZE = 256,
 	IPCWIRE_WHY_SIZE = 400,
