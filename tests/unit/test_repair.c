@@ -319,12 +319,12 @@ static void begin_rest(enum slot_state state)
 	resting.timings = head.facts.timings;
 	resting.reads = READS_REST | 10 << READS_BITS;
 	put_slot(&resting, 0);
-	rest_ends_ms = slept_ms + 10000;
+	rest_ends_ms = __wrap_clock_now_ms() + 10000;
 }
 
 static void write_after_the_rest(void)
 {
-	if (slept_ms < rest_ends_ms)
+	if (__wrap_clock_now_ms() < rest_ends_ms)
 		return;
 	resting.sequence++;
 	put_slot(&resting, 0);
@@ -349,7 +349,7 @@ static void a_disk_is_not_initialised_under_a_node_that_rests(void **state)
 	assert_non_null(strstr(err, "a running cluster uses this disk"));
 	begin_rest(SLOT_LEAVING);
 	assert_int_equal(overwrite(), COMMAND_DONE);
-	assert_true(slept_ms < rest_ends_ms);
+	assert_true(__wrap_clock_now_ms() < rest_ends_ms);
 }
 
 static void a_node_that_rests_is_found_as_a_writer(void **state)
@@ -375,7 +375,7 @@ static void a_slot_is_watched_for_a_rest_longer(void **state)
 	corrupt_copy(1, 0);
 	corrupt_copy(1, 1);
 	assert_int_equal(repair("--confirm", "--all-nodes-stopped", NULL), 0);
-	assert_true(slept_ms >= rest_ends_ms);
+	assert_true(__wrap_clock_now_ms() >= rest_ends_ms);
 	/* No valid slot shows the rest, but corosync has the key. */
 	make_disk();
 	corrupt_copy(1, 0);
@@ -384,9 +384,9 @@ static void a_slot_is_watched_for_a_rest_longer(void **state)
 	ring.status = "left";
 	ring.later = NULL;
 	ring.rest = "10000";
-	rest_ends_ms = slept_ms + 10000;
+	rest_ends_ms = __wrap_clock_now_ms() + 10000;
 	assert_int_equal(repair("--confirm", NULL, NULL), 0);
-	assert_true(slept_ms >= rest_ends_ms);
+	assert_true(__wrap_clock_now_ms() >= rest_ends_ms);
 	ring.rest = NULL;
 	ring.runs = false;
 }
