@@ -13,7 +13,7 @@
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/node/check.h"
+#include "qarbctl/health/check.h"
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/patient.h"
 #include "qarbctl/node/unit.h"

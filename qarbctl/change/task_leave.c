@@ -5,7 +5,7 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/qnetd.h"
 #include "qarbctl/change/task.h"
-#include "qarbctl/node/check.h"
+#include "qarbctl/health/check.h"
 #include "qarbctl/node/unit.h"
 #include "sys/clock.h"
 

@@ -11,7 +11,7 @@
 #include "config/confile.h"
 #include "config/harm.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/node/check.h"
+#include "qarbctl/health/check.h"
 #include "qarbctl/node/patient.h"
 #include "sys/child.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The parts of `qarbctl check` that a change uses on each node. */
-#ifndef QARBCTL_NODE_CHECK_H
-#define QARBCTL_NODE_CHECK_H
+#ifndef QARBCTL_HEALTH_CHECK_H
+#define QARBCTL_HEALTH_CHECK_H
 
 #include "config/config.h"
 
