@@ -24,22 +24,31 @@ bool accept_list_has(const char *list, const char *code)
 	return false;
 }
 
-void accept_require_valid(const char *source, const char *list)
+const char *accept_next_mistake(const char **list)
 {
-	for (list += strspn(list, SEPARATORS); list[0] != 0; list += strspn(list, SEPARATORS)) {
-		int length = (int)strcspn(list, SEPARATORS);
-		const char *code = status_text("%.*s", length, list);
+	while (*list != NULL && (*list)[0] != 0) {
+		int length = (int)strcspn(*list, SEPARATORS);
+		const char *code = status_text("%.*s", length, *list);
 		enum problem_id id = problem_find(code);
 
+		*list += length;
+		*list += strspn(*list, SEPARATORS);
 		if (id == PROBLEM_NO_QUORUM || strcmp(code, "no-quorum") == 0)
-			COMMAND_FAIL(COMMAND_USAGE, "%s: a lost quorum cannot be accepted", source);
-		if (id == PROBLEM_NONE)
-			COMMAND_FAIL(COMMAND_USAGE,
-				     "%s: no problem has the code '%s': 'qarbctl health "
-				     "--output-as=json' shows the codes",
-				     source, code);
-		list += length;
+			return "a lost quorum cannot be accepted";
+		if (id == PROBLEM_NONE && length != 0)
+			return status_text("no problem has the code '%s': 'qarbctl health "
+					   "--output-as=json' shows the codes",
+					   code);
 	}
+	return NULL;
+}
+
+void accept_require_valid(const char *source, const char *list)
+{
+	const char *mistake = accept_next_mistake(&list);
+
+	if (mistake != NULL)
+		COMMAND_FAIL(COMMAND_USAGE, "%s: %s", source, mistake);
 }
 
 void accept_add(const char *list)

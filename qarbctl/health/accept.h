@@ -7,6 +7,8 @@
 
 /* in: list, of codes between commas or blanks; or NULL. */
 bool accept_list_has(const char *list, const char *code);
+/* Find the next code that cannot be accepted.  in and out: list.  returns: why not, or NULL. */
+const char *accept_next_mistake(const char **list);
 /* End the program unless each code can be accepted.  in: source, the key or option. */
 void accept_require_valid(const char *source, const char *list);
 /* Accept these codes in addition to those of corosync.conf. */

@@ -10,7 +10,9 @@
 #include "base/number.h"
 #include "config/confile.h"
 #include "config/harm.h"
+#include "model/config_key.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/health/accept.h"
 #include "qarbctl/health/check.h"
 #include "qarbctl/node/patient.h"
 #include "sys/child.h"
@@ -165,6 +167,16 @@ enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 	return rc;
 }
 
+/* This is no error, because another node may have a later release that knows the code. */
+static void check_accepted(const struct config_items *items)
+{
+	const char *key = config_keys[KEY_accept].name;
+	const char *list = config_find(items, key), *mistake;
+
+	while ((mistake = accept_next_mistake(&list)) != NULL)
+		(void)printf("warning: %s: %s\n", key, mistake);
+}
+
 int check_main(int argc, char **argv)
 {
 	const char *path = NULL;
@@ -201,6 +213,7 @@ int check_main(int argc, char **argv)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
 	(void)patient_check(&check_items, &check_config, &check_problems);
 	confile_show(stdout, "warning: ", &check_problems);
+	check_accepted(&check_items);
 	if (place == CHECK_UNKNOWN)
 		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "
 			     "refuse this file\n",

@@ -165,6 +165,9 @@ static const struct planted {
 	{ TOTEM, "cluster_name:", 0, "warning: totem.cluster_name = (not given): ", "other" },
 	{ TOTEM, "cluster_name: my cluster", 1,
 	  "totem.cluster_name = my cluster: ", "without blanks" },
+	{ QARB, "accept: no-fencing, no-fence", 0,
+	  "warning: quorum.device.qarb.accept: ", "'no-fence'" },
+	{ QARB, "accept: too-few-votes", 0, "warning: quorum.device.qarb.accept: ", "lost quorum" },
 	{ TOTEM, "frob", 1, "qarbctl: ", "line" },
 };
 
