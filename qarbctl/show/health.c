@@ -75,11 +75,11 @@ int health_main(int argc, char **argv)
 	enum command_form form = FORM_TEXT;
 	bool check = false, wait = false;
 	uint64_t seconds = UINT32_MAX, end_ms;
-	const char *accepted = "";
+	struct command_list accepted = { 0 };
 	const struct command_option options[] = {
 		{ "check", 0, .flag = &check },
 		{ "wait", 0, .flag = &wait, .number = &seconds, .most = WAIT_SECONDS_MAX },
-		{ "accept", 0, .text = &accepted },
+		{ "accept", 0, .list = &accepted, .most = COMMAND_LIST_MAX },
 		{ "output-as", 'o', .form = &form, .allowed = "text, xml, json or env" },
 		{ 0 },
 	};
@@ -90,8 +90,10 @@ int health_main(int argc, char **argv)
 	int exit_code;
 
 	ctl_parse(&line, &argc, &argv);
-	accept_require_valid("--accept", accepted);
-	accept_add(accepted);
+	for (uint32_t i = 0; i < accepted.count; i++) {
+		accept_require_valid("--accept", accepted.value[i]);
+		accept_add(accepted.value[i]);
+	}
 	end_ms = wait ? clock_now_ms() + 1000 * seconds : 0;
 	/* Monitoring calls --check again and again. */
 	if (!check) {

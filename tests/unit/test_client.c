@@ -403,6 +403,8 @@ static void only_check_and_wait_let_the_verdict_decide_the_exit_status(void **st
 		     { serve_nameless, 13 } };
 
 	(void)state;
+	refused(call(health_main, "health", "--accept=first", "--accept=no-fencing", NULL),
+		COMMAND_USAGE, "the code 'first'");
 	refused(call(health_main, "health", "--wait=soon", NULL), COMMAND_USAGE,
 		"--wait=soon: must be from 0 to 86400");
 	refused(call(health_main, "health", "--wait", "5", NULL), COMMAND_USAGE,

@@ -165,6 +165,7 @@ static void without_an_answer_the_reason_is_shown(void **state)
 	expect(check_answer(0, ""), 3,
 	       "QARB UNKNOWN - the answer of qarbctl cannot be understood\n");
 	expect(check_answer(0, "--planted"), 3, "QARB UNKNOWN - '--planted' is not allowed here");
+	expect(check_answer(0, "--accept=a --accept=b"), 3, "QARB UNKNOWN - give --accept once");
 	expect(check_answer(0, "-w 5"), 3, "QARB UNKNOWN - '-w' is not allowed here");
 	expect(check_answer(0, "--help"), 0, "Usage: check_qarb");
 	expect(check_answer(0, "-V"), 0, "check_qarb ");
