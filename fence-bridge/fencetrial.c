@@ -276,6 +276,14 @@ static bool trial_stands_in(const struct result *last, const xmlNode *node)
 	return last->took_ms >= TRIAL_SLOW_MS && trial_is_recent(last, node, TRIAL_STANDS_IN_MS);
 }
 
+/* More trials would show a repair sooner, but wrong passwords can lock a device's account. */
+static const char *trial_note_on_age(const struct result *last)
+{
+	if (clock_now_ms() < last->ended_ms + INQUIRY_WAIT_MS)
+		return "";
+	return " (in an earlier trial; 'qarbctl health' tries again)";
+}
+
 void fencetrial_report(const xmlNode *node, uint64_t deadline_ms, FILE *out)
 {
 	struct record *r = trial_record_of(node);
@@ -288,5 +296,6 @@ void fencetrial_report(const xmlNode *node, uint64_t deadline_ms, FILE *out)
 	else if (r->last.works)
 		(void)fprintf(out, "fences %s\n", cibxml_id(node));
 	else
-		(void)fprintf(out, "cannot-fence %s %s\n", cibxml_id(node), r->last.reason);
+		(void)fprintf(out, "cannot-fence %s %s%s\n", cibxml_id(node), r->last.reason,
+			      trial_note_on_age(&r->last));
 }
