@@ -12,10 +12,24 @@ enum {
 	/* A service in a guest node needs several transitions, and some clusters never settle. */
 	CIBLOSS_TRANSITIONS_MAX = 5,
 	CIBLOSS_NAMED_MAX = 3,
+	/* With more instances, there is time for only one cause of each kind. */
+	CIBLOSS_SMALL_CLUSTER = 20,
 };
 
 /* In ascending order of importance. */
 enum loss_kind { LOSS_NONE = 0, LOSS_INTENDED, LOSS_STARTED, LOSS_PROMOTED };
+
+/* The instances whose recovery is in question. */
+struct suspects {
+	size_t count;
+	struct suspect {
+		struct cibinstance i;
+		bool down; /* in the last simulation that left any of them down */
+	} * item;
+};
+
+static const struct cibobstacle_choice no_obstacle = { .below = 0 };
+static const struct cibobstacle_choice all_obstacles = { .below = UINT32_MAX };
 
 /* ---- the CIBs ---- */
 
@@ -128,22 +142,12 @@ static enum loss_kind cibloss_kind(const struct cibloss_cluster *l, const struct
 	return i->role == ROLE_PROMOTED ? LOSS_PROMOTED : LOSS_STARTED;
 }
 
-/* returns: the most important instance that is down, or NULL.  out: worst, its kind. */
-static const struct cibinstance *cibloss_worst(const struct cibloss_cluster *l,
-					       const struct cibactive *after, enum loss_kind *worst)
+static bool cibloss_all_recover(const struct cibloss_cluster *l, const struct cibactive *after)
 {
-	const struct cibinstance *found = NULL;
-
-	*worst = LOSS_NONE;
-	for (CIBACTIVE_EACH(i, &l->settled)) {
-		enum loss_kind kind = cibloss_kind(l, after, i);
-
-		if (kind > *worst) {
-			*worst = kind;
-			found = i;
-		}
-	}
-	return found;
+	for (CIBACTIVE_EACH(i, &l->settled))
+		if (cibloss_is_down(l, after, i))
+			return false;
+	return true;
 }
 
 static bool cibloss_is_service(const struct cibactive *a, const struct cibinstance *i)
@@ -196,24 +200,40 @@ static void cibloss_note_doubts(const struct cibactive *live, const struct membe
 	}
 }
 
-/* Write a list such as "a, b and c", or "a, b, c and 2 more". */
-static void cibloss_name(const struct cibloss_cluster *l, const struct cibactive *after,
-			 struct cibloss *r)
+/* returns: what is down, the most important first, and the intended ones only if there are no
+ * others. The caller frees the items. */
+static struct suspects cibloss_list(const struct cibloss_cluster *l, const struct cibactive *after)
 {
-	uint32_t count = r->down == r->intended ? r->down : r->down - r->intended, named = 0;
-	char *end = r->names, *limit = r->names + sizeof(r->names);
+	struct suspects s = { .item = calloc(l->settled.count + 1, sizeof(struct suspect)) };
 
+	if (s.item == NULL)
+		abort();
 	for (enum loss_kind kind = LOSS_PROMOTED; kind != LOSS_NONE; kind--) {
-		for (CIBACTIVE_EACH(i, &l->settled)) {
-			const char *separator = named + 1 == count ? " and " : ", ";
+		if (kind == LOSS_INTENDED && s.count != 0)
+			break;
+		for (CIBACTIVE_EACH(i, &l->settled))
+			if (cibloss_kind(l, after, i) == kind)
+				s.item[s.count++] = (struct suspect){ .i = *i, .down = true };
+	}
+	return s;
+}
 
-			if (named == min_u32(count, CIBLOSS_NAMED_MAX) ||
-			    cibloss_kind(l, after, i) != kind)
-				continue;
-			(void)snprintf(end, (size_t)(limit - end), "%s%s",
-				       named++ == 0 ? "" : separator, cibxml_id(i->rsc));
-			end += strlen(end);
-		}
+/* Write those that are down as "a, b and c", or "a, b, c and 2 more". */
+static void cibloss_name(const struct suspects *s, char names[CIBLOSS_NAMES_SIZE])
+{
+	char *end = names, *limit = names + CIBLOSS_NAMES_SIZE;
+	uint32_t count = 0, named = 0;
+
+	for (size_t k = 0; k < s->count; k++)
+		count += s->item[k].down;
+	for (size_t k = 0; k < s->count && named < CIBLOSS_NAMED_MAX; k++) {
+		const char *separator = named + 1 == count ? " and " : ", ";
+
+		if (!s->item[k].down)
+			continue;
+		(void)snprintf(end, (size_t)(limit - end), "%s%s", named++ == 0 ? "" : separator,
+			       cibxml_id(s->item[k].i.rsc));
+		end += strlen(end);
 	}
 	if (named < count)
 		(void)snprintf(end, (size_t)(limit - end), " and %u more", count - named);
@@ -243,47 +263,145 @@ static void cibloss_settle(struct cibloss_cluster *l)
 			break;
 }
 
-/* Simulate the loss without the first `removed` obstacles.
+/* Simulate the loss without some obstacles.
  * out: after, which the caller closes. returns: false if a simulation has failed. */
 static bool cibloss_recover(struct cibloss_cluster *l, const struct cibloss_question *q,
-			    uint32_t removed, struct cibactive *after)
+			    const struct cibobstacle_choice *removed, struct cibactive *after)
 {
 	xmlNode *cib = cibloss_after(l, q);
-	struct cibobstacle last;
-	enum loss_kind worst;
 
-	(void)cibobstacle_remove(cib, removed, &last);
+	cibobstacle_remove_chosen(cib, removed);
 	cibactive_open(after, cib);
 	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
-		if (!cibloss_step(l, after) || cibloss_worst(l, after, &worst) == NULL)
+		if (!cibloss_step(l, after) || cibloss_all_recover(l, after))
 			break;
 	return after->cib != NULL;
 }
 
-/* Bisect the list of obstacles for one whose removal lets an instance recover.
- * out: found, unchanged if there is none. */
-static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_question *q,
-			    const struct cibinstance *i, struct cibobstacle *found)
+/* ---- the causes ---- */
+
+static struct cibobstacle_choice cibloss_choose_all(const struct cibloss_cluster *l,
+						    const struct cibloss_question *q)
 {
 	struct cibobstacle last;
-	uint32_t count = cibloss_find_obstacles(l, q, UINT32_MAX, &last);
-	uint32_t too_few = 0, enough = count + 1;
-	bool answered = true;
 
-	while (enough - too_few > 1 && answered) {
-		uint32_t middle = (too_few + enough) / 2;
-		struct cibactive after;
-
-		answered = cibloss_recover(l, q, middle, &after);
-		if (cibloss_is_down(l, &after, i))
-			too_few = middle;
-		else
-			enough = middle;
-		cibactive_close(&after);
-	}
-	if (answered && enough <= count)
-		(void)cibloss_find_obstacles(l, q, enough, found);
+	return (struct cibobstacle_choice){ .below = cibloss_find_obstacles(l, q, UINT32_MAX,
+									    &last) };
 }
+
+/* Does any suspect stay down without these obstacles? If so, mark which. */
+static bool cibloss_try(struct cibloss_cluster *l, const struct cibloss_question *q,
+			struct suspects *s, const struct cibobstacle_choice *removed)
+{
+	struct cibactive after;
+	bool any = false;
+
+	(void)cibloss_recover(l, q, removed, &after);
+	for (size_t k = 0; k < s->count; k++)
+		any = any || cibloss_is_down(l, &after, &s->item[k].i);
+	for (size_t k = 0; k < s->count && any; k++)
+		s->item[k].down = cibloss_is_down(l, &after, &s->item[k].i);
+	cibactive_close(&after);
+	return any;
+}
+
+/* Find the last obstacle that must go, and mark the suspects that it keeps down.
+ * in: enough, which lets all recover, but would not with `below` at 0.
+ * out: enough->below, the number of that obstacle. */
+static struct cibobstacle cibloss_bisect(struct cibloss_cluster *l,
+					 const struct cibloss_question *q, struct suspects *s,
+					 struct cibobstacle_choice *enough)
+{
+	struct cibobstacle found = { .kind = OBSTACLE_UNKNOWN };
+	struct cibobstacle_choice middle = *enough;
+	uint32_t too_few = 0;
+
+	while (enough->below - too_few > 1 && l->failure == NULL) {
+		middle.below = (too_few + enough->below) / 2;
+		if (cibloss_try(l, q, s, &middle))
+			too_few = middle.below;
+		else
+			enough->below = middle.below;
+	}
+	if (l->failure == NULL)
+		(void)cibloss_find_obstacles(l, q, enough->below, &found);
+	enough->below = too_few;
+	return found;
+}
+
+/* Forget those that are down, and mark the others instead. */
+static void cibloss_dismiss(struct suspects *s)
+{
+	size_t kept = 0;
+
+	for (size_t k = 0; k < s->count; k++)
+		if (!s->item[k].down)
+			s->item[kept++] = (struct suspect){ .i = s->item[k].i, .down = true };
+	s->count = kept;
+}
+
+static bool cibloss_has_second_copy(const struct cibloss_cluster *l, const struct suspects *s)
+{
+	for (size_t k = 0; k < s->count; k++)
+		if (s->item[k].down &&
+		    cibactive_count(&l->live, s->item[k].i.rsc, ROLE_STARTED) > 1)
+			return true;
+	return false;
+}
+
+static void cibloss_add_cause(const struct cibloss_cluster *l, struct cibloss_causes *all,
+			      const struct suspects *s, const struct cibobstacle *o)
+{
+	struct cibloss_cause cause = { .obstacle = *o };
+	bool of_copy = o->kind == OBSTACLE_DRBD || o->kind == OBSTACLE_SCORE;
+
+	cibloss_name(s, cause.names);
+	for (uint32_t k = 0; k < all->count; k++) {
+		const struct cibloss_cause *known = &all->cause[k];
+
+		if (known->obstacle.kind == o->kind && strcmp(known->obstacle.name, o->name) == 0)
+			return;
+		/* A copy that another obstacle keeps from starting cannot be ready. */
+		if (of_copy && strcmp(known->names, cause.names) == 0 &&
+		    !cibloss_has_second_copy(l, s))
+			return;
+	}
+	all->cause[all->count++] = cause;
+}
+
+static void cibloss_explain(struct cibloss_cluster *l, const struct cibloss_question *q,
+			    struct suspects *s)
+{
+	struct cibobstacle_choice enough = cibloss_choose_all(l, q), found;
+	uint32_t seen[OBSTACLE_KINDS] = { 0 }, limit = CIBOBSTACLE_PICKS_MAX / OBSTACLE_KINDS;
+
+	if (l->settled.count > CIBLOSS_SMALL_CLUSTER)
+		limit = 1;
+	if (enough.below == 0 || cibloss_try(l, q, s, &enough)) {
+		cibloss_add_cause(l, q->causes, s,
+				  &(struct cibobstacle){ .kind = OBSTACLE_UNKNOWN });
+		cibloss_dismiss(s);
+	}
+	while (s->count != 0 && enough.count + 1 < CIBOBSTACLE_PICKS_MAX) {
+		struct cibobstacle o = cibloss_bisect(l, q, s, &enough);
+
+		cibloss_add_cause(l, q->causes, s, &o);
+		enough.pick[enough.count++] = enough.below;
+		if (++seen[o.kind] == limit)
+			enough.kinds |= 1U << o.kind;
+		/* A node need not be ready for services that the configuration keeps from it. */
+		if (o.kind == OBSTACLE_CONSTRAINT || o.kind == OBSTACLE_SETTING)
+			cibloss_dismiss(s);
+		if (s->count == 0 || enough.below == 0)
+			break;
+		found = enough;
+		found.below = 0;
+		if (!cibloss_try(l, q, s, &found) || l->failure != NULL)
+			break;
+	}
+}
+
+/* ---- the questions ---- */
 
 static struct cibloss cibloss_unknown(const struct cibloss_cluster *l,
 				      const struct cibloss_question *q)
@@ -304,6 +422,8 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 	struct cibloss r = { .known = true };
 	struct cibactive after = { 0 };
 
+	if (q->causes != NULL)
+		q->causes->count = 0;
 	if (l->live.c.status == NULL)
 		return cibloss_unknown(l, q);
 	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) != NULL)
@@ -311,15 +431,15 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
 	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
 		return r;
-	if (l->settled.cib != NULL && cibloss_recover(l, q, 0, &after)) {
-		enum loss_kind kind;
-		const struct cibinstance *worst = cibloss_worst(l, &after, &kind);
+	if (l->settled.cib != NULL && cibloss_recover(l, q, &no_obstacle, &after)) {
+		struct suspects s = cibloss_list(l, &after);
 
 		cibloss_count(l, q, &after, &r);
-		cibloss_name(l, &after, &r);
+		cibloss_name(&s, r.names);
 		cibloss_note_doubts(&l->live, &q->nodes, &r);
-		if (q->explain && kind > LOSS_INTENDED)
-			cibloss_explain(l, q, worst, &r.obstacle);
+		if (q->causes != NULL && r.down > r.intended)
+			cibloss_explain(l, q, &s);
+		free(s.item);
 	} else {
 		r = cibloss_unknown(l, q);
 	}
@@ -356,11 +476,14 @@ const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *
 
 		if (!cibloss_stays_stopped(l, n))
 			continue;
-		if (freed.cib == NULL && !cibloss_recover(l, &no_loss, UINT32_MAX, &freed))
+		if (freed.cib == NULL && !cibloss_recover(l, &no_loss, &all_obstacles, &freed))
 			break;
 		if (cibactive_count(&freed, n, i.role) != 0) {
+			struct suspects s = { .count = 1, .item = &(struct suspect){ .i = i } };
+			struct cibobstacle_choice enough = cibloss_choose_all(l, &no_loss);
+
 			id = cibxml_id(n);
-			cibloss_explain(l, &no_loss, &i, found);
+			*found = cibloss_bisect(l, &no_loss, &s, &enough);
 		}
 	}
 	cibactive_close(&freed);
@@ -382,7 +505,7 @@ bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)
 	if (!cibloss_of(l, &q).total)
 		return false;
 	/* If the obstacles are not the cause, the services may only need a second node. */
-	banned = cibloss_recover(l, &q, UINT32_MAX, &freed) && cibloss_has_services(&freed);
+	banned = cibloss_recover(l, &q, &all_obstacles, &freed) && cibloss_has_services(&freed);
 	cibactive_close(&freed);
 	return banned;
 }

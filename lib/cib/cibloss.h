@@ -21,10 +21,20 @@ struct cibloss_cluster {
 	const char *failure; /* why a simulation has failed, or NULL */
 };
 
+/* Why services would stay down, apart from the intended ones. Each kind of obstacle that matters is
+ * listed, but only the first few of a kind. */
+struct cibloss_causes {
+	uint32_t count;
+	struct cibloss_cause {
+		struct cibobstacle obstacle;
+		char names[CIBLOSS_NAMES_SIZE]; /* of the services that it keeps down */
+	} cause[CIBOBSTACLE_PICKS_MAX];
+};
+
 struct cibloss_question {
 	struct members nodes; /* they are lost together */
 	enum cibscore_copies copies;
-	bool explain; /* find the obstacle, which takes more simulations */
+	struct cibloss_causes *causes; /* out, or NULL: they take more simulations */
 };
 
 /* It has no pointers, so it can be sent through a pipe. */
@@ -40,9 +50,8 @@ struct cibloss {
 	uint32_t intended; /* how many of them are pinned or unmanaged */
 	bool some_move;	   /* a service of these nodes would be recovered */
 	bool total;	   /* there are services, and none would run anywhere */
-	char names[CIBLOSS_NAMES_SIZE]; /* for people; the intended ones only if there are no others
-					 */
-	struct cibobstacle obstacle;	/* of the first name, unless that is intended */
+	/* For people. The intended ones are named only if there are no others. */
+	char names[CIBLOSS_NAMES_SIZE];
 };
 
 /* in: text, a CIB with its status; timeout_ms, for all questions together. */

@@ -156,6 +156,8 @@ static bool remove_setting(const struct cibusage_cluster *c, xmlNode *n, struct 
 		cibxml_set(n, "value", settings[i].harmless);
 		cibobstacle_describe(o, OBSTACLE_SETTING, settings[i].name,
 				     node != NULL ? node : cibxml_id(owner));
+		if (cibxml_has(n, "name", "placement-strategy"))
+			o->kind = OBSTACLE_CAPACITY;
 		return true;
 	}
 	return false;
@@ -169,11 +171,12 @@ static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, stru
 	return true;
 }
 
+static remover *const removers[] = { remove_drbd_ban,  remove_score, remove_failure,
+				     remove_missing,   remove_ban,   remove_setting,
+				     remove_constraint };
+
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)
 {
-	static remover *const removers[] = { remove_drbd_ban,  remove_score,   remove_ban,
-					     remove_failure,   remove_missing, remove_setting,
-					     remove_constraint };
 	struct cibusage_cluster c;
 	uint32_t count = 0;
 
@@ -184,6 +187,45 @@ uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *la
 			count += removers[i](&c, n, last);
 	cibusage_close(&c);
 	return count;
+}
+
+static bool cibobstacle_is_chosen(const struct cibobstacle_choice *choice, uint32_t number,
+				  enum cibobstacle_kind kind)
+{
+	for (uint32_t i = 0; i < choice->count; i++)
+		if (choice->pick[i] == number)
+			return true;
+	return number < choice->below || (choice->kinds >> kind & 1) != 0;
+}
+
+/* An obstacle is found by removing it. So all are removed from a copy, whose elements point to
+ * their originals. */
+void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *choice)
+{
+	struct cibusage_cluster original, copied;
+	struct cibobstacle o;
+	uint32_t number = 0;
+	xmlNode *copy;
+
+	if (choice->count == 0 && choice->kinds == 0) {
+		(void)cibobstacle_remove(cib, choice->below, &o);
+		return;
+	}
+	copy = cibxml_copy(cib);
+	for (xmlNode *n = copy, *twin = cib; n != NULL; n = cibxml_walk(copy, n)) {
+		n->_private = twin;
+		twin = cibxml_walk(cib, twin);
+	}
+	cibusage_open(&original, cib);
+	cibusage_open(&copied, copy);
+	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
+		for (xmlNode *n = copy; n != NULL; n = cibxml_walk(copy, n))
+			if (removers[i](&copied, n, &o) &&
+			    cibobstacle_is_chosen(choice, number++, o.kind))
+				(void)removers[i](&original, n->_private, &o);
+	cibusage_close(&copied);
+	cibusage_close(&original);
+	cibxml_free(copy);
 }
 
 /* Does a location constraint apply to this node? Of rules, only a single comparison of the node's

@@ -15,7 +15,10 @@ enum cibobstacle_kind {
 	OBSTACLE_FAILURE,    /* a fail count; `owner` is its node */
 	OBSTACLE_SETTING,    /* `name` is an attribute of `owner`, or a cluster property */
 	OBSTACLE_CONSTRAINT, /* `name` is its id */
+	OBSTACLE_CAPACITY,   /* the utilization of the nodes */
 };
+
+enum { OBSTACLE_KINDS = OBSTACLE_CAPACITY + 1, CIBOBSTACLE_PICKS_MAX = 3 * OBSTACLE_KINDS };
 
 struct cibobstacle {
 	enum cibobstacle_kind kind;
@@ -23,11 +26,19 @@ struct cibobstacle {
 	char owner[CIBUSAGE_ID_SIZE];
 };
 
+/* Some of the obstacles of a CIB. They are numbered from 0, faults before deliberate limits. */
+struct cibobstacle_choice {
+	uint32_t below;				     /* all with a lower number */
+	uint32_t kinds;				     /* all of these kinds, one bit each */
+	uint32_t count, pick[CIBOBSTACLE_PICKS_MAX]; /* and those with these numbers */
+};
+
 /* Ban a primitive from a node on which it is not installed. Unknown ids are ignored. */
 void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id);
-/* Remove the first `limit` obstacles. Those that are meant to end come first.
+/* Remove the first `limit` obstacles.
  * out: last, the last one that was removed. returns: how many were removed. */
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last);
+void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *choice);
 /* Is the resource meant to run on no other cluster node? The owner shows that with
  * resource-discovery: "never" for all other nodes, or "exclusive" for only one. */
 bool cibobstacle_is_pinned(const struct cibusage_cluster *c, const xmlNode *rsc);

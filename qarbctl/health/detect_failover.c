@@ -21,8 +21,10 @@ static struct answers {
 	char down[CIBUSAGE_ID_SIZE];	/* a service that has failed everywhere, or empty */
 	char stopped[CIBUSAGE_ID_SIZE]; /* a service that the obstacle stops, or empty */
 	struct cibobstacle obstacle;
+	bool outage; /* one of these two is meant to fail over */
 	struct node_answer {
 		struct cibloss loss;
+		struct cibloss_causes causes;
 		char failed_device[CIBUSAGE_ID_SIZE];
 	} node[NODES_MAX]; /* in the order of `asked` */
 } answers;
@@ -50,6 +52,14 @@ static uint64_t ban_missing(const struct health *h, const struct cibusage_cluste
 	return digest;
 }
 
+/* in: id, of a primitive, or empty. */
+static bool should_fail_over(const struct cibusage_cluster *c, const char *id)
+{
+	const xmlNode *rsc = cibxml_find(c->ids, id);
+
+	return rsc != NULL && !cibobstacle_is_pinned(c, rsc);
+}
+
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
 	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL), drbd_digest;
@@ -67,7 +77,7 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	}
 	(void)ban_missing(h, &cluster.live.c);
 	for (uint32_t k = 0; k < nodes->count; k++) {
-		struct cibloss_question q = { .explain = true };
+		struct cibloss_question q = { .causes = &answers.node[k].causes };
 
 		(void)members_add(&q.nodes, nodes->node_id[k]);
 		answers.node[k].loss = cibloss_of(&cluster, &q);
@@ -76,6 +86,8 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	}
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
 	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
+	answers.outage = should_fail_over(&cluster.live.c, answers.down) ||
+			 should_fail_over(&cluster.live.c, answers.stopped);
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
 	answers.failure = cluster.failure;
@@ -99,6 +111,7 @@ static const char *obstacle_text(const struct cibobstacle *o)
 		return status_text("the cause is the attribute %s of %s", o->name, o->owner);
 	case OBSTACLE_CONSTRAINT:
 		return status_text("the cause is the constraint %s", o->name);
+	case OBSTACLE_CAPACITY:
 	case OBSTACLE_DRBD:
 	case OBSTACLE_SCORE:
 	case OBSTACLE_BAN:
@@ -108,7 +121,8 @@ static const char *obstacle_text(const struct cibobstacle *o)
 	return NULL;
 }
 
-static void raise_loss(struct health *h, const struct health_node *n, const struct cibloss *loss)
+static void raise_loss(struct health *h, const struct health_node *n, const struct cibloss *loss,
+		       const struct cibloss_cause *cause)
 {
 	static const enum problem_id problem_of[] = {
 		[OBSTACLE_UNKNOWN] = PROBLEM_NO_FAILOVER,
@@ -117,12 +131,13 @@ static void raise_loss(struct health *h, const struct health_node *n, const stru
 		[OBSTACLE_BAN] = PROBLEM_RESOURCE_BANNED,
 		[OBSTACLE_MISSING] = PROBLEM_NOT_INSTALLED,
 		[OBSTACLE_FAILURE] = PROBLEM_RESOURCE_FAILED,
+		[OBSTACLE_CAPACITY] = PROBLEM_NO_CAPACITY,
 		[OBSTACLE_SETTING] = PROBLEM_NO_FAILOVER,
 		[OBSTACLE_CONSTRAINT] = PROBLEM_NO_FAILOVER,
 	};
-	const struct cibobstacle *o = &loss->obstacle;
+	const struct cibobstacle *o = &cause->obstacle;
 	struct problem_facts facts = {
-		.node = n, .what = o->name, .value = loss->names, .detail = obstacle_text(o)
+		.node = n, .what = o->name, .value = cause->names, .detail = obstacle_text(o)
 	};
 	enum problem_id id = problem_of[o->kind];
 
@@ -147,11 +162,25 @@ static void check_node(struct health *h, uint32_t i, const struct node_answer *a
 		h->exposed = true;
 	}
 	if (a->loss.down > a->loss.intended) {
-		raise_loss(h, &h->node[i], &a->loss);
+		for (uint32_t k = 0; k < a->causes.count; k++)
+			raise_loss(h, &h->node[i], &a->loss, &a->causes.cause[k]);
 		health_depends_on(slot_bit(i));
 	} else if (a->loss.unseen) {
 		PROBLEM_RAISE(h, REPLICA_UNCHECKED, .node = &h->node[i]);
 		h->unchecked_nodes |= slot_bit(i);
+	}
+}
+
+static void check_outage(struct health *h)
+{
+	if (answers.down[0] != 0)
+		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
+	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
+		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
+			      .detail = obstacle_text(&answers.obstacle));
+	if (answers.outage) {
+		health_depends_on(h->members);
+		h->exposed = true;
 	}
 }
 
@@ -191,11 +220,7 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 		renew_answers(h, cib, nodes);
 	if (answers.failure != NULL)
 		raise_unchecked(h, answers.failure);
-	if (answers.down[0] != 0)
-		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
-	else if (answers.stopped[0] != 0)
-		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
-			      .detail = obstacle_text(&answers.obstacle));
+	check_outage(h);
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])

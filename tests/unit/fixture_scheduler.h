@@ -30,6 +30,7 @@
 	       "attribute='#uname' operation='ne' value='node1'")
 #define DUMMY(id) "<primitive id='" id "' class='ocf' provider='pacemaker' type='Dummy'/>"
 #define RESOURCES(xml) "//resources", xml
+#define CPUS(path) path, "<utilization>" PAIR("cpu", "1") "</utilization>"
 /* One more service on node1. */
 #define WEB RESOURCES(DUMMY("web")), CONSTRAINT(LOCATION("web-at", "web", "1", "score='9'"))
 #define IS_DRBD ID("db"), "type=drbd", SCORED("1", "10000")

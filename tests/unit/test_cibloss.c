@@ -21,7 +21,6 @@
 		CONSTRAINT(ALLOW("node-far", "1") LOCATION(                                        \
 			"w", "web", "-far", "score='9' resource-discovery='exclusive'"))
 #define CLONED(id) RESOURCES("<clone id='" id "-clone'>" DUMMY(id) "</clone>")
-#define CPUS(path) path, "<utilization>" PAIR("cpu", "1") "</utilization>"
 
 struct row {
 	uint32_t nodes;
@@ -30,6 +29,7 @@ struct row {
 };
 
 static bool is_missing;
+static struct cibloss_causes causes;
 
 int __real_execvp(const char *file, char *const argv[]);
 int __wrap_execvp(const char *file, char *const argv[]);
@@ -41,8 +41,10 @@ int __wrap_execvp(const char *file, char *const argv[])
 
 static const char *answer_text(const struct cibloss *r)
 {
-	static const char *const kinds[] = { "unknown", "DRBD",	   "score",   "ban",
-					     "missing", "failure", "setting", "constraint" };
+	static const char *const kinds[] = { "unknown", "DRBD",	      "score",
+					     "ban",	"missing",    "failure",
+					     "setting", "constraint", "capacity" };
+	const struct cibobstacle *o = &causes.cause[0].obstacle;
 	static char text[1024];
 
 	if (!r->known || r->down == 0)
@@ -50,15 +52,14 @@ static const char *answer_text(const struct cibloss *r)
 	else if (r->down == r->intended)
 		(void)snprintf(text, sizeof(text), "%s: intended", r->names);
 	else
-		(void)snprintf(text, sizeof(text), "%s: %s %s%s%s", r->names,
-			       kinds[r->obstacle.kind], r->obstacle.name,
-			       r->obstacle.owner[0] != 0 ? " of " : "", r->obstacle.owner);
+		(void)snprintf(text, sizeof(text), "%s: %s %s%s%s", r->names, kinds[o->kind],
+			       o->name, o->owner[0] != 0 ? " of " : "", o->owner);
 	return text;
 }
 
 static struct cibloss ask(const char *cib, uint32_t node_id, uint32_t timeout_ms)
 {
-	struct cibloss_question q = { .explain = true };
+	struct cibloss_question q = { .causes = &causes };
 	struct cibloss_cluster cluster;
 	struct cibloss r;
 
@@ -146,7 +147,7 @@ static void constraints_and_states_keep_services_down(void **state)
 		{ 2, "", { ON("2", "ping", "1"), BAN_IF("net", "app", "", NO_PING) } },
 		{ 2, "app: setting symmetric-cluster", { OPT_IN } },
 		{ 2,
-		  "app: setting placement-strategy",
+		  "app: capacity placement-strategy",
 		  { PROPERTY("placement-strategy", "balanced"), CPUS(ID("app") "|" ID("1")) } },
 		{ 3,
 		  "",

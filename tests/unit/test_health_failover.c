@@ -74,8 +74,8 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "stay down: app has failed on node2",
 		  "--cleanup --resource app",
 		  { THEN, FAILED_START("2", "app") } },
-		{ HEALTH_AT_RISK,
-		  0,
+		{ HEALTH_UNPROTECTED,
+		  3,
 		  "app is down",
 		  "--cleanup --resource app",
 		  { THEN, FAILED_START("1", "app"), FAILED_START("2", "app") } },
@@ -89,13 +89,13 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "power has failed to start",
 		  "",
 		  { THEN, FAILED_START("1", "power"), FAILED_START("2", "power") } },
-		{ HEALTH_AT_RISK,
-		  0,
+		{ HEALTH_UNPROTECTED,
+		  3,
 		  "the cause is the setting stop-all-resources",
 		  "",
 		  { PROPERTY("stop-all-resources", "true") } },
-		{ HEALTH_AT_RISK,
-		  0,
+		{ HEALTH_UNPROTECTED,
+		  3,
 		  "web is enabled, but no node",
 		  "",
 		  { WEB, BAN("a", "web", "1"), BAN("b", "web", "2") } },
@@ -104,7 +104,16 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "",
 		  "",
 		  { CONSTRAINT("<rsc_ticket id='t' rsc='app' ticket='other-site'/>") } },
-		{ HEALTH_AT_RISK, 0, "db is enabled, but", "", { UNSCORED("1"), UNSCORED("2") } },
+		{ HEALTH_UNPROTECTED,
+		  3,
+		  "db is enabled, but",
+		  "",
+		  { UNSCORED("1"), UNSCORED("2") } },
+		{ HEALTH_AT_RISK,
+		  0,
+		  "web is enabled",
+		  "",
+		  { WEB, BAN("a", "web", "1"), PIN("web", "2") } },
 		{ HEALTH_HEALTHY, 0, "", "", { SECOND_DEVICE, THEN, FAILED_START("2", "power") } },
 	};
 	struct lab *l;
@@ -206,6 +215,79 @@ static void an_accepted_problem_hides_no_other_one_and_no_lost_quorum(void **sta
 	free(l);
 }
 
+#define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
+
+static void each_cause_is_a_problem_with_its_own_services(void **state)
+{
+	static const struct {
+		uint32_t nodes;
+		const char *problem, *accepted, *edit[14];
+	} cases[] = {
+		{ 2,
+		  "node1, app would stay down: app has failed",
+		  "ban keeps db-clone",
+		  { BAN("cli-ban-db", "db-clone", "2"), THEN, WORN_OUT("2", "app") } },
+		{ 2,
+		  "node1, app would stay down: app has failed",
+		  "ban keeps app",
+		  { BAN("cli-ban-app", "app", "2"), THEN, WORN_OUT("2", "app") } },
+		{ 2,
+		  "node1, app would stay down: app has failed",
+		  "node1, web would stay down: the",
+		  { WEB, BAN("no", "web", "2"), THEN, WORN_OUT("2", "app") } },
+		{ 3,
+		  "web has failed on node3",
+		  NULL,
+		  { WEB, BAN("cli-ban-web", "web", "2"), THEN, WORN_OUT("3", "web") } },
+		/* The service is not meant to run there. */
+		{ 2,
+		  NULL,
+		  "constraint no",
+		  { WEB, BAN("no", "web", "2"), THEN, WORN_OUT("2", "web") } },
+		/* The copy has no score only because it is banned. */
+		{ 2,
+		  NULL,
+		  "ban keeps db-clone",
+		  { BAN("cli-ban-db", "db-clone", "2"), UNSCORED("2") } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *problem = cases[i].problem, *accepted = cases[i].accepted;
+		const struct health *h;
+
+		l = cluster_new((struct shape){ .nodes = cases[i].nodes, .arbiters = 1 });
+		cluster_ask(l, 0, 0);
+		files.corosync_conf = ACCEPTING("resource-banned,no-failover");
+		cluster_cib = scheduler_text(scheduler_cib(cases[i].nodes, cases[i].edit));
+		h = examine();
+		files.corosync_conf = NULL;
+		if (problem != NULL ? strstr(h->problem, problem) == NULL : h->problem[0] != 0)
+			fail_msg("case %zu: '%s'", i, h->problem);
+		if (accepted != NULL)
+			assert_non_null(strstr(h->problems[h->problem_count - 1]->text, accepted));
+		free(l);
+	}
+}
+
+static void a_lack_of_capacity_is_no_ban(void **state)
+{
+	static const char *const edits[] = { WEB, PROPERTY("placement-strategy", "utilization"),
+					     CPUS(ID("web") "|" ID("1")), NULL };
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	cluster_cib = scheduler_text(scheduler_cib(2, edits));
+	assert_int_equal(examine()->verdict, HEALTH_UNPROTECTED);
+	assert_non_null(strstr(examine()->advice, "utilization of web"));
+	free(l);
+}
+
 static void a_node_without_a_copy_promises_no_failover_of_drbd(void **state)
 {
 	static const char *const edits[] = { IS_DRBD_R0, BAN("no", "db-clone", "3"), NULL };
@@ -231,6 +313,8 @@ int main(void)
 		cmocka_unit_test(the_scheduler_runs_again_only_after_a_change_or_a_failure),
 		cmocka_unit_test(a_broken_drbd_link_shows_without_a_change_of_the_cib),
 		cmocka_unit_test(an_accepted_problem_hides_no_other_one_and_no_lost_quorum),
+		cmocka_unit_test(each_cause_is_a_problem_with_its_own_services),
+		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};
 
