@@ -7,10 +7,12 @@
 #include "cib/cibsim.h"
 #include "client/inquiry.h"
 #include "fence-bridge/fencetrial.h"
+#include "fence-bridge/needs.h"
+#include "fence-bridge/ocfquery.h"
 #include "sys/child.h"
 #include "sys/clock.h"
 
-#define OCF_AGENTS "/usr/lib/ocf/resource.d"
+#define OCF_AGENTS OCFQUERY_ROOT "/resource.d"
 
 /* The rest of the time is for the way back. */
 enum { READINESS_WAIT_MS = INQUIRY_WAIT_MS * 4 / 5 };
@@ -23,19 +25,6 @@ struct question {
 
 /* ---- the software of the services ---- */
 
-static bool readiness_lacks_unit(const char *unit)
-{
-	const char *const argv[] = {
-		"systemctl", "show", "--property=LoadState", "--", unit, NULL
-	};
-	char *state = cibsim_output_of(argv, READINESS_WAIT_MS);
-	bool lacks = cibvalue_is(state, "LoadState=not-found\n") ||
-		     cibvalue_is(state, "LoadState=masked\n");
-
-	free(state);
-	return lacks;
-}
-
 static bool readiness_lacks_agent(const xmlNode *agent)
 {
 	const char *type = cibxml_attribute(agent, "type");
@@ -44,8 +33,6 @@ static bool readiness_lacks_agent(const xmlNode *agent)
 
 	if (type == NULL)
 		return false;
-	if (cibxml_has(agent, "class", "systemd"))
-		return readiness_lacks_unit(type);
 	if (cibxml_has(agent, "class", "lsb") && type[0] != '/')
 		(void)snprintf(path, sizeof(path), "/etc/init.d/%s", type);
 	else if (provider != NULL && access(OCF_AGENTS "/pacemaker", F_OK) == 0)
@@ -76,12 +63,13 @@ static bool readiness_probe_missed(const xmlNode *state, const xmlNode *rsc)
 	return cibxml_child(history, "lrm_rsc_op") != NULL;
 }
 
-/* in: state, of this node. */
-static void readiness_check_services(const struct cibusage_cluster *c, const xmlNode *state,
-				     FILE *out)
+/* in: state, of this node.  returns: false if an agent has not answered in time. */
+static bool readiness_check_services(const struct cibactive *a, const xmlNode *state, FILE *out)
 {
+	const struct cibusage_cluster *c = &a->c;
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 	bool trusts_probes = !readiness_mounts_filesystem(resources);
+	bool complete = true;
 
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
 		if (!cibxml_is(n, "primitive") || cibxml_is(n->parent, "bundle"))
@@ -89,7 +77,10 @@ static void readiness_check_services(const struct cibusage_cluster *c, const xml
 		if (readiness_lacks_agent(cibxml_agent(c->ids, n)) ||
 		    (trusts_probes && readiness_probe_missed(state, n)))
 			(void)fprintf(out, "lacks %s\n", cibxml_id(n));
+		else if (!needs_report(a, state, n, out))
+			complete = false;
 	}
+	return complete;
 }
 
 /* ---- the answer ---- */
@@ -124,25 +115,34 @@ static void readiness_ask_qarbctl(FILE *out)
 	free(lines);
 }
 
-static void readiness_check(const struct question *q, const xmlNode *cib, FILE *out)
+static void readiness_check(const struct question *q, const struct cibactive *a, FILE *out)
 {
-	struct cibusage_cluster c;
-	const xmlNode *nodes;
+	const xmlNode *nodes = cibxml_child(a->c.configuration, "nodes");
+	char *services;
+	size_t size;
+	FILE *later;
 
-	cibusage_open(&c, cib);
-	nodes = cibxml_child(c.configuration, "nodes");
 	for (CIBXML_EACH(node, nodes, "node"))
 		if (readiness_is_target(q, node))
-			fencetrial_begin(&c, node, q->age_ms);
+			fencetrial_begin(&a->c, node, q->age_ms);
 	readiness_ask_qarbctl(out);
+	later = open_memstream(&services, &size);
+	if (later == NULL)
+		abort();
+	ocfquery_begin(q->age_ms, q->deadline_ms);
+	for (CIBXML_EACH(state, a->c.status, "node_state"))
+		if (cibactive_node_id(state) == q->own_node_id &&
+		    !readiness_check_services(a, state, later))
+			(void)fputs("unchecked its resource agents have not all answered yet\n",
+				    out);
+	if (fclose(later) != 0)
+		abort();
 	for (CIBXML_EACH(node, nodes, "node"))
 		if (readiness_is_target(q, node))
 			fencetrial_report(node, q->deadline_ms, out);
 	/* These lines come last, because a message that is too long is cut off. */
-	for (CIBXML_EACH(state, c.status, "node_state"))
-		if (cibactive_node_id(state) == q->own_node_id)
-			readiness_check_services(&c, state, out);
-	cibusage_close(&c);
+	(void)fputs(services, out);
+	free(services);
 }
 
 char *readiness_answer(const char *question, uint32_t own_node_id)
@@ -152,23 +152,24 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 			      .deadline_ms = clock_now_ms() + READINESS_WAIT_MS };
 	int tag_length = (int)strcspn(question, " ");
 	char *text = cibsim_output_of(query, READINESS_WAIT_MS), *answer;
-	xmlNode *cib = cibxml_parse(text != NULL ? text : "");
+	struct cibactive a;
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);
 
 	if (out == NULL)
 		abort();
+	cibactive_open(&a, cibxml_parse(text != NULL ? text : ""));
 	q.age_ms = strtoul(question + tag_length, &q.trials, 10);
 	(void)fprintf(out, "answer %.*s %u\n", tag_length, question, own_node_id);
-	if (cib == NULL)
+	if (a.cib == NULL)
 		(void)fputs("unchecked its CIB manager does not answer\n", out);
 	else if (!fencetrial_has_fencer())
 		(void)fputs("unchecked its fencer does not answer\n", out);
 	else
-		readiness_check(&q, cib, out);
+		readiness_check(&q, &a, out);
 	if (fclose(out) != 0)
 		abort();
-	cibxml_free(cib);
+	cibactive_close(&a);
 	free(text);
 	return answer;
 }

@@ -14,6 +14,7 @@
 #include "client/inquiry.h"
 #include "client/peer.h"
 #include "fence-bridge/fencetrial.h"
+#include "fence-bridge/ocfquery.h"
 #include "fence-bridge/readiness.h"
 #include "model/node.h"
 #include "sys/child.h"
@@ -231,8 +232,9 @@ void relay_start(void)
 	(void)prctl(PR_SET_NAME, INQUIRY_NAME);
 	/* systemctl would report its exit status there, and systemd would log a refusal. */
 	(void)unsetenv("NOTIFY_SOCKET");
-	if (getppid() != parent || !fencetrial_init() ||
-	    socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends) != 0)
+	if (getppid() != parent || !fencetrial_init() || !ocfquery_init())
+		_exit(1);
+	if (socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends) != 0)
 		_exit(1);
 	for (int i = 0; i < FD_COUNT; i++)
 		relay.fd[i] = (struct pollfd){ .fd = -1, .events = POLLIN };

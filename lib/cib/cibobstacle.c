@@ -6,7 +6,8 @@
 #include "cib/cibdevice.h"
 #include "cib/cibscore.h"
 
-#define MISSING_PREFIX "qarb-not-installed-"
+/* The id of such a ban goes on with "KIND-NODEID-RESOURCE". */
+#define REPORTED_PREFIX "qarb-reported-"
 
 /* If n is an obstacle of one kind, remove its effect, describe it in o and return true. */
 typedef bool remover(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o);
@@ -71,18 +72,21 @@ static bool remove_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibo
 	return remove_ban_of(c, n, o, "cli-ban-", OBSTACLE_BAN);
 }
 
-void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id)
+void cibobstacle_add_reported(const struct cibusage_cluster *c, enum cibobstacle_kind kind,
+			      const char *id, uint32_t node_id)
 {
+	xmlNode *constraints = cibxml_child(c->configuration, "constraints");
 	char ban_id[2 * CIBUSAGE_ID_SIZE];
 
-	(void)snprintf(ban_id, sizeof(ban_id), MISSING_PREFIX "%u-%s", node_id, id);
+	(void)snprintf(ban_id, sizeof(ban_id), REPORTED_PREFIX "%d-%u-%s", (int)kind, node_id, id);
+	if (cibusage_child_with(constraints, "rsc_location", "id", ban_id) != NULL)
+		return;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		xmlNode *ban;
 
 		if (cibactive_node_id(state) != node_id || cibxml_find(c->ids, id) == NULL)
 			continue;
-		ban = xmlNewChild(cibxml_child(c->configuration, "constraints"), NULL,
-				  (const xmlChar *)"rsc_location", NULL);
+		ban = xmlNewChild(constraints, NULL, (const xmlChar *)"rsc_location", NULL);
 		cibxml_set(ban, "id", ban_id);
 		cibxml_set(ban, "rsc", id);
 		cibxml_set(ban, "node", cibxml_attribute(state, "uname"));
@@ -90,12 +94,20 @@ void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, u
 	}
 }
 
-static bool remove_missing(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_reported(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
-	if (!cibobstacle_clear(c, n, MISSING_PREFIX))
+	const char *numbers = cibvalue_after(cibxml_id(n), REPORTED_PREFIX);
+	unsigned long kind;
+	char *rest;
+
+	if (numbers == NULL)
 		return false;
-	cibobstacle_describe(o, OBSTACLE_MISSING, cibxml_attribute(n, "rsc"),
+	kind = strtoul(numbers, &rest, 10);
+	if (kind >= OBSTACLE_KINDS || !cibobstacle_clear(c, n, REPORTED_PREFIX))
+		return false;
+	cibobstacle_describe(o, (enum cibobstacle_kind)kind, cibxml_attribute(n, "rsc"),
 			     cibxml_attribute(n, "node"));
+	o->node_id = (uint32_t)cibvalue_number(cibvalue_after(rest, "-"), 0);
 	return true;
 }
 
@@ -172,7 +184,7 @@ static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, stru
 }
 
 static remover *const removers[] = { remove_drbd_ban,  remove_score, remove_failure,
-				     remove_missing,   remove_ban,   remove_setting,
+				     remove_reported,  remove_ban,   remove_setting,
 				     remove_constraint };
 
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)

@@ -15,6 +15,8 @@ enum cibobstacle_kind {
 	OBSTACLE_FAILURE,    /* a fail count; `owner` is its node */
 	OBSTACLE_SETTING,    /* `name` is an attribute of `owner`, or a cluster property */
 	OBSTACLE_CONSTRAINT, /* `name` is its id */
+	OBSTACLE_MASKED,     /* its unit is masked on `owner` */
+	OBSTACLE_UNREADY,    /* `owner` misses something that the start needs */
 	OBSTACLE_CAPACITY,   /* the utilization of the nodes */
 };
 
@@ -24,6 +26,7 @@ struct cibobstacle {
 	enum cibobstacle_kind kind;
 	char name[CIBUSAGE_ID_SIZE]; /* a resource, unless noted above */
 	char owner[CIBUSAGE_ID_SIZE];
+	uint32_t node_id; /* of `owner`, if that node has reported the obstacle */
 };
 
 /* Some of the obstacles of a CIB. They are numbered from 0, faults before deliberate limits. */
@@ -33,8 +36,9 @@ struct cibobstacle_choice {
 	uint32_t count, pick[CIBOBSTACLE_PICKS_MAX]; /* and those with these numbers */
 };
 
-/* Ban a primitive from a node on which it is not installed. Unknown ids are ignored. */
-void cibobstacle_add_missing(const struct cibusage_cluster *c, const char *id, uint32_t node_id);
+/* Ban a primitive from a node that has reported an obstacle. Unknown ids are ignored. */
+void cibobstacle_add_reported(const struct cibusage_cluster *c, enum cibobstacle_kind kind,
+			      const char *id, uint32_t node_id);
 /* Remove the first `limit` obstacles.
  * out: last, the last one that was removed. returns: how many were removed. */
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last);

@@ -10,6 +10,9 @@
  *     fences ID                          a device has worked for that target
  *     cannot-fence ID REASON
  *     lacks RESOURCE                     its agent or its software is not installed
+ *     masks RESOURCE                     its unit is masked
+ *     has RESOURCE THING                 it runs here, and no other resource provides that thing
+ *     misses RESOURCE THING              this counts only if another node has the same thing
  *     problem CODE TEXT                  see `qarbctl own-problems`
  *     unchecked REASON                   the answer is incomplete
  *

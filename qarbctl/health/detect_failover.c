@@ -34,20 +34,33 @@ static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
 	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
 }
 
-/* Ban each resource from the nodes that lack it.  in: c, or NULL for only the result.
+/* in: line, which begins with a resource.  returns: as ban_missing(). */
+static uint64_t ban(const struct cibusage_cluster *c, enum cibobstacle_kind kind, const char *line,
+		    uint32_t node_id)
+{
+	const char *id = status_text("%.*s", (int)strcspn(line, " "), line);
+
+	if (c != NULL)
+		cibobstacle_add_reported(c, kind, id, node_id);
+	return cibsim_digest(status_text("%d %u %s", (int)kind, node_id, id));
+}
+
+/* Ban each resource from the nodes that could not start it.  in: c, or NULL for only the result.
  * returns: a number that changes with these bans. */
 static uint64_t ban_missing(const struct health *h, const struct cibusage_cluster *c)
 {
 	uint64_t digest = 0;
 
 	FOR_EACH_SLOT (i, h->members) {
-		const char *at = inquiry_known()->answer[i], *id;
+		const char *answer = inquiry_known()->answer[i], *at, *line;
+		uint32_t node_id = h->node[i].node_id;
 
-		while ((id = inquiry_next_line(&at, "lacks ")) != NULL) {
-			digest += cibsim_digest(id) * (i + 1U);
-			if (c != NULL)
-				cibobstacle_add_missing(c, id, h->node[i].node_id);
-		}
+		for (at = answer; (line = inquiry_next_line(&at, "lacks ")) != NULL;)
+			digest += ban(c, OBSTACLE_MISSING, line, node_id);
+		for (at = answer; (line = inquiry_next_line(&at, "masks ")) != NULL;)
+			digest += ban(c, OBSTACLE_MASKED, line, node_id);
+		for (at = answer; (line = inquiry_next_miss(&at)) != NULL;)
+			digest += ban(c, OBSTACLE_UNREADY, line, node_id);
 	}
 	return digest;
 }
@@ -97,14 +110,34 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	cibloss_close(&cluster);
 }
 
+static const char *unready_text(const struct health *h, const struct cibobstacle *o)
+{
+	FOR_EACH_SLOT (i, h->members) {
+		const char *at = inquiry_known()->answer[i], *line;
+
+		while (h->node[i].node_id == o->node_id &&
+		       (line = inquiry_next_miss(&at)) != NULL) {
+			const char *thing = cibvalue_after(line, status_text("%s ", o->name));
+
+			if (thing != NULL)
+				return status_text("on %s, %s lacks %s", o->owner, o->name, thing);
+		}
+	}
+	return NULL;
+}
+
 /* returns: NULL if there is nothing to add to the sentence of its problem. */
-static const char *obstacle_text(const struct cibobstacle *o)
+static const char *obstacle_text(const struct health *h, const struct cibobstacle *o)
 {
 	switch (o->kind) {
 	case OBSTACLE_FAILURE:
 		return status_text("%s has failed on %s", o->name, o->owner);
 	case OBSTACLE_MISSING:
 		return status_text("%s is not installed on %s", o->name, o->owner);
+	case OBSTACLE_MASKED:
+		return status_text("the unit of %s is masked on %s", o->name, o->owner);
+	case OBSTACLE_UNREADY:
+		return unready_text(h, o);
 	case OBSTACLE_SETTING:
 		if (o->owner[0] == 0)
 			return status_text("the cause is the setting %s", o->name);
@@ -130,6 +163,8 @@ static void raise_loss(struct health *h, const struct health_node *n, const stru
 		[OBSTACLE_SCORE] = PROBLEM_NO_SUCCESSOR,
 		[OBSTACLE_BAN] = PROBLEM_RESOURCE_BANNED,
 		[OBSTACLE_MISSING] = PROBLEM_NOT_INSTALLED,
+		[OBSTACLE_MASKED] = PROBLEM_SERVICE_MASKED,
+		[OBSTACLE_UNREADY] = PROBLEM_CANNOT_START,
 		[OBSTACLE_FAILURE] = PROBLEM_RESOURCE_FAILED,
 		[OBSTACLE_CAPACITY] = PROBLEM_NO_CAPACITY,
 		[OBSTACLE_SETTING] = PROBLEM_NO_FAILOVER,
@@ -137,7 +172,7 @@ static void raise_loss(struct health *h, const struct health_node *n, const stru
 	};
 	const struct cibobstacle *o = &cause->obstacle;
 	struct problem_facts facts = {
-		.node = n, .what = o->name, .value = cause->names, .detail = obstacle_text(o)
+		.node = n, .what = o->name, .value = cause->names, .detail = obstacle_text(h, o)
 	};
 	enum problem_id id = problem_of[o->kind];
 
@@ -177,7 +212,7 @@ static void check_outage(struct health *h)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
 	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
 		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
-			      .detail = obstacle_text(&answers.obstacle));
+			      .detail = obstacle_text(h, &answers.obstacle));
 	if (answers.outage) {
 		health_depends_on(h->members);
 		h->exposed = true;

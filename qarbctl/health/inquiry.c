@@ -45,6 +45,20 @@ const char *inquiry_next_line(const char **at, const char *words)
 	return NULL;
 }
 
+const char *inquiry_next_miss(const char **at)
+{
+	const char *miss;
+
+	while ((miss = inquiry_next_line(at, "misses ")) != NULL) {
+		const char *line = status_text("\nhas %s\n", miss);
+
+		FOR_EACH_SLOT (i, inquiry.asked)
+			if (inquiry.answer[i] != NULL && strstr(inquiry.answer[i], line) != NULL)
+				return miss;
+	}
+	return NULL;
+}
+
 uint64_t inquiry_testers(const struct inquiry *p, const struct health_node *target, bool works)
 {
 	const char *line = status_text(works ? "\nfences %u\n" : "\ncannot-fence %u ",

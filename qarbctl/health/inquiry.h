@@ -22,6 +22,8 @@ const struct inquiry *inquiry_await(const struct health *h);
 /* Find the next line that begins with these words.  in and out: at, an answer or NULL.
  * returns: the rest of the line, as status_text(); or NULL. */
 const char *inquiry_next_line(const char **at, const char *words);
+/* Like inquiry_next_line(), for the lines "misses" whose thing another node has. */
+const char *inquiry_next_miss(const char **at);
 /* returns: the nodes that have found a working fence device for the target, or that have not. */
 uint64_t inquiry_testers(const struct inquiry *p, const struct health_node *target, bool works);
 

@@ -41,9 +41,9 @@ int __wrap_execvp(const char *file, char *const argv[])
 
 static const char *answer_text(const struct cibloss *r)
 {
-	static const char *const kinds[] = { "unknown", "DRBD",	      "score",
-					     "ban",	"missing",    "failure",
-					     "setting", "constraint", "capacity" };
+	static const char *const kinds[] = { "unknown", "DRBD",	   "score",   "ban",
+					     "missing", "failure", "setting", "constraint",
+					     "masked",	"unready", "capacity" };
 	const struct cibobstacle *o = &causes.cause[0].obstacle;
 	static char text[1024];
 
