@@ -26,6 +26,7 @@
  *   task_*.c        the tasks
  *   probe.c         what a rehearsal tries within a unit; unitcopy.c makes that unit
  *   unitcheck.c     whether systemd would stop and start the device as the steps need it
+ *   pending.c       the edits that corosync has not loaded; cmapview.c reads its keys
  *   survey.c        what the file does not show: votequorum's options, the lines, Pacemaker
  *   storefiles.c    the credentials of a bucket, before they are installed
  *   history.c       what a node keeps of finished changes

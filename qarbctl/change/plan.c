@@ -160,7 +160,6 @@ static void plan_print_node_warnings(const struct change *change, const struct c
 	if (reply.result != TASK_SUCCEEDED)
 		(void)printf("warning: %s: its warnings are not known\n", node->name);
 	plan_print_findings(node, reply.text);
-	plan_print_findings(node, node->rehearsed);
 	free(reply.text);
 }
 
@@ -231,6 +230,8 @@ void plan_print(const struct change *change, const struct conf *f)
 		for (uint32_t n = 0; n < change->node_count; n++)
 			plan_print_node_warnings(change, &change->node[n]);
 	}
+	for (uint32_t n = 0; n < change->node_count; n++)
+		plan_print_findings(&change->node[n], change->node[n].rehearsed);
 	if (change->options->survey_pacemaker)
 		survey_pacemaker(&change->job);
 	gain_print(&change->job);

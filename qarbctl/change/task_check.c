@@ -9,6 +9,7 @@
 #include "qarbctl/change/gateway.h"
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/model.h"
+#include "qarbctl/change/pending.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
@@ -274,6 +275,7 @@ bool task_check(const struct job *job)
 {
 	refuse_foreign_file(job);
 	refuse_unfit_daemon(job);
+	pending_require_reload(job);
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	survey_require_votequorum(job);

@@ -4,6 +4,7 @@
 
 #include "qarbctl/change/history.h"
 #include "qarbctl/change/model.h"
+#include "qarbctl/change/pending.h"
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/task.h"
@@ -211,10 +212,11 @@ static bool announce_end_of_two_node(void)
  * reload derives knet's timers from the previous token. So a new token needs a second reload. */
 bool task_reload(const struct job *job)
 {
+	/* If corosync has also rejected the new file, the way back may need no reload. */
+	if (!reload_corosync())
+		return job->flags.back && pending_is_whole_change(job);
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
 	    !reload_corosync())
-		return false;
-	if (!reload_corosync())
 		return false;
 	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
 		return announce_end_of_two_node();

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cib/cibfence.h"
+#include "qarbctl/change/pending.h"
 #include "qarbctl/change/probe.h"
 #include "qarbctl/change/survey.h"
 #include "qarbctl/change/task.h"
@@ -113,16 +114,12 @@ static void rehearse_report(const struct job *job, const struct check_config *k,
 			k->name, o->took_ms, rehearse_split_waits_ms(c));
 }
 
-bool task_rehearse(const struct job *job)
+static void rehearse_qarbd(const struct job *job)
 {
 	static struct rehearsal r;
 	const struct heuristics *h = &job->after.config.heuristics;
-	const char *why;
+	const char *why = rehearse_once(job, &r);
 
-	unitcheck_require(job);
-	if (job_leaves(job))
-		return true;
-	why = rehearse_once(job, &r);
 	/* A packet may have been lost, or a service may have moved between two runs. */
 	if (why != NULL)
 		why = rehearse_once(job, &r);
@@ -130,5 +127,13 @@ bool task_rehearse(const struct job *job)
 		COMMAND_FAIL(COMMAND_FAILED, "%s", why);
 	for (uint32_t i = 0; i < h->count; i++)
 		rehearse_report(job, &h->check[i], &r.qarbd[i]);
+}
+
+bool task_rehearse(const struct job *job)
+{
+	unitcheck_require(job);
+	if (!job_leaves(job))
+		rehearse_qarbd(job);
+	pending_print_note(job);
 	return true;
 }

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The edits of corosync.conf that this node's corosync has not loaded. */
+#ifndef QARBCTL_CHANGE_PENDING_H
+#define QARBCTL_CHANGE_PENDING_H
+
+#include "qarbctl/change/job.h"
+
+/* End the program if corosync would reject the reload of the new file, or lose a member by it. */
+void pending_require_reload(const struct job *job);
+/* Print a note for the plan that names the edited keys, if there are any. */
+void pending_print_note(const struct job *job);
+/* Whether corosync has the old value of every key that the change sets or removes. */
+bool pending_is_whole_change(const struct job *job);
+
+#endif
