@@ -42,6 +42,7 @@ static void giveback_check(struct job *job)
 			"and " QDEVICE " would lose it: first start the qnetd or the other node");
 	if (!task_unedited(job) || !task_check_leaving(job))
 		command_exit(COMMAND_FAILED);
+	task_require_unit_writes(job);
 	unitcheck_require(job);
 }
 

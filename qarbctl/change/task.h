@@ -57,6 +57,10 @@ bool task_leaves_without_vote(const struct job *job);
  * the job is voteless.  in: other_way, for the end of the message. */
 void task_require_qnetd(const struct job *job, const char *other_way);
 
+/* End the program unless this node can write all files of the change, or only those of systemd. */
+void task_require_writes(const struct job *job);
+void task_require_unit_writes(const struct job *job);
+
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 

@@ -276,6 +276,7 @@ bool task_check(const struct job *job)
 	refuse_foreign_file(job);
 	refuse_unfit_daemon(job);
 	pending_require_reload(job);
+	task_require_writes(job);
 	if (job_leaves(job))
 		return task_check_leaving(job);
 	survey_require_votequorum(job);

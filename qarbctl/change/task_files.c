@@ -9,7 +9,9 @@
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/task.h"
 #include "qarbctl/node/outdated.h"
+#include "qarbctl/node/unit.h"
 #include "qarbctl/node/votes.h"
+#include "qarbctl/node/writable.h"
 #include "sys/clock.h"
 
 #define TWO_NODE "quorum.two_node"
@@ -30,6 +32,39 @@ static const char *key_path(const struct job *job, uint32_t arbiter)
 static const char *ca_path(const struct job *job, uint32_t arbiter)
 {
 	return storefiles_path(NULL, job->after.config.arbiter[arbiter].device, ACCESS_CA);
+}
+
+static void require_write(const char *path)
+{
+	const char *why = writable_why_not(path);
+
+	if (why != NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "%s", why);
+}
+
+void task_require_unit_writes(const struct job *job)
+{
+	require_write(UNIT_LOCAL);
+	if (job->before.device != job->after.device)
+		require_write(UNIT_LOCAL "/corosync.service.wants");
+	if (job->before.suits_qdevice || job->after.suits_qdevice)
+		require_write(UNIT_DROPIN);
+}
+
+void task_require_writes(const struct job *job)
+{
+	require_write(NODE_SAVED);
+	require_write(HISTORY);
+	if (!job_keeps_file(job))
+		require_write(CTL_CONFIG);
+	if (job->flags.pause)
+		task_require_unit_writes(job);
+	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++) {
+		const char *why = job->key[i] != NULL ? writable_why_not(key_path(job, i)) : NULL;
+
+		if (why != NULL && task_needs_key(job, i))
+			COMMAND_FAIL(COMMAND_FAILED, "%s", why);
+	}
 }
 
 /* in: kind, "key" or "ca".

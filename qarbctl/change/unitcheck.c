@@ -2,10 +2,26 @@
 #include "qarbctl/change/unitcheck.h"
 
 #include <string.h>
+#include <sys/statvfs.h>
 
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/node/unit.h"
+
+/* systemd refuses to reload with less free space in /run. */
+enum { UNITCHECK_RELOAD_MIB = 16 };
+
+static void unitcheck_require_reload(void)
+{
+	struct statvfs fs;
+
+	if (statvfs(UNIT_RUNTIME, &fs) != 0 || fs.f_blocks == 0)
+		return;
+	if ((uint64_t)fs.f_bfree * fs.f_bsize / 1024 / 1024 < UNITCHECK_RELOAD_MIB)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "systemd cannot reload: /run needs %d MiB of free space",
+			     UNITCHECK_RELOAD_MIB);
+}
 
 static void unitcheck_refuse_unloaded(const char *unit)
 {
@@ -50,7 +66,7 @@ static void unitcheck_require_stop(const char *unit)
 /* The steps unmask qarbd, because an earlier change may have left the mask. */
 static void unitcheck_require_qarbd(void)
 {
-	static const char mask[] = "/etc/systemd/system/qarbd.service";
+	static const char mask[] = UNIT_LOCAL "/qarbd.service";
 
 	if (unit_has("qarbd", "LoadState", "masked") &&
 	    !unit_has("qarbd", "UnitFileState", "masked-runtime"))
@@ -131,6 +147,7 @@ void unitcheck_require(const struct job *job)
 
 	if (!job->flags.pause || !unit_has_systemd())
 		return;
+	unitcheck_require_reload();
 	unitcheck_require_qarbd();
 	if (had_qdevice)
 		unitcheck_refuse_stray_qdevice();

@@ -15,7 +15,8 @@
 
 #define QDEVICE "corosync-qdevice"
 #define UNIT_RUNTIME "/run/systemd/system"
-#define UNIT_WHOLE "/etc/systemd/system/" QDEVICE ".service"
+#define UNIT_LOCAL "/etc/systemd/system"
+#define UNIT_WHOLE UNIT_LOCAL "/" QDEVICE ".service"
 #define UNIT_DROPIN UNIT_WHOLE ".d/qarbd.conf"
 /* While this file exists, qarbd is on trial: see takeover.h. The package qarb-qdevice makes it
  * before it unpacks its drop-in. */
