@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The tasks that write files: the saved copies, the keys, and corosync.conf. */
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "qarbctl/change/history.h"
@@ -100,6 +102,15 @@ static bool install_key(const struct job *job, uint32_t arbiter)
 	return install_file(key_path(job, arbiter), saved_path("key", arbiter), job->key[arbiter]);
 }
 
+static bool file_has(const char *path, const char *text)
+{
+	char *present = node_load(path);
+	bool same = present != NULL && strcmp(present, text) == 0;
+
+	free(present);
+	return same;
+}
+
 static bool restore_file(const char *path, const char *copy)
 {
 	const char *old = node_load(copy);
@@ -108,7 +119,7 @@ static bool restore_file(const char *path, const char *copy)
 		return true; /* The file was not replaced. */
 	if (old[0] == 0)
 		return CHANGE_RUN("rm", "-f", path);
-	return CHANGE_RUN("cp", copy, path);
+	return file_has(path, old) || CHANGE_RUN("cp", copy, path);
 }
 
 static bool restore_key(const struct job *job, uint32_t arbiter)
@@ -186,6 +197,14 @@ bool task_restore_keys(const struct job *job)
 	return true;
 }
 
+/* The change may be going back because this file cannot be written. */
+static bool write_config(const struct job *job, const char *text)
+{
+	if (job->flags.back && file_has(CTL_CONFIG, text))
+		return true;
+	return change_write(CTL_CONFIG, text, 0644);
+}
+
 bool task_publish(const struct job *job)
 {
 	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
@@ -197,7 +216,7 @@ bool task_publish(const struct job *job)
 		return true;
 	if (pve != NULL)
 		return change_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
-	if (!change_write(CTL_CONFIG, goal, 0644))
+	if (!write_config(job, goal))
 		return false;
 	/* Both tools wait a minute for a dead node. If they fail, task_write() does their work. */
 	if (job->flags.node_lost)
@@ -212,9 +231,9 @@ bool task_publish(const struct job *job)
 bool task_write(const struct job *job)
 {
 	if (votes_are_taken())
-		return change_write(CTL_CONFIG, votes_keep_taken(job_goal(job)->text), 0644);
+		return write_config(job, votes_keep_taken(job_goal(job)->text));
 	if (job->flags.others_off || access(NODE_PVE_CONFIG, F_OK) != 0)
-		return change_write(CTL_CONFIG, job_goal(job)->text, 0644);
+		return write_config(job, job_goal(job)->text);
 	for (uint32_t ms = 0; !node_same(node_load(CTL_CONFIG), job_goal(job)->text);
 	     ms += TASK_POLL_MS) {
 		if (ms > TASK_SPARE_MS)

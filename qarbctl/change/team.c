@@ -225,6 +225,7 @@ enum team_result team_do(struct change *change, enum task task, enum team_scope 
 {
 	uint32_t first = scope == ON_ALL_NODES_THIS_ONE_LAST ? change->self + 1 : change->self;
 	uint64_t lost_before = team_lost(change);
+	bool starts_old_device = task == TASK_START && change->job.flags.back;
 	bool failed = false;
 
 	for (uint32_t i = 0; i < change->node_count; i++) {
@@ -238,11 +239,12 @@ enum team_result team_do(struct change *change, enum task task, enum team_scope 
 			continue;
 		if (reply.result == TASK_UNANSWERED || reply.result == TASK_NOT_RUN) {
 			node->lost = true;
-		} else {
-			failed = true;
-			change->unsafe = reply.result == TASK_REFUSED;
+			break;
 		}
-		break;
+		failed = true;
+		change->unsafe = reply.result == TASK_REFUSED;
+		if (!starts_old_device)
+			break;
 	}
 	return team_conclude(change, failed, lost_before);
 }

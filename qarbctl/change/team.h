@@ -34,7 +34,8 @@ uint32_t team_lock(const struct change *change);
 bool team_pair(struct change *change, uint32_t self, uint32_t other);
 
 /* Do a task on the nodes that are not lost, and meet. It stops at the first node that fails or
- * drops out. What the task prints is shown. */
+ * drops out. But the old device is started wherever that works, because all nodes have its file by
+ * then. What the task prints is shown. */
 enum team_result team_do(struct change *change, enum task task, enum team_scope scope);
 /* Only meet: learn of signals, of lost nodes, and of what other commands have found.
  * in: failed, whether this command has found a reason not to go on. */
