@@ -198,15 +198,6 @@ static int standin_run(char **options)
 	return standin_stop();
 }
 
-/* in: name, as the kernel shortens it. */
-static bool standin_unit_runs(const char *name)
-{
-	long pid = strtol(unit_property(QDEVICE, "MainPID"), NULL, 10);
-	const char *found = node_load(status_text("/proc/%ld/comm", pid));
-
-	return found != NULL && strcmp(found, status_text("%s\n", name)) == 0;
-}
-
 static bool standin_take_over(const struct standin_file *f)
 {
 	if (f->refused) {
@@ -216,7 +207,7 @@ static bool standin_take_over(const struct standin_file *f)
 	if (takeover_try(f->conf.text))
 		return true;
 	/* A stand-in that has not started could not go back. */
-	if (!standin_unit_runs("corosync-qdevic") && unit_switch_off())
+	if (!unit_runs(UNIT_ORIGINAL) && unit_switch_off())
 		(void)unit_restart_qdevice(&f->conf.items);
 	return false;
 }
@@ -236,7 +227,7 @@ static bool standin_update(void)
 	if (unit_has(QDEVICE, "SubState", "exited") &&
 	    CHANGE_ASK("systemctl", "is-active", "qarbd"))
 		return CHANGE_RUN("systemctl", "restart", QDEVICE);
-	if (!standin_unit_runs("corosync-qdevic"))
+	if (!unit_runs(UNIT_ORIGINAL))
 		return true;
 	if (f->suits_qdevice && !f->too_many)
 		return standin_take_over(f);
@@ -259,7 +250,7 @@ static bool standin_leave(void)
 {
 	const struct standin_file *f = standin_read();
 	/* After `qarbctl setup`, qarbd also starts without this unit. */
-	bool runs = standin_unit_runs("qarbctl") || (f->suits_qdevice && takeover_has_vote());
+	bool runs = unit_runs(UNIT_STANDIN) || (f->suits_qdevice && takeover_has_vote());
 
 	if (!node_mark(UNIT_TRIAL, false) || !unit_remove_dropin() ||
 	    !CHANGE_RUN("systemctl", "daemon-reload"))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/node/unit.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -63,6 +64,14 @@ bool unit_has_systemd(void)
 bool unit_is_standin(void)
 {
 	return CHANGE_ASK("systemctl", "cat", QDEVICE) && strstr(change_output, UNIT_SIGN) != NULL;
+}
+
+bool unit_runs(const char *name)
+{
+	long pid = strtol(unit_property(QDEVICE, "MainPID"), NULL, 10);
+	const char *found = node_load(status_text("/proc/%ld/comm", pid));
+
+	return found != NULL && strcmp(found, status_text("%s\n", name)) == 0;
 }
 
 void unit_refuse_foreign_whole(void)

@@ -29,6 +29,10 @@ bool unit_has(const char *unit, const char *name, const char *word);
 /* Whether systemd has booted this machine. */
 bool unit_has_systemd(void);
 bool unit_is_standin(void);
+/* Whether the main process of the unit has this name, as the kernel shortens it. */
+#define UNIT_ORIGINAL "corosync-qdevic"
+#define UNIT_STANDIN "qarbctl"
+bool unit_runs(const char *name);
 /* End the command if unit_install_whole() would have to replace a file of the administrator. */
 void unit_refuse_foreign_whole(void);
 bool unit_install_whole(void);
