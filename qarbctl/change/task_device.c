@@ -92,6 +92,25 @@ bool task_disable(const struct job *job)
 	return true;
 }
 
+/* With the same qnetd, the two programs can vote side by side until task_start(). */
+void task_refuse_restarted(const struct job *job)
+{
+	bool leaves_qnetd = job->before.device == NODE_QDEVICE && !job->after.suits_qdevice;
+	bool can_turn = !job->flags.back && !job->flags.one_way;
+
+	if (leaves_qnetd && can_turn && unit_runs(UNIT_ORIGINAL))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "something has started " QDEVICE
+			     " again: pause the timer, cron job or monitor that does so");
+}
+
+/* Something may have started qarbd again, directly or through the stand-in. */
+static bool stop_restarted_qarbd(void)
+{
+	return unit_has("qarbd", "ActiveState", "inactive") ||
+	       CHANGE_RUN("systemctl", "stop", "qarbd");
+}
+
 /* The mask keeps a node that drops out now from voting with a file that the others do not have. */
 bool task_stop(const struct job *job)
 {
@@ -113,7 +132,10 @@ bool task_stop(const struct job *job)
 	/* A node that was declared off cannot release this one from its pledge. */
 	if (job->absent.count != 0 && access(PLEDGE, F_OK) == 0 && !CHANGE_RUN("rm", "-f", PLEDGE))
 		return false;
-	return CHANGE_RUN("systemctl", "mask", "qarbd");
+	if (!CHANGE_RUN("systemctl", "mask", "qarbd") || !stop_restarted_qarbd())
+		return false;
+	task_refuse_restarted(job);
+	return true;
 }
 
 /* The unit corosync-qdevice stays enabled or disabled as it is. It may be disabled, so qarbd must
@@ -133,6 +155,10 @@ static bool start_qdevice(const struct job *job)
 	bool is_pair = job_goal(job)->cluster.nodes.count <= QNETD_NODES_MAX;
 
 	if (!(is_pair ? unit_restore_original() : unit_remove_own()))
+		return false;
+	if (unit_runs(UNIT_STANDIN) && !CHANGE_RUN("systemctl", "stop", QDEVICE))
+		return false;
+	if (!stop_restarted_qarbd())
 		return false;
 	if (job_source(job)->suits_qdevice) {
 		conf_begin(&f, job_goal(job)->text);

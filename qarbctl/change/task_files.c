@@ -272,6 +272,7 @@ bool task_reload(const struct job *job)
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
 	    !reload_corosync())
 		return false;
+	task_refuse_restarted(job);
 	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
 		return announce_end_of_two_node();
 	return true;

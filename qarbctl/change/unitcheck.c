@@ -37,21 +37,35 @@ static bool unitcheck_is_of_device(const char *unit)
 	return strncmp(unit, "qarb", strlen("qarb")) == 0 || strcmp(unit, QDEVICE ".service") == 0;
 }
 
-static void unitcheck_require_stop(const char *unit)
+/* returns: a foreign unit that is active, and that one of these properties names; or NULL. */
+static const char *unitcheck_find_active(const char *unit, const char *properties)
 {
-	char *rest = status_text(
-		"%s",
-		unit_property(unit, "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo"));
+	char *rest = status_text("%s", unit_property(unit, properties));
 
 	for (const char *other; (other = strsep(&rest, " \n")) != NULL;) {
 		if (other[0] == 0 || unitcheck_is_of_device(other))
 			continue;
 		if (CHANGE_ASK("systemctl", "is-active", other))
-			COMMAND_FAIL(COMMAND_UNSAFE,
-				     "a stop of %s would also stop %s: change that dependency to "
-				     "Wants=",
-				     unit, other);
+			return other;
 	}
+	return NULL;
+}
+
+static void unitcheck_require_stop(const char *unit)
+{
+	const char *other = unitcheck_find_active(
+		unit, "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo");
+
+	if (other != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "a stop of %s would also stop %s: change that dependency to Wants=",
+			     unit, other);
+	other = unitcheck_find_active(unit, "UpheldBy");
+	if (other != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s would not stay stopped, because %s upholds it: change Upholds= to "
+			     "Wants=",
+			     unit, other);
 	if (unit_has(unit, "RefuseManualStop,RefuseManualStart", "yes"))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s.service cannot be stopped and started: remove RefuseManualStop= "

@@ -172,8 +172,13 @@ void unit_restore_times(const struct config_items *file)
 
 bool unit_start_standin(void)
 {
+	if (!unit_install_dropin())
+		return false;
+	/* Something may have started the unit before it had the drop-in. */
+	if (unit_runs(UNIT_ORIGINAL) && !CHANGE_RUN("systemctl", "stop", QDEVICE))
+		return false;
 	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
-	return unit_install_dropin() && CHANGE_RUN("systemctl", "start", QDEVICE) &&
+	return CHANGE_RUN("systemctl", "start", QDEVICE) &&
 	       CHANGE_RUN("systemctl", "start", "qarbd") &&
 	       CHANGE_RUN("systemctl", "enable", "qarbd");
 }
