@@ -52,6 +52,13 @@ int ending_undone(struct change *change)
 	int code = change->options->undo ? COMMAND_DONE : COMMAND_FAILED;
 
 	/* The undo goes on without the vote, because the cluster may have had none before. */
+	if (change->job.before.device == NODE_QDEVICE &&
+	    team_do(change, TASK_VOTING, ON_ALL_NODES) != TEAM_DONE)
+		return command_refuse(
+			COMMAND_FAILED,
+			"%s: the settings are as they were before, but corosync-qdevice does not "
+			"vote on all nodes: see 'systemctl status corosync-qdevice qarbd'",
+			why);
 	if (change->job.before.valid && team_do(change, TASK_VOTING, ON_ALL_NODES) != TEAM_DONE)
 		return command_refuse(COMMAND_FAILED,
 				      "%s: the settings are as they were before, but not all nodes "

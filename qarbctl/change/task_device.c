@@ -245,8 +245,21 @@ static const char *why_no_vote(const struct job *job)
 	return NULL;
 }
 
+/* votequorum does not show which program has cast the vote. */
+static bool await_qdevice(void)
+{
+	for (uint32_t ms = 0; ms < TASK_SPARE_MS; ms += TASK_POLL_MS) {
+		if (limit_ask_quorum().device_votes && change_ask_qarbd() == NULL)
+			return true;
+		clock_sleep_ms(TASK_POLL_MS);
+	}
+	return false;
+}
+
 bool task_voting(const struct job *job)
 {
+	if (job_goal(job)->device == NODE_QDEVICE)
+		return await_qdevice();
 	/* qarbd needs a moment to notice a reload. */
 	for (uint32_t ms = 0; ms < RELOAD_MS && why_no_vote(job) != NULL; ms += TASK_POLL_MS)
 		clock_sleep_ms(TASK_POLL_MS);
