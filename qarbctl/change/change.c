@@ -51,6 +51,8 @@ void change_begin(struct conf *f)
 
 static int change_nothing_to_do(void)
 {
+	if (access(NODE_SAVED_OLD, F_OK) == 0)
+		command_warn("an earlier change was never finished: see 'qarbctl undo --dry-run'");
 	(void)puts("Nothing to do.");
 	return COMMAND_DONE;
 }
@@ -77,7 +79,7 @@ static void change_set_goal(struct job *job, const char *text, bool taken_over)
 static int change_define(struct change *change, const struct conf *f)
 {
 	const struct change_options *o = change->options;
-	const char *unfinished = change_unfinished_goal();
+	const char *unfinished = o->edited_goal != NULL ? o->edited_goal : change_unfinished_goal();
 	struct job *job = &change->job;
 
 	node_parse_as(&job->before, f->origin, f->origin_taken_over);

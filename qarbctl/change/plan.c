@@ -218,7 +218,9 @@ void plan_print(const struct change *change, const struct conf *f)
 {
 	plan_print_diff(&change->job);
 	if (change->job.flags.back) {
-		(void)puts("Plan: take all nodes back to " NODE_SAVED_OLD ".");
+		(void)printf("Plan: take all nodes back to " NODE_SAVED_OLD "%s.\n",
+			     change->options->edited_goal != NULL ? ", and keep the later edits"
+								  : "");
 		absent_print_plan(&change->job);
 		return;
 	}

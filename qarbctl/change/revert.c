@@ -141,6 +141,30 @@ void revert_change(struct conf *f, struct history_change change)
 	free(merged);
 }
 
+/* returns: as status_text(), the text without the change, or NULL if one of its keys was edited. */
+static const char *revert_cleanly(const char *text, const char *before, const char *after)
+{
+	static struct conf f;
+
+	conf_begin(&f, text);
+	revert_change(&f, (struct history_change){ .before = before, .after = after });
+	if (f.notes.count != 0)
+		return NULL;
+	return status_text("%s", revert_means_the_same(f.text, text) ? text : f.text);
+}
+
+bool revert_carry_edits(struct history_change *change, const char *present)
+{
+	const char *old = revert_cleanly(present, change->before, change->after);
+	const char *new = revert_cleanly(present, change->after, change->before);
+
+	if (old == NULL || new == NULL)
+		return false;
+	change->before = old;
+	change->after = new;
+	return strcmp(old, present) == 0 || strcmp(new, present) == 0;
+}
+
 /* returns: as status_text(). */
 static const char *revert_without_device(const char *text)
 {

@@ -5,6 +5,7 @@
  */
 #include "qarbctl/manage/undo.h"
 
+#include <stdlib.h>
 #include <unistd.h>
 
 #include "config/confile.h"
@@ -17,10 +18,51 @@ static const char undo_help[] =
 	"What others have changed in corosync.conf since then stays.\n"
 	"\n" CHANGE_HELP;
 
-int undo_unfinished(struct change_options *o, struct conf *f)
+/* As revert_carry_edits(). The steps also depend on the nodes and on the kind of device. */
+static bool undo_carry_edits(struct history_change *saved, const char *present)
 {
 	static struct job job;
-	const char *goal = change_unfinished_goal();
+	static struct node_file edited;
+
+	node_parse(&job.before, saved->before);
+	node_parse(&job.after, saved->after);
+	if (job_resizes(&job) || !revert_carry_edits(saved, present))
+		return false;
+	node_parse(&edited, saved->before);
+	return edited.device == job.before.device;
+}
+
+/* After an edit of corosync.conf, other commands ignore an unfinished change. But its device may
+ * still be stopped.  out: f, its old file.  returns: its new file, or NULL if there is none. */
+static const char *undo_find_goal(struct change_options *o, struct conf *f)
+{
+	struct history_change saved;
+	char *old, *new;
+
+	if (change_is_unfinished())
+		return change_unfinished_goal();
+	old = node_load_conf(NODE_SAVED_OLD);
+	new = node_load_conf(NODE_SAVED_NEW);
+	saved = (struct history_change){ .before = old, .after = new };
+	if (old != NULL && new != NULL) {
+		if (!undo_carry_edits(&saved, f->text))
+			COMMAND_FAIL(COMMAND_UNSAFE,
+				     "a change is unfinished, and later edits conflict with it: "
+				     "copy " NODE_SAVED_OLD " to " CTL_CONFIG
+				     " on all nodes, and run this command again");
+		conf_begin(f, saved.before);
+		f->origin = saved.before;
+		f->taken_over = f->origin_taken_over = access(NODE_SAVED_OLD_TAKEN, F_OK) == 0;
+		o->edited_goal = saved.after;
+	}
+	free(old);
+	free(new);
+	return o->edited_goal;
+}
+
+static int undo_steps(struct change_options *o, struct conf *f, const char *goal)
+{
+	static struct job job;
 
 	if (goal != NULL) {
 		node_parse(&job.before, f->origin);
@@ -37,6 +79,11 @@ int undo_unfinished(struct change_options *o, struct conf *f)
 		o->undo = true;
 	}
 	return change_apply(o, f);
+}
+
+int undo_unfinished(struct change_options *o, struct conf *f)
+{
+	return undo_steps(o, f, undo_find_goal(o, f));
 }
 
 static int undo_finished(struct change_options *o, struct conf *f)
@@ -77,11 +124,11 @@ int undo_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
-	goal = change_unfinished_goal();
+	goal = undo_find_goal(&o, &f);
 	if (goal == NULL)
 		return undo_finished(&o, &f);
 	if (access(NODE_SAVED_REVERTS, F_OK) != 0)
-		return undo_unfinished(&o, &f);
+		return undo_steps(&o, &f, goal);
 	/* As with every command, a second run finishes the work of the first. */
 	conf_begin(&f, goal);
 	f.taken_over = change_goal_is_taken_over();

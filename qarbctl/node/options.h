@@ -16,6 +16,8 @@ struct change_options {
 	bool reverts;	      /* the new file takes back the last change, which may be unfinished */
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */
+	/* The new file of an unfinished change, with what was edited since; or NULL. */
+	const char *edited_goal;
 	/* The plan shows the errors and warnings that `qarb-crm check` finds. */
 	bool survey_pacemaker;
 	/* If set, files ended by NULL. While the gateway of the new file fails on some node, the
