@@ -34,7 +34,7 @@ static enum team_result course_take(struct change *change, const struct change_s
 	if (!step->is_needed(job) || tasks[0].task == TASK_NONE)
 		return TEAM_DONE;
 	(void)printf("[%s%u/%u] %s\n", job->flags.back ? "undo " : "", steps_number(job, step),
-		     steps_total(job), step->sentence);
+		     steps_total(job), job->flags.back ? step->undo_sentence : step->sentence);
 	for (size_t i = 0; i < STEP_TASKS_MAX && tasks[i].task != TASK_NONE; i++) {
 		enum team_result result = team_do(change, tasks[i].task, tasks[i].scope);
 

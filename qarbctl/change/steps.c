@@ -48,9 +48,14 @@ static bool if_qarbd_stays(const struct job *job)
 	return if_qarbd_starts(job) && !if_qnetd_stays(job);
 }
 
-static bool if_qdevice_starts(const struct job *job)
+static bool if_qdevice_votes(const struct job *job)
 {
-	return job->after.device == NODE_QDEVICE;
+	return job->after.device == NODE_QDEVICE && !job->flags.voteless;
+}
+
+static bool if_voteless(const struct job *job)
+{
+	return job->flags.voteless;
 }
 
 static bool if_no_device(const struct job *job)
@@ -73,6 +78,16 @@ static bool if_votes_return(const struct job *job)
 	return job->flags.others_off && !job->flags.too_few;
 }
 
+static void print_keys(const struct job *job)
+{
+	const struct config *c = &job->after.config;
+
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
+		if (job->key[i] != NULL)
+			(void)printf("       and the key of %s, where needed\n",
+				     c->arbiter[i].device);
+}
+
 static void print_new_arbiters(const struct job *job)
 {
 	const struct config *c = &job->after.config;
@@ -84,9 +99,11 @@ static void print_new_arbiters(const struct job *job)
 const struct change_step steps[] = {
 	{
 		.phase = PHASE_PREPARE,
-		.sentence = "Save the old corosync.conf and any new keys on all nodes",
+		.sentence = "Save the old corosync.conf on all nodes",
 		.is_needed = always,
+		.print_details = print_keys,
 		.tasks = { { TASK_SAVE, ON_ALL_NODES } },
+		.undo_sentence = "Restore any other saved files",
 		.undo = { { TASK_RESTORE_KEYS, ON_ALL_NODES } },
 	},
 	{
@@ -94,6 +111,7 @@ const struct change_step steps[] = {
 		.sentence = "Switch maintenance mode on",
 		.is_needed = if_maintenance,
 		.tasks = { { TASK_MAINTENANCE_ON, ON_ONE_NODE } },
+		.undo_sentence = "Switch maintenance mode off",
 		.undo = { { TASK_MAINTENANCE_OFF, ON_ONE_NODE } },
 	},
 	{
@@ -101,6 +119,7 @@ const struct change_step steps[] = {
 		.sentence = "Take over the votes that the members lack without the device",
 		.is_needed = if_others_off,
 		.tasks = { { TASK_RETAKE_VOTES, ON_ALL_NODES }, { TASK_TAKE_VOTES, ON_ONE_NODE } },
+		.undo_sentence = "Return the votes that were taken over",
 		.undo = { { TASK_RETURN_VOTES, ON_ALL_NODES }, { TASK_PUBLISH_LATE, ON_ONE_NODE } },
 	},
 	{
@@ -108,6 +127,7 @@ const struct change_step steps[] = {
 		.sentence = "Stop the quorum device on all nodes",
 		.is_needed = if_pause,
 		.tasks = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
+		.undo_sentence = "Start the old quorum device, if any, on all nodes",
 		.undo = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_VOTE, ON_ALL_NODES } },
 	},
 	/* This comes first, because an arbiter that goes may be a new one under another address. */
@@ -116,6 +136,7 @@ const struct change_step steps[] = {
 		.sentence = "Retire the arbiters that go, so that they give no more votes",
 		.is_needed = if_others_off,
 		.tasks = { { TASK_RETIRE, ON_ONE_NODE } },
+		.undo_sentence = "Reinstate the retired arbiters",
 		.undo = { { TASK_REINSTATE, ON_ONE_NODE } },
 	},
 	{
@@ -124,6 +145,7 @@ const struct change_step steps[] = {
 		.is_needed = if_initialise,
 		.print_details = print_new_arbiters,
 		.tasks = { { TASK_INITIALISE, ON_ONE_NODE } },
+		.undo_sentence = "Release the new arbiters",
 		.undo = { { TASK_INITIALISE, ON_ONE_NODE }, { TASK_RELEASE, ON_ONE_NODE } },
 	},
 	{
@@ -131,6 +153,7 @@ const struct change_step steps[] = {
 		.sentence = "Write corosync.conf on all nodes",
 		.is_needed = if_file_changes,
 		.tasks = { { TASK_PUBLISH, ON_ONE_NODE }, { TASK_WRITE, ON_ALL_NODES } },
+		.undo_sentence = "Restore corosync.conf on all nodes, and reload it",
 		.undo = { { TASK_PUBLISH, ON_ONE_NODE },
 			  { TASK_WRITE, ON_ALL_NODES },
 			  { TASK_RELOAD, ON_ALL_NODES } },
@@ -147,6 +170,7 @@ const struct change_step steps[] = {
 		.sentence = "Start qarbd on all nodes",
 		.is_needed = if_qarbd_starts,
 		.tasks = { { TASK_START, ON_ALL_NODES } },
+		.undo_sentence = "Stop qarbd on all nodes",
 		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
 	},
 	{
@@ -158,8 +182,17 @@ const struct change_step steps[] = {
 	{
 		.phase = PHASE_TRY,
 		.sentence = "Start corosync-qdevice on all nodes, and wait for its vote",
-		.is_needed = if_qdevice_starts,
+		.is_needed = if_qdevice_votes,
 		.tasks = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_QUORUM, ON_ALL_NODES } },
+		.undo_sentence = "Stop corosync-qdevice on all nodes",
+		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
+	},
+	{
+		.phase = PHASE_TRY,
+		.sentence = "Start corosync-qdevice on all nodes",
+		.is_needed = if_voteless,
+		.tasks = { { TASK_START, ON_ALL_NODES }, { TASK_AWAIT_QUORUM, ON_ALL_NODES } },
+		.undo_sentence = "Stop corosync-qdevice on all nodes",
 		.undo = { { TASK_STOP, ON_ALL_NODES_THIS_ONE_LAST } },
 	},
 	{

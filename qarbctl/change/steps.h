@@ -28,6 +28,7 @@ struct change_step {
 	/* If set, it prints the lines that follow the sentence in the plan. */
 	void (*print_details)(const struct job *job);
 	struct step_task tasks[STEP_TASKS_MAX];
+	const char *undo_sentence;
 	/* These tasks undo the step, even if only a part of it was done. */
 	struct step_task undo[STEP_TASKS_MAX];
 };
