@@ -7,6 +7,7 @@
 
 #include "cib/cibxml.h"
 #include "model/gateway.h"
+#include "qarbctl/change/survey.h"
 #include "qarbctl/convert/convert.h"
 #include "qarbctl/node/node.h"
 
@@ -154,6 +155,6 @@ bool gateway_try(const struct job *job)
 	const char *failure = gateway_failure(gateway_of(job->after.text));
 
 	if (failure != NULL)
-		(void)command_refuse(COMMAND_FAILED, "note: %s", failure);
+		(void)fprintf(stderr, SURVEY_NOTE "%s\n", failure);
 	return failure == NULL;
 }

@@ -122,7 +122,7 @@ static void the_gateway_is_written_if_the_routers_answer_on_all_nodes(void **sta
 	begin(two_node);
 	set_routers(true, false);
 	demand(setup("--yes", "witness:w3") == 0 && is_done() && !has_gateway());
-	demand(said("node2: note: gateway: auto would fail here: 0 of 1 answer\n"));
+	demand(said("note: node2: gateway: auto would fail here: 0 of 1 answer\n"));
 	demand(said("note: gateway: auto is not chosen") && !said("auto is chosen: the default"));
 	demand(strstr(strstr(mock_output, "Fetching") + 1, "Fetching") == NULL);
 	for (int answers = 0; answers < 2; answers++) {
