@@ -13,14 +13,23 @@ enum {
 	RELOAD_PAUSE_MS = 250,
 };
 
+static void reload_report(void)
+{
+	const char *code = strstr(change_output, "CS_ERR_");
+	const char *why = code != NULL ? code : change_output;
+
+	(void)command_refuse(COMMAND_FAILED,
+			     "corosync-cfgtool -R failed: %.*s (see 'journalctl -u corosync')",
+			     (int)strcspn(why, "\n"), why);
+}
+
 bool reload_corosync(void)
 {
 	uint64_t end_ms = clock_now_ms() + RELOAD_WAIT_MS;
 
 	while (!CHANGE_ASK("corosync-cfgtool", "-R")) {
 		if (strstr(change_output, "CS_ERR_TRY_AGAIN") == NULL || clock_now_ms() >= end_ms) {
-			(void)command_refuse(COMMAND_FAILED, "corosync-cfgtool -R failed: %s",
-					     change_output);
+			reload_report();
 			return false;
 		}
 		clock_sleep_ms(RELOAD_PAUSE_MS);

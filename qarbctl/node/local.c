@@ -60,6 +60,17 @@ void change_catch_signals(void)
 	(void)signal(SIGPIPE, SIG_IGN);
 }
 
+static const char *output_as_one_line(void)
+{
+	char *rest = status_text("%s", change_output);
+	const char *text = "";
+
+	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
+		if (line[0] != 0)
+			text = status_text("%s%s%s", text, text[0] != 0 ? "; " : "", line);
+	return text;
+}
+
 bool change_run(const char *const argv[], bool report)
 {
 	static const volatile sig_atomic_t never;
@@ -75,9 +86,9 @@ bool change_run(const char *const argv[], bool report)
 	for (size_t n = strlen(change_output); n > 0 && change_output[n - 1] == '\n'; n--)
 		change_output[n - 1] = 0;
 	if (code != 0 && report)
-		(void)command_refuse(COMMAND_FAILED, "%s %s failed: %s", argv[0],
-				     argv[1] != NULL ? argv[1] : "",
-				     code == CHILD_TIMED_OUT ? "out of time" : change_output);
+		(void)command_refuse(
+			COMMAND_FAILED, "%s %s failed: %s", argv[0], argv[1] != NULL ? argv[1] : "",
+			code == CHILD_TIMED_OUT ? "out of time" : output_as_one_line());
 	return code == 0;
 }
 
