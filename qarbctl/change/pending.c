@@ -173,14 +173,27 @@ static const struct config_items *pending_find_keys(const struct job *job, const
 	return &keys;
 }
 
+/* qarbd reads its settings from corosync, but the rehearsal has tried those of the file. */
+static void pending_refuse_device_keys(const struct config_items *keys)
+{
+	for (uint32_t i = 0; i < keys->count; i++)
+		if (strncmp(keys->item[i].key, DEVICE, strlen(DEVICE)) == 0)
+			COMMAND_FAIL(COMMAND_FAILED,
+				     "qarbd would not get the edit of %s: first run "
+				     "'corosync-cfgtool -R'",
+				     keys->item[i].key);
+}
+
 /* The values are not shown, because totem.key is a secret. */
-void pending_print_note(const struct job *job)
+void pending_rehearse(const struct job *job)
 {
 	const struct pending *p = pending_load(job);
 	const struct config_items *keys = p != NULL ? pending_find_keys(job, p) : NULL;
 
 	if (keys == NULL || keys->count == 0)
 		return;
+	if (job_keeps_file(job) && job->before.device == NODE_QDEVICE)
+		pending_refuse_device_keys(keys);
 	(void)fputs(SURVEY_NOTE "corosync has not loaded these keys as the file has them: ",
 		    stderr);
 	for (uint32_t i = 0; i < keys->count; i++)

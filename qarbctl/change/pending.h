@@ -7,8 +7,9 @@
 
 /* End the program if corosync would reject the reload of the new file, or lose a member by it. */
 void pending_require_reload(const struct job *job);
-/* Print a note for the plan that names the edited keys, if there are any. */
-void pending_print_note(const struct job *job);
+/* Print a note for the plan that names the edited keys, if there are any. End the program if
+ * qarbd is to take over without a reload, and one of them belongs to the device. */
+void pending_rehearse(const struct job *job);
 /* Whether corosync has the old value of every key that the change sets or removes. */
 bool pending_is_whole_change(const struct job *job);
 

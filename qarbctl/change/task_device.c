@@ -227,7 +227,8 @@ static const char *why_no_vote(const struct job *job)
 
 	if (ctl_ask_running(&(struct ipc_request){ .type = IPC_STATUS }, &r) != COMMAND_DONE)
 		return "qarbd is not running, or refuses its configuration";
-	if (!has_new_times(s, p))
+	/* Without a reload, the times follow the token that corosync runs with. */
+	if (!job_keeps_file(job) && !has_new_times(s, p))
 		return "qarbd has not taken the new times";
 	if (r.status.config_refused || !has_new_words(job, &s->policy))
 		return "qarbd has not taken the new settings";

@@ -134,6 +134,6 @@ bool task_rehearse(const struct job *job)
 	unitcheck_require(job);
 	if (!job_leaves(job))
 		rehearse_qarbd(job);
-	pending_print_note(job);
+	pending_rehearse(job);
 	return true;
 }
