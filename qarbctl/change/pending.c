@@ -2,6 +2,7 @@
 /* `corosync -t` judges a file alone. A reload also compares its links with those that run. */
 #include "qarbctl/change/pending.h"
 
+#include <fnmatch.h>
 #include <netdb.h>
 #include <stdlib.h>
 #include <string.h>
@@ -204,16 +205,39 @@ void pending_rehearse(const struct job *job)
 		(void)fputs(". The reload applies those that need no restart.\n", stderr);
 }
 
-bool pending_is_whole_change(const struct job *job)
+/* returns: the type in cmap of a key that the move to qarb removes, or else NULL. */
+static const char *pending_type_of(const char *key)
 {
+	if (fnmatch(DEVICE "net.*", key, 0) == 0 || fnmatch(DEVICE "heuristics.*", key, 0) == 0)
+		return "str";
+	if (strcmp(key, DEVICE "votes") == 0 || strcmp(key, "quorum.expected_votes") == 0)
+		return "u32";
+	return strcmp(key, "quorum.two_node") == 0 ? "u8" : NULL;
+}
+
+/* corosync deletes the keys that a file lacks even if it then rejects the file. */
+bool pending_restore(const struct job *job)
+{
+	static struct config_items deleted;
 	const struct pending *p = pending_load(job);
 	const struct config_items *keys;
 
 	if (p == NULL)
 		return false;
 	keys = pending_find_keys(job, p);
-	for (uint32_t i = 0; i < keys->count; i++)
-		if (pending_differs(&p->before, &p->after, keys->item[i].key))
+	deleted.count = 0;
+	for (uint32_t i = 0; i < keys->count; i++) {
+		const char *key = keys->item[i].key;
+
+		if (!pending_differs(&p->before, &p->after, key))
+			continue;
+		if (config_find(&p->running, key) != NULL || pending_type_of(key) == NULL)
+			return false;
+		config_add(&deleted, key, pending_value(&p->before, key));
+	}
+	for (const struct config_item *d = deleted.item; d < deleted.item + deleted.count; d++)
+		if (!CHANGE_RUN("corosync-cmapctl", "-s", d->key, pending_type_of(d->key),
+				d->value))
 			return false;
 	return true;
 }

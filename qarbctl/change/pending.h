@@ -10,7 +10,8 @@ void pending_require_reload(const struct job *job);
 /* Print a note for the plan that names the edited keys, if there are any. End the program if
  * qarbd is to take over without a reload, and one of them belongs to the device. */
 void pending_rehearse(const struct job *job);
-/* Whether corosync has the old value of every key that the change sets or removes. */
-bool pending_is_whole_change(const struct job *job);
+/* For the way back, if corosync has rejected the new file: put back the keys that it has deleted.
+ * returns: whether it now has the old value of every key that the change sets or removes. */
+bool pending_restore(const struct job *job);
 
 #endif

@@ -268,7 +268,7 @@ bool task_reload(const struct job *job)
 {
 	/* If corosync has also rejected the new file, the way back may need no reload. */
 	if (!reload_corosync())
-		return job->flags.back && pending_is_whole_change(job);
+		return job->flags.back && pending_restore(job);
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
 	    !reload_corosync())
 		return false;
