@@ -61,9 +61,6 @@ void task_require_qnetd(const struct job *job, const char *other_way);
 void task_require_writes(const struct job *job);
 void task_require_unit_writes(const struct job *job);
 
-/* End the program if corosync-qdevice runs again with the old file, and the change can go back. */
-void task_refuse_restarted(const struct job *job);
-
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 

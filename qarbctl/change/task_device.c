@@ -8,6 +8,7 @@
 #include "qarbctl/change/maintenance.h"
 #include "qarbctl/change/model.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/unitcheck.h"
 #include "qarbctl/node/unit.h"
 #include "qarbctl/status/statustext.h"
 #include "rules/timing.h"
@@ -92,18 +93,6 @@ bool task_disable(const struct job *job)
 	return true;
 }
 
-/* With the same qnetd, the two programs can vote side by side until task_start(). */
-void task_refuse_restarted(const struct job *job)
-{
-	bool leaves_qnetd = job->before.device == NODE_QDEVICE && !job->after.suits_qdevice;
-	bool can_turn = !job->flags.back && !job->flags.one_way;
-
-	if (leaves_qnetd && can_turn && unit_runs(UNIT_ORIGINAL))
-		COMMAND_FAIL(COMMAND_UNSAFE,
-			     "something has started " QDEVICE
-			     " again: pause the timer, cron job or monitor that does so");
-}
-
 /* Something may have started qarbd again, directly or through the stand-in. */
 static bool stop_restarted_qarbd(void)
 {
@@ -134,7 +123,7 @@ bool task_stop(const struct job *job)
 		return false;
 	if (!CHANGE_RUN("systemctl", "mask", "qarbd") || !stop_restarted_qarbd())
 		return false;
-	task_refuse_restarted(job);
+	unitcheck_refuse_restarted(job);
 	return true;
 }
 

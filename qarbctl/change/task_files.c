@@ -10,6 +10,7 @@
 #include "qarbctl/change/reload.h"
 #include "qarbctl/change/storefiles.h"
 #include "qarbctl/change/task.h"
+#include "qarbctl/change/unitcheck.h"
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/unit.h"
 #include "qarbctl/node/votes.h"
@@ -272,7 +273,7 @@ bool task_reload(const struct job *job)
 	if (job_source(job)->cluster.policy.token_ms != job_goal(job)->cluster.policy.token_ms &&
 	    !reload_corosync())
 		return false;
-	task_refuse_restarted(job);
+	unitcheck_refuse_restarted(job);
 	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
 		return announce_end_of_two_node();
 	return true;

@@ -174,3 +174,15 @@ void unitcheck_require(const struct job *job)
 	unitcheck_refuse_other_program(job->after.suits_qdevice || unit_is_standin());
 	unitcheck_require_standin();
 }
+
+/* With the same qnetd, the two programs can vote side by side until task_start(). */
+void unitcheck_refuse_restarted(const struct job *job)
+{
+	bool leaves_qnetd = job->before.device == NODE_QDEVICE && !job->after.suits_qdevice;
+	bool can_turn = !job->flags.back && !job->flags.one_way;
+
+	if (leaves_qnetd && can_turn && unit_runs(UNIT_ORIGINAL))
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "something has started " QDEVICE
+			     " again: pause the timer, cron job or monitor that does so");
+}
