@@ -3,6 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
+#include "config/confile.h"
 #include "fixture_change_ssh.h"
 
 int __real_child_run(const char *const argv[], const struct child_options *o, char **output);
@@ -11,6 +12,7 @@ enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *e
 bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
 bool __real_change_write(const char *path, const char *text, unsigned int mode);
 int __wrap_access(const char *path, int mode);
+const char *__wrap_writable_why_not(const char *path);
 
 static inline void mock_systemctl(struct mock_node *n, const char *verb, const char *unit)
 {
@@ -76,6 +78,40 @@ static inline int mock_list(const char *directory, char **output)
 	return mock_answer(output, names, 0);
 }
 
+static inline int mock_cmap(char **output)
+{
+	static struct config_items items;
+	const char *text = mock->node[mock_here].loaded;
+	const char *lines = "nodelist.local_node_pos (u32) = 0\n";
+	struct confile in = confile_begin(text, strlen(text), &items);
+
+	while (confile_next(&in))
+		if (in.mark == ':')
+			lines = status_text("%s%s (str) = %s\n", lines, in.path,
+					    config_find(&items, in.path));
+	return mock_answer(output, status_text("%s%s", lines, mock->cmap != NULL ? mock->cmap : ""),
+			   0);
+}
+
+/* A program that changes something.  returns: its exit code. */
+static inline int mock_attempt(const char *const argv[], const char *line, char **output)
+{
+	struct mock_node *n = &mock->node[mock_here];
+
+	if (mock_begins(line, n->revives_at))
+		mock_systemctl(n, "start", QDEVICE);
+	if (mock_begins(line, n->fails))
+		return mock_answer(output, "one line\nanother line\n", 1);
+	*output = strdup("planted");
+	if (strcmp(argv[0], "cp") == 0 &&
+	    (mock_text(mock_here, argv[1]) == NULL || mock_is_frozen(argv[2])))
+		return 1;
+	if (!mock_change(line))
+		return 1;
+	mock_program(argv);
+	return 0;
+}
+
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	const char *timeout = mock->fences_by_timeout ? "10s\n" : "0\n";
@@ -102,6 +138,10 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-failed", mock->node[mock_here].failed, "" },
 		{ "systemctl is-enabled", true, "" },
+		{ "systemctl show --value --property MainPID", mock->node[mock_here].qdevice, "7" },
+		{ "systemctl show --value --property ActiveState qarbd", true,
+		  mock->node[mock_here].qarbd ? "active" : "inactive" },
+		{ "corosync-cfgtool -a", true, "10.0.0.2 10.0.1.2\n" },
 		{ "systemctl cat", true, mock_unit(mock_here) },
 	};
 	char line[512] = "";
@@ -119,19 +159,17 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 			*output = strdup(queries[i].answer);
 			return queries[i].good ? 0 : 1;
 		}
-	*output = strdup("planted");
-	if (strcmp(argv[0], "cp") == 0 && mock_text(mock_here, argv[1]) == NULL)
-		return 1;
-	if (!mock_change(line))
-		return 1;
-	mock_program(argv);
-	return 0;
+	if (mock_begins(line, "corosync-cmapctl totem."))
+		return mock_cmap(output);
+	return mock_attempt(argv, line, output);
 }
 
 enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n)
 {
 	const char *found = mock_text(mock_here, path);
 
+	if (strcmp(path, "/proc/7/comm") == 0)
+		found = "corosync-qdevic\n";
 	(void)snprintf(error, n, "%s: not found", path);
 	*text = found != NULL ? strdup(found) : NULL;
 	*size = found != NULL ? strlen(found) : 0;
@@ -149,7 +187,7 @@ bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
 
 	if (strstr(text, MOCK_SECRET) != NULL && mode != 0600)
 		mock_violate("others can read a key");
-	if (!mock_change(path))
+	if (!mock_change(path) || mock_is_frozen(path))
 		return false;
 	mock_put(mock_here, path, text);
 	for (int n = 0; pve && n < 2; n++) {
@@ -164,6 +202,11 @@ int __wrap_access(const char *path, int mode)
 {
 	(void)mode;
 	return mock != NULL && mock_text(mock_here, path) != NULL ? 0 : -1;
+}
+
+const char *__wrap_writable_why_not(const char *path)
+{
+	return mock_is_frozen(path) ? status_text("%s cannot be written", path) : NULL;
 }
 
 #endif

@@ -40,7 +40,11 @@ struct mock_node {
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
-	bool failed; /* the unit qarbd */
+	bool failed;		/* the unit qarbd */
+	const char *frozen;	/* no path that begins so can be written */
+	bool freezes_late;	/* that begins with the first change */
+	const char *fails;	/* each command that begins so */
+	const char *revives_at; /* before such a command, something starts corosync-qdevice */
 	bool router_answers, has_carrier;
 	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */
@@ -68,6 +72,7 @@ static struct mock {
 	bool corosync_hangs;		/* from the change with the number fault_at on */
 	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
 	bool no_quorum;
+	const char *cmap;  /* more lines of corosync-cmapctl, or NULL */
 	uint64_t slept_ms; /* by all processes together */
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
@@ -157,6 +162,19 @@ static inline void mock_audit(void)
 			    (strstr(other->loaded, "w3") != NULL))
 			mock_violate("the nodes vote with different arbiters");
 	}
+}
+
+/* in: prefix, NULL matches nothing. */
+static inline bool mock_begins(const char *text, const char *prefix)
+{
+	return prefix != NULL && strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static inline bool mock_is_frozen(const char *path)
+{
+	const struct mock_node *n = &mock->node[mock_here];
+
+	return mock_begins(path, n->frozen) && (!n->freezes_late || mock->changes != 0);
 }
 
 /* Count a change, and cause the fault.  returns: whether the change is to be made. */

@@ -29,6 +29,7 @@ refused 'ExecStartPost=' corosync-qdevice '[Service]' 'ExecStartPost=/usr/bin/pi
 refused 'starts after Pacemaker' corosync-qdevice '[Unit]' After=pacemaker.service
 refused 'RefuseManualStop=' corosync-qdevice '[Unit]' RefuseManualStop=yes
 refused 'would also stop pacemaker' pacemaker '[Unit]' Requires=corosync-qdevice.service
+refused 'corosync.service upholds it' corosync '[Unit]' Upholds=corosync-qdevice.service
 refused 'settings of qarbd.service' qarbd '[Unit]' ConditionPathExists=/missing
 refused 'settings of qarbd.service' qarbd '[Service]' EnvironmentFile=/missing
 refused 'would not start with OPTIONS' qarbd '[Service]' Environment=OPTIONS=--verbose
