@@ -147,14 +147,13 @@ void pending_require_reload(const struct job *job)
 		pending_require_links(p, (uint32_t)strtoul(id, NULL, 10));
 }
 
-/* qarbd writes sync_timeout, and with a qnetd also timeout. It clears two_node. */
+/* qarbd writes votequorum's times, and clears two_node. */
 static bool pending_is_set_by_qarbd(const struct job *job, const char *key)
 {
-	if (strcmp(key, DEVICE "timeout") == 0)
-		return job->before.suits_qdevice;
 	if (job->before.device == NODE_NO_DEVICE)
 		return false;
-	return strcmp(key, DEVICE "sync_timeout") == 0 || strcmp(key, "quorum.two_node") == 0;
+	return strcmp(key, DEVICE "timeout") == 0 || strcmp(key, DEVICE "sync_timeout") == 0 ||
+	       strcmp(key, "quorum.two_node") == 0;
 }
 
 /* returns: until the next call, the keys in which corosync differs from the old file. */

@@ -89,7 +89,7 @@ static void the_plan_names_other_edits(void **state)
 	edit("totem.token", NULL);
 	edit(SECOND "ring1_addr", "fd00:0::2");
 	demand(move() == 0 && said(SECOND "ring1_addr, totem.token. The reload"));
-	mock->cmap = DEVICE "sync_timeout (u32) = 30000\n";
+	mock->cmap = DEVICE "sync_timeout (u32) = 30000\n" DEVICE "timeout (u32) = 9000\n";
 	edit("totem.join", "60");
 	demand(run(remove, "--yes") == 0 && said("totem.join. The reload"));
 }
