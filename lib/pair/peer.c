@@ -212,6 +212,9 @@ static bool is_news(const struct pair_hello *h, const struct pair_hello *said)
 /* Each message keeps corosync's token circling, so hellos are rare unless something is open. */
 static uint64_t next_hello_ms(const struct pair *p)
 {
+	/* Only the answer to a later stamp clears the link. */
+	if (has_question(p) && p->said.stamp_ms <= p->link.acked_ms)
+		return p->link.acked_ms + 1;
 	if (has_question(p) || !p->said_came_back)
 		return p->said.stamp_ms + QUICK_HELLO_MS;
 	return p->said.stamp_ms + PAIR_HELLO_MS;

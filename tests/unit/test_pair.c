@@ -247,6 +247,21 @@ static void a_common_vote_ends_only_in_a_ring_that_works(void **state)
 	assert_int_equal(pair.publication.answer, ANSWER_NO);
 }
 
+static void a_hello_with_the_stamp_of_the_ack_is_repeated_at_once(void **state)
+{
+	(void)state;
+	log_in(QNET_NO_ERROR, true);
+	vote(QNET_ACK);
+	echo();
+	assert_int_equal(greeting.stamp_ms, now_ms);
+	now_ms++;
+	tell((struct event){ .type = EVENT_TICK });
+	assert_true(greeted && greeting.asks);
+	now_ms++;
+	tell((struct event){ .type = EVENT_TICK });
+	assert_false(greeted);
+}
+
 static void hellos_are_rare_while_nothing_is_open(void **state)
 {
 	(void)state;
@@ -537,6 +552,8 @@ int main(void)
 		cmocka_unit_test_setup(a_server_with_a_lower_maximum_gets_the_stock_heartbeat,
 				       start),
 		cmocka_unit_test_setup(a_common_vote_ends_only_in_a_ring_that_works, start),
+		cmocka_unit_test_setup(a_hello_with_the_stamp_of_the_ack_is_repeated_at_once,
+				       start),
 		cmocka_unit_test_setup(hellos_are_rare_while_nothing_is_open, start),
 		cmocka_unit_test_setup(an_older_peer_gets_a_ban_as_standby, start),
 		cmocka_unit_test_setup(an_older_peer_never_gets_a_stamp_with_short_times, start),
