@@ -6,6 +6,8 @@ LAB_NET_QARBD=node2 LAB_NET_ALGORITHM=lms
 
 scenario()
 {
+	# If qarbd logs in first, it needs 13 s in one ring to recognise its peer, and to change to lms.
+	lab_require 45 "node1 has the vote" lab_votes node1
 	scene_both_vote
 	lab_qnetd_restart TERM 1
 	sleep 2

@@ -8,6 +8,8 @@ LAB_PACEMAKER=no LAB_FENCING=no LAB_BRIDGE=no
 
 scenario()
 {
+	# If qarbd logs in first, it needs 13 s in one ring to recognise its peer, and to change to lms.
+	lab_require 45 "node1 has the vote" lab_votes node1
 	scene_both_vote
 	# qarbd needs some seconds to find out which client its peer runs.
 	sleep 10
