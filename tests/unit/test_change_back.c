@@ -3,47 +3,14 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
-#include "fixture_change.h"
-#include "fixture_demand.h"
+#include "fixture_change_pair.h"
 #include "qarbctl/change/change.h"
 #include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/revert.h"
 #include "qarbctl/node/unfinished.h"
 #include "sys/smallfile.h"
 
-#define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"
-#define PAIR NODE(1) NODE(2)
-#define FILE_OF(nodes, quorum)                                                                     \
-	"# ours\ntotem {\n cluster_name: lab\n config_version: 7\n}\nnodelist {\n" nodes           \
-	"}\nquorum {\n provider: corosync_votequorum\n" quorum "}\n"
-#define TWO_NODE " # for two\n two_node:\t1\n"
-#define MODEL_NET                                                                                  \
-	" device {\n  votes: 1\n  model: net\n  net {\n   # in the cellar\n   host: qnetd\n"       \
-	"   algorithm: ffsplit\n  }\n }\n"
-#define QARB_WITH(keys)                                                                            \
-	" device {\n  model: qarb\n  timeout: 1125\n  sync_timeout: 2250\n  qarb {\n" keys         \
-	"  }\n }\n"
-
-#define run(command, ...)                                                                          \
-	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
-
-static const char two_node[] = FILE_OF(PAIR, TWO_NODE);
-static const char qdevice[] = FILE_OF(PAIR, MODEL_NET);
-static const char one_witness[] = FILE_OF(PAIR, QARB_WITH("   witness: w1\n"));
-
 static int stride = 7; /* 1 for a fault at every change */
-
-static void put_everywhere(const char *path, const char *text)
-{
-	mock_put(0, path, text);
-	mock_put(1, path, text);
-}
-
-static void begin(const char *text)
-{
-	mock_reset(text);
-	put_everywhere(CREDENTIALS_DIR "/w1.psk", "key");
-}
 
 /* in: text, NULL for any. */
 static int count_dated_copies(int node, const char *text)
@@ -500,78 +467,10 @@ static void set_warns_where_a_new_gateway_does_not_answer(void **state)
 	demand(run(set, "--yes", "cold_start=all") == 0 && !said("would fail here"));
 }
 
-static bool has(const char *text)
-{
-	return strstr(mock->node[1].loaded, text) != NULL;
-}
-
-static bool rests(void)
-{
-	return has("rest_ms: 12000") && has("seqno_unchanged_const: ");
-}
-
-static bool has_no_trace_of_rest(void)
-{
-	return !has("rest_ms") && !has("seqno_unchanged_const");
-}
-
-static void rest_comes_and_goes_with_the_witness(void **state)
-{
-	(void)state;
-	begin(two_node);
-	demand(run(setup, "--yes", "witness:w3") == 0 && rests());
-	demand(said("note: rest_ms: 12000 is chosen"));
-	demand(run(arbiter, "replace", "--yes", "witness", "/dev/mp:w1") == 0);
-	demand(has_no_trace_of_rest());
-	demand(run(undo, "--yes") == 0 && rests());
-	demand(run(remove, "--yes") == 0 && has_no_trace_of_rest());
-	begin(two_node);
-	demand(run(setup, "--yes", "/dev/mp:w1") == 0 && has_no_trace_of_rest());
-	demand(run(arbiter, "replace", "--yes", "disk", "witness:w3") == 0 && rests());
-	demand(run(undo, "--yes") == 0 && has_no_trace_of_rest());
-}
-
-static void an_existing_cluster_rests_only_when_asked_to(void **state)
-{
-	(void)state;
-	begin(one_witness);
-	demand(run(setup, "--yes", "witness:w3") == 0 && has_no_trace_of_rest());
-	demand(run(set, "--yes", "rest_ms=12000") == 0 && rests());
-	demand(run(set, "--yes", "rest_ms=") == 0 && has_no_trace_of_rest());
-	demand(run(set, "--yes", "rest_ms=12000") == 0 && rests());
-	demand(run(remove, "--yes") == 0 && has_no_trace_of_rest());
-}
-
-static void rest_is_left_out_where_it_would_cost_something(void **state)
-{
-	(void)state;
-	begin(two_node);
-	demand(run(setup, "--yes", "--profile=fast-patient", "witness:w3") == 0);
-	demand(has_no_trace_of_rest());
-	begin(two_node);
-	demand(run(setup, "--yes", "--profile=cloud", "witness:w3") == 0 && rests());
-	demand(run(timing, "--apply", "--yes", "--profile=fast-patient") == 0);
-	demand(has_no_trace_of_rest() && said("note: rest_ms is removed"));
-	begin(FILE_OF(PAIR, QARB_WITH("   disk: /dev/mp:w1\n   watchdog: /dev/watchdog\n")));
-	demand(run(setup, "--yes", "witness:w3") == 0 && has_no_trace_of_rest());
-}
-
-static void the_administrators_setting_of_totem_stays(void **state)
-{
-	(void)state;
-	begin("totem {\n seqno_unchanged_const: 17\n}\n" FILE_OF(PAIR, TWO_NODE));
-	demand(run(setup, "--yes", "witness:w3") == 0 && rests() && has("const: 17"));
-	demand(run(set, "--yes", "rest_ms=") == 0 && has("const: 17"));
-}
-
 int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_refusal_names_the_real_mistake_and_the_right_command),
-		cmocka_unit_test(rest_comes_and_goes_with_the_witness),
-		cmocka_unit_test(an_existing_cluster_rests_only_when_asked_to),
-		cmocka_unit_test(rest_is_left_out_where_it_would_cost_something),
-		cmocka_unit_test(the_administrators_setting_of_totem_stays),
 		cmocka_unit_test(sbd_is_shown_that_two_node_has_ended),
 		cmocka_unit_test(the_plan_shows_the_diff_and_the_cost),
 		cmocka_unit_test(each_change_that_is_made_leaves_a_dated_copy),
