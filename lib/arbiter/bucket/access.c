@@ -124,7 +124,7 @@ static const char *bucket_key_text(const struct arbiter_config *a, enum access_f
 	if (bucketaddr_parse(a->device, &address) != NULL ||
 	    !storekey_find(STOREKEY_DIR, address.bucket, endings[file], path))
 		return NULL;
-	return load(path);
+	return (*load)(path);
 }
 
 static bool bucket_key_path(const char *device, enum access_file file, const char *dir,
