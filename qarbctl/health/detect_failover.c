@@ -2,7 +2,7 @@
 /* Finds the nodes whose loss Pacemaker would not make good: the scheduler would leave a service
  * down, or the fence device has failed. */
 #include "cib/cibdevice.h"
-#include "cib/cibloss.h"
+#include "cib/cibeach.h"
 #include "cib/cibsim.h"
 #include "qarbctl/health/inquiry.h"
 #include "sys/clock.h"
@@ -22,11 +22,9 @@ static struct answers {
 	char stopped[CIBUSAGE_ID_SIZE]; /* a service that the obstacle stops, or empty */
 	struct cibobstacle obstacle;
 	bool outage; /* one of these two is meant to fail over */
-	struct node_answer {
-		struct cibloss loss;
-		struct cibloss_causes causes;
-		char failed_device[CIBUSAGE_ID_SIZE];
-	} node[NODES_MAX]; /* in the order of `asked` */
+	/* These two are in the order of `asked`. */
+	struct cibeach_answer node[NODES_MAX];
+	char failed_device[NODES_MAX][CIBUSAGE_ID_SIZE];
 } answers;
 
 static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
@@ -89,14 +87,10 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 		return;
 	}
 	(void)ban_missing(h, &cluster.live.c);
-	for (uint32_t k = 0; k < nodes->count; k++) {
-		struct cibloss_question q = { .causes = &answers.node[k].causes };
-
-		(void)members_add(&q.nodes, nodes->node_id[k]);
-		answers.node[k].loss = cibloss_of(&cluster, &q);
-		copy_id(answers.node[k].failed_device,
+	cibeach_ask(&cluster, nodes, answers.node);
+	for (uint32_t k = 0; k < nodes->count; k++)
+		copy_id(answers.failed_device[k],
 			cibdevice_find_failed(&cluster.live.c, nodes->node_id[k]));
-	}
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
 	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
 	answers.outage = should_fail_over(&cluster.live.c, answers.down) ||
@@ -188,11 +182,11 @@ static void raise_unchecked(struct health *h, const char *why)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
 }
 
-static void check_node(struct health *h, uint32_t i, const struct node_answer *a)
+static void check_node(struct health *h, uint32_t i, const struct cibeach_answer *a,
+		       const char *failed_device)
 {
-	if (a->failed_device[0] != 0) {
-		PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = &h->node[i],
-			      .what = a->failed_device);
+	if (failed_device[0] != 0) {
+		PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = &h->node[i], .what = failed_device);
 		health_depends_on(slot_bit(i));
 		h->exposed = true;
 	}
@@ -259,7 +253,7 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])
-				check_node(h, i, &answers.node[k]);
+				check_node(h, i, &answers.node[k], answers.failed_device[k]);
 }
 
 void detect_failover(struct health *h)

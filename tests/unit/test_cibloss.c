@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What is lost with node1, according to the real crm_simulate. */
-#include "cib/cibloss.h"
+#include "cib/cibeach.h"
 #include "fixture_scheduler.h"
 
 #define NO_PING "attribute='ping' operation='eq' value='0'"
@@ -332,6 +332,29 @@ static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
 	}
 }
 
+static void either_process_finds_the_loss_and_its_cause(void **state)
+{
+	static const char *const edit[] = { BAN("no2", "db-clone", "2"),
+					    BAN("no3", "db-clone", "3"), NULL };
+	static const struct members orders[] = { { 3, { 1, 2, 3 } }, { 3, { 2, 3, 1 } } };
+
+	(void)state;
+	skip_without_scheduler();
+	for (size_t i = 0; i < ARRAY_SIZE(orders); i++) {
+		struct cibeach_answer answers[3] = { 0 };
+		struct cibloss_cluster cluster;
+
+		cibloss_open(&cluster, scheduler_text(scheduler_cib(3, edit)), SCHEDULER_WAIT_MS);
+		cibeach_ask(&cluster, &orders[i], answers);
+		cibloss_close(&cluster);
+		for (uint32_t k = 0; k < 3; k++) {
+			assert_true(answers[k].loss.known);
+			assert_int_equal(answers[k].loss.primary, orders[i].node_id[k] == 1);
+			assert_int_equal(answers[k].causes.count, orders[i].node_id[k] == 1);
+		}
+	}
+}
+
 #define MONITORED ID("app"), "<operations><op id='m' name='monitor' interval='10s'/></operations>"
 
 static void only_a_monitor_that_has_failed_is_simulated(void **state)
@@ -357,6 +380,7 @@ static void only_a_monitor_that_has_failed_is_simulated(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(either_process_finds_the_loss_and_its_cause),
 		cmocka_unit_test(without_an_answer_nothing_is_known),
 		cmocka_unit_test(constraints_and_states_keep_services_down),
 		cmocka_unit_test(promotion_scores_count_as_their_agents_mean_them),
