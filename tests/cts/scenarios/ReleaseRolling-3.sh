@@ -30,6 +30,9 @@ upgrade_all()
 	lab_upgrade node2
 	LAB_KEPT_BRIDGE=no
 	lab_upgrade node3
+	scene_all_vote
+	# The others evict only a daemon whose heartbeats they have seen.
+	sleep 3
 	lab_expect fenced node3
 	lab_disk_fail node3
 	lab_require 30 "the fencer is asked for node3" lab_was_requested node3
