@@ -355,7 +355,7 @@ static void either_process_finds_the_loss_and_its_cause(void **state)
 	}
 }
 
-#define MONITORED ID("app"), "<operations><op id='m' name='monitor' interval='10s'/></operations>"
+#define MONITORED (ID("app")), "<operations><op id='m' name='monitor' interval='10s'/></operations>"
 
 static void only_a_monitor_that_has_failed_is_simulated(void **state)
 {

@@ -16,7 +16,7 @@ static char again[TRACELINE_SIZE];
 static const struct pair_heard heard = {
 	.hello = { 1,
 		   2,
-		   { 3, 4 },
+		   { 3, 4, 0 },
 		   5,
 		   6,
 		   7,
@@ -36,7 +36,7 @@ static const struct pair_heard heard = {
 
 static const struct pair_past past = {
 	.memory = { 1,
-		    { 2, 3 },
+		    { 2, 3, 0 },
 		    { CLIENT_STOCK, { .node_id = 4 }, 5, { 0 }, true, true, 6, 7 },
 		    { 8, 9, 10 },
 		    true,
@@ -51,14 +51,14 @@ static const struct qnet_news news = {
 	.reply = { .type = QNET_VOTE,
 		   .number = 1,
 		   .error = 2,
-		   .ring = { 3, 4 },
+		   .ring = { 3, 4, 0 },
 		   .vote = QNET_NACK },
 };
 
 static const struct qnet_order login = {
 	.type = QNET_SEND,
 	.connection = UINT64_MAX,
-	.request = { .type = QNET_INIT, .init = { 1, QNET_LMS, 2, TIE_NODE, 3, { 4, 5 } } },
+	.request = { .type = QNET_INIT, .init = { 1, QNET_LMS, 2, TIE_NODE, 3, { 4, 5, 0 } } },
 };
 
 static void events_of_every_type_with_every_field_set_are_read_back(void **state)
