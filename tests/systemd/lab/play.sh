@@ -63,6 +63,7 @@ start_over() {
 	local name
 	step "the nodes stop their quorum device" both clear_node
 	step "corosync.conf has no device" both restore_conf
+	step "no unit counts as failed" both on systemctl reset-failed
 	for name in arbiter arbiter{2,3,4}; do
 		step "$name is empty" clear_witness "$name"
 	done

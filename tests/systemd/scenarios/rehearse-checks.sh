@@ -18,6 +18,7 @@ step "a dry run passes" change setup --dry-run
 step "it has its usual limits" qnetd_has
 
 step "the cluster uses TLS" both on sed -i 's/tls: off/tls: required/' "${conf:?}"
+step "corosync reloads" on node1 corosync-cfgtool -R
 step "node1 has a certificate for another name" certify node1 other
 step "setup refuses" refuses "node1: .*does not accept this node's certificate" setup
 step "node1 has the right one" certify node1 lab
