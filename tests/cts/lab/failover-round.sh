@@ -16,6 +16,7 @@ LAB_FIRST=              # a node that has died some time before the victim
 
 scenario()
 {
+	local seconds=40
 	if [[ -n $LAB_FIRST ]]; then
 		lab_expect fenced "$LAB_FIRST"
 		lab_power_off "$LAB_FIRST"
@@ -33,10 +34,15 @@ scenario()
 	# The turns spread the deaths over the rounds of a rest, and this over its hellos.
 	sleep "$((RANDOM % 1000))e-3"
 	lab_expect steady "$LAB_SERVICE_NEXT"
-	lab_expect fenced "$LAB_VICTIM"
+	if [[ $LAB_SBD == yes ]]; then
+		# No fence device acts: Pacemaker waits for stonith-watchdog-timeout.
+		seconds=$((seconds + 2 * LAB_SBD_SECONDS))
+	else
+		lab_expect fenced "$LAB_VICTIM"
+	fi
 	lab_expect service "start:$LAB_SERVICE_NEXT"
 	sleep 1
 	lab_power_off "$LAB_VICTIM"
-	lab_require 40 "$LAB_SERVICE_NEXT serves" lab_service_runs "$LAB_SERVICE_NEXT"
+	lab_require "$seconds" "$LAB_SERVICE_NEXT serves" lab_service_runs "$LAB_SERVICE_NEXT"
 	gate_pass measuring
 }

@@ -3,16 +3,13 @@
 #
 # A real sbd without a disk. It gets no watchdog device: it ends its node with reboot(2), and a node is a pid namespace.
 
-# sbd distrusts a device whose sync_timeout is longer, and corosync's default is 30 s.
-SBD_SECONDS=35
-
 # sbd is the only fencing. Call this where a scenario sets its variables.
 lab_sbd_only() { LAB_SBD=yes LAB_FENCING=no LAB_STONITH_ENABLED=true; }
 
 # The environment of sbd and of Pacemaker.
 lab_sbd_settings()
 {
-	printf 'SBD_%s\n' WATCHDOG_DEV=/dev/null "WATCHDOG_TIMEOUT=$SBD_SECONDS" PACEMAKER=yes STARTMODE=always \
+	printf 'SBD_%s\n' WATCHDOG_DEV=/dev/null "WATCHDOG_TIMEOUT=$LAB_SBD_SECONDS" PACEMAKER=yes STARTMODE=always \
 		DELAY_START=no TIMEOUT_ACTION=noflush,reboot MOVE_TO_ROOT_CGROUP=no SYNC_RESOURCE_STARTUP=yes
 }
 
@@ -20,7 +17,7 @@ lab_sbd_properties()
 {
 	if [[ $LAB_SBD == yes ]]; then
 		echo '<nvpair id="lab-watchdog" name="have-watchdog" value="true"/>'
-		echo "<nvpair id=\"lab-sbd\" name=\"stonith-watchdog-timeout\" value=\"$((2 * SBD_SECONDS))\"/>"
+		echo "<nvpair id=\"lab-sbd\" name=\"stonith-watchdog-timeout\" value=\"$((2 * LAB_SBD_SECONDS))\"/>"
 	else
 		echo '<nvpair id="lab-watchdog" name="have-watchdog" value="false"/>'
 	fi
