@@ -53,7 +53,6 @@ FUZZERS := $(basename $(notdir $(wildcard tests/fuzz/fuzz_*.c)))
 FUZZ_HELPERS := $(filter-out tests/fuzz/fuzz_% tests/fuzz/replay.c,$(wildcard tests/fuzz/*.c)) \
 	lib/arbiter/address.c $(wildcard lib/arbiter/*/address.c)
 FUZZ_EXTRA.fuzz_bucket := $(addprefix lib/arbiter/bucket/,storekey.c storereply.c)
-FUZZ_EXTRA.fuzz_config := $(addprefix lib/arbiter/disk/,blkdev.c blkscan.c blkstack.c known_disk.c)
 FUZZ_EXTRA.fuzz_hello := qarbd/service/hellocpg.c
 FUZZ_EXTRA.fuzz_nbd   := witness/nbd/dialogue.c
 # fuzzer VARIANT,NAME,MORE SOURCES[,FLAGS]

@@ -5,10 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-#include <sys/stat.h>
 
 #include "arbiter/address.h"
-#include "arbiter/disk/blkdev.h"
 #include "model/config_key.h"
 
 enum {
@@ -135,11 +133,4 @@ void harm_warn(enum harm_id id, const struct harm_facts *facts, struct config_pr
 
 	if (harm_find(id, facts, &harm))
 		config_problem(warnings, "%s; %s", harm.text, harm.cure);
-}
-
-bool harm_is_multipath(const char *path)
-{
-	struct stat st;
-
-	return stat(path, &st) == 0 && blkdev_is_multipath("", st.st_rdev);
 }

@@ -29,7 +29,5 @@ struct harm {
 bool harm_find(enum harm_id id, const struct harm_facts *facts, struct harm *harm);
 /* Add a line if they have. */
 void harm_warn(enum harm_id id, const struct harm_facts *facts, struct config_problems *warnings);
-/* For harm_facts.multipath.  in: path, of a disk; anything else gives false. */
-bool harm_is_multipath(const char *path);
 
 #endif

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "arbiter/access.h"
+#include "arbiter/disk/blkdev.h"
 #include "base/bytes.h"
 #include "base/number.h"
 #include "config/confile.h"
@@ -98,7 +99,7 @@ static void check_path_failover(const struct config *c)
 	if (c->policy.on_loss == SELF_NOTHING)
 		return;
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
-		if (disk_locate(c, i, path) == RC_OK && harm_is_multipath(path))
+		if (disk_locate(c, i, path) == RC_OK && blkdev_path_is_multipath(path))
 			facts.multipath |= 1U << i;
 	if (harm_find(HARM_ON_LOSS_MULTIPATH, &facts, &harm))
 		COMMAND_FAIL(COMMAND_FAILED, "%s; %s", harm.text, harm.cure);

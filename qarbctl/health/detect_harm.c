@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Raises a problem for each harmful setting (config/harm.def) in this node's corosync.conf. */
+#include "arbiter/disk/blkdev.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/healthfile.h"
 
@@ -19,7 +20,7 @@ void detect_harm(struct health *h)
 		return;
 	facts.nowayout = nowayout_is(NULL, facts.config->watchdog);
 	for (uint32_t k = 0; k < h->s->arb.arbiter_count; k++)
-		if (harm_is_multipath(h->s->disk[k].device))
+		if (blkdev_path_is_multipath(h->s->disk[k].device))
 			facts.multipath |= 1U << k;
 	for (enum harm_id id = 0; id < HARM_COUNT; id++)
 		if (harm_find(id, &facts, &harm))

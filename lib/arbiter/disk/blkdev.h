@@ -91,6 +91,8 @@ void blkdev_scan(const char *root, const char *only, blkdev_see *see, void *cont
 
 /* Is this a multipath device, or a partition of one?  in: root, as above. */
 bool blkdev_is_multipath(const char *root, uint64_t dev);
+/* The same for the path of a disk. Any other path gives false. */
+bool blkdev_path_is_multipath(const char *path);
 /* Is the device with this number only one path of a multipath device?
  * in: root, as above.  out: path, of the multipath device. */
 bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE]);

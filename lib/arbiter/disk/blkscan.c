@@ -104,6 +104,13 @@ bool blkdev_is_multipath(const char *root, uint64_t dev)
 	return strstr(uuid, "mpath-") != NULL;
 }
 
+bool blkdev_path_is_multipath(const char *path)
+{
+	struct stat st;
+
+	return stat(path, &st) == 0 && blkdev_is_multipath("", st.st_rdev);
+}
+
 bool blkdev_find_multipath(const char *root, uint64_t dev, char path[BLKDEV_PATH_SIZE])
 {
 	char name[NAME_SIZE], number[BLKDEV_WWID_SIZE], uuid[BLKDEV_WWID_SIZE], text[512];
