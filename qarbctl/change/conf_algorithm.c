@@ -52,15 +52,20 @@ void conf_set_algorithm(struct conf *f, enum algorithm algorithm)
 	notes->count = kept;
 }
 
-void conf_choose_algorithm(struct conf *f)
+uint32_t conf_count_single_votes(const struct conf *f)
 {
 	static struct config_problems ignored;
 	static struct config c;
-	uint32_t count;
 
 	config_totem(&f->items, &c, &ignored);
-	count = c.nodes.count;
-	if (count < 4 || count % 2 != 0 || config_total_votes(&c) != count)
+	return config_total_votes(&c) == c.nodes.count ? c.nodes.count : 0;
+}
+
+void conf_choose_algorithm(struct conf *f)
+{
+	uint32_t count = conf_count_single_votes(f);
+
+	if (count < 4 || count % 2 != 0)
 		return;
 	conf_set_algorithm(f, ALGORITHM_FFSPLIT);
 	config_problem(&f->notes,

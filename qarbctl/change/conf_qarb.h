@@ -17,6 +17,8 @@ void conf_fit_votes(struct conf *f, enum algorithm algorithm);
 bool conf_read_algorithm(const char *word, enum algorithm *algorithm);
 /* Set the algorithm and its votes. */
 void conf_set_algorithm(struct conf *f, enum algorithm algorithm);
+/* The number of nodes if there are as many votes as nodes, else 0. */
+uint32_t conf_count_single_votes(const struct conf *f);
 /* Choose ffsplit if a majority of the nodes then needs no arbiter, but would with lms. */
 void conf_choose_algorithm(struct conf *f);
 

@@ -45,12 +45,9 @@ static bool model_pcs_knows(const char *host)
  * removes a node, and the other node loses quorum for a moment in that reload. */
 static void model_prefer_ffsplit(struct conf *f, const struct config_items *old)
 {
-	static struct config_problems ignored;
-	static struct config c;
 	const char *algorithm = config_find(old, DEVICE "net.algorithm");
 
-	config_totem(&f->items, &c, &ignored);
-	if (c.nodes.count == 2 && config_total_votes(&c) == 2 &&
+	if (conf_count_single_votes(f) == 2 &&
 	    (algorithm == NULL || strcmp(algorithm, "ffsplit") == 0))
 		conf_set_algorithm(f, ALGORITHM_FFSPLIT);
 }
