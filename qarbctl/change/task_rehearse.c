@@ -94,8 +94,7 @@ static void rehearse_report(const struct job *job, const struct check_config *k,
 			    const struct check_outcome *o)
 {
 	const struct config *c = &job->after.config;
-	bool is_slow = o->took_ms > c->policy.consensus_ms &&
-		       o->took_ms > rehearse_split_waits_ms(c);
+	uint32_t waits_ms;
 
 	if (o->result != CHECK_PASSED && !rehearse_is_known(job, k))
 		(void)fprintf(stderr, "check %s would fail here: %s\n", k->name,
@@ -106,12 +105,15 @@ static void rehearse_report(const struct job *job, const struct check_config *k,
 	else
 		(void)fprintf(stderr, SURVEY_NOTE "check %s passes in %u ms.\n", k->name,
 			      o->took_ms);
-	if (is_slow)
+	if (o->took_ms <= c->policy.consensus_ms)
+		return;
+	waits_ms = rehearse_split_waits_ms(c);
+	if (o->took_ms > waits_ms)
 		(void)fprintf(
 			stderr,
 			"check %s takes %u ms, but a split waits only %u ms for it, and can "
 			"then go by its previous result: make it faster, or raise the token\n",
-			k->name, o->took_ms, rehearse_split_waits_ms(c));
+			k->name, o->took_ms, waits_ms);
 }
 
 static void rehearse_qarbd(const struct job *job)
