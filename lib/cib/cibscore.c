@@ -51,6 +51,34 @@ bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc)
 	return cibxml_has(cibxml_agent(c->ids, rsc), "type", "drbd");
 }
 
+const xmlNode *cibscore_data_source(const struct cibusage_cluster *c, const xmlNode *primary,
+				    const xmlNode *rsc)
+{
+	int own = cibusage_score(c, primary, cibxml_id(rsc));
+	const xmlNode *source = NULL;
+
+	if (own <= 0 || !cibscore_is_drbd(c, rsc))
+		return NULL;
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		if (cibusage_score(c, state, cibxml_id(rsc)) <= 10 * own)
+			continue;
+		if (source != NULL)
+			return NULL;
+		source = state;
+	}
+	return cibactive_is_member(source) ? source : NULL;
+}
+
+/* in: c, the cluster after a loss. */
+static bool cibscore_loses_data(const struct cibactive *live, const struct cibusage_cluster *c,
+				const struct cibinstance *primary)
+{
+	const char *id = cibxml_id(cibscore_data_source(&live->c, primary->state, primary->rsc));
+
+	return id != NULL &&
+	       !cibactive_is_member(cibusage_child_with(c->status, "node_state", "id", id));
+}
+
 static long long cibscore_copy_count(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *top = cibusage_clone_of(rsc), *container = cibusage_container(top);
@@ -81,14 +109,16 @@ static void cibscore_correct_drbd(const struct cibactive *live, const struct cib
 	int best = cibusage_score(&live->c, primary->state, id);
 	bool needs_link = copies == COPIES_CURRENT &&
 			  cibscore_copy_count(&live->c, primary->rsc) == 2;
+	bool no_data = cibscore_loses_data(live, c, primary);
 
 	/* If even the primary has no score, then constraints decide. */
 	if (best <= 0)
 		return;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		int tenfold = 10 * cibusage_score(c, state, id);
+		bool stale = tenfold < best || (tenfold == best && needs_link);
 
-		if (tenfold < best || (tenfold == best && needs_link))
+		if (stale || no_data)
 			cibscore_set(state, primary->rsc, "-INFINITY");
 	}
 }

@@ -24,5 +24,9 @@ uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc);
 /* Let all nodes promote a primitive. returns: whether a member had no such score. */
 bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
 bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);
+/* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
+ * in: primary, a node_state. returns: the node_state of the only such peer, or NULL. */
+const xmlNode *cibscore_data_source(const struct cibusage_cluster *c, const xmlNode *primary,
+				    const xmlNode *rsc);
 
 #endif

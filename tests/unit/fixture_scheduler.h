@@ -41,6 +41,8 @@
 		"value='r0'/></instance_attributes>"
 /* The edits after this one are made when the services run. */
 #define THEN "", ""
+/* Stickiness keeps the role on a primary that has lost its disk. */
+#define LOSES_DISK IS_DRBD_R0, THEN, SET("app", "resource-stickiness", "15000"), SCORED("1", "10")
 
 #define skip_without_scheduler()                                                                   \
 	do {                                                                                       \

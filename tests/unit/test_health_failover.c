@@ -44,7 +44,7 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 	static const struct {
 		enum health_verdict verdict;
 		uint64_t fatal;
-		const char *problem, *advice, *edit[12];
+		const char *problem, *advice, *edit[16];
 	} cases[] = {
 		{ HEALTH_HEALTHY, 0, "", "", { NULL } },
 		{ HEALTH_HEALTHY, 0, "", "", { WEB, PIN("web", "2") } },
@@ -63,7 +63,8 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "a move or ban keeps db-clone",
 		  "--clear --resource db-clone",
 		  { BAN("cli-ban-db", "db-clone", "2") } },
-		{ HEALTH_UNPROTECTED, 1, "DRBD lets only node1 promote db-clone", "", { BY_DRBD } },
+		{ HEALTH_UNPROTECTED, 1, "only node1 can keep db-clone", "", { BY_DRBD } },
+		{ HEALTH_UNPROTECTED, 2, "not up to date", "keep node2 running", { LOSES_DISK } },
 		{ HEALTH_UNPROTECTED,
 		  1,
 		  "no copy of db-clone is ready",
@@ -207,7 +208,7 @@ static void an_accepted_problem_hides_no_other_one_and_no_lost_quorum(void **sta
 	assert_true(h->problems[0]->accepted);
 	assert_int_equal(h->fatal_nodes, h->members);
 	cluster_cib = scheduler_text(scheduler_cib(2, (const char *const[]){ BY_DRBD, NULL }));
-	assert_non_null(strstr(examine()->problem, "DRBD lets only node1"));
+	assert_non_null(strstr(examine()->problem, "only node1 can keep"));
 	shown.status.arb.quorate = false;
 	assert_int_equal(examine()->verdict, HEALTH_NO_QUORUM);
 	assert_string_equal(examine()->problem, "corosync counts too few votes");

@@ -31,5 +31,5 @@ scenario()
 		<rule id="drbd-fence-by-handler-r0-rule-service" score="-INFINITY">
 		<expression id="drbd-fence-by-handler-r0-expr" attribute="#uname" operation="ne" value="node1"/>
 		</rule></rsc_location></constraints>'
-	scene_health 'UNPROTECTED.* problem: DRBD lets only node1 promote .*not survive: the loss of node1 ' node2
+	scene_health 'UNPROTECTED.* problem: only node1 can keep .*not survive: the loss of node1 ' node2
 }
