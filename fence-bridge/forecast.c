@@ -9,6 +9,7 @@
 #include <syslog.h>
 #include <unistd.h>
 
+#include "cib/cibdrbd.h"
 #include "cib/cibsim.h"
 #include "sys/child.h"
 
@@ -59,6 +60,30 @@ static struct forecast_reply forecast_loss(const struct forecast *f,
 	return reply;
 }
 
+/* A primary without data of its own would fence the node that it depends on. So it gives way, if
+ * all its services can move. Its score outlasts a resync, so DRBD is asked each time. */
+static struct forecast_reply forecast_borrower(const struct forecast *f,
+					       struct cibloss_cluster *cluster)
+{
+	bool borrows = cibdrbd_borrows_data(&cluster->live, f->own_node_id);
+	struct forecast_reply reply = { .answer.known = true, .drbd_digest = borrows ? 2 : 1 };
+	struct cibloss_question q = { .copies = COPIES_CURRENT };
+	struct cibloss loss;
+
+	if (!borrows)
+		return reply;
+	if (forecast_matches_cib(f, &f->own) && reply.drbd_digest == f->own.drbd_digest) {
+		reply.answer = f->own.answer;
+		return reply;
+	}
+	(void)members_add(&q.nodes, f->own_node_id);
+	loss = cibloss_of(cluster, &q);
+	if (!loss.known)
+		reply.answer = loss;
+	reply.answer.total = loss.known && loss.down == loss.intended;
+	return reply;
+}
+
 static _Noreturn void forecast_child(const struct forecast *f, const struct forecast_item *item,
 				     int fd)
 {
@@ -71,7 +96,9 @@ static _Noreturn void forecast_child(const struct forecast *f, const struct fore
 	(void)dup2(fd, STDOUT_FILENO);
 	child_close_from(STDERR_FILENO + 1);
 	cibloss_open(&cluster, f->cib, FORECAST_TIMEOUT_MS);
-	if (item == &f->own)
+	if (item == &f->own && f->borrows_data)
+		reply = forecast_borrower(f, &cluster);
+	else if (item == &f->own)
 		reply.answer.total = cibloss_is_banned(&cluster, item->node_id);
 	else
 		reply = forecast_loss(f, item, &cluster);
@@ -122,6 +149,10 @@ static void forecast_log(const struct forecast *f, const struct forecast_item *i
 	else if (now->unseen && !was->unseen)
 		f->log(LOG_NOTICE, "only a node with a current copy of DRBD may evict node %u",
 		       item->node_id);
+	else if (item == &f->own && now->total != was->total && f->borrows_data)
+		f->log(LOG_NOTICE, "this node %s",
+		       now->total ? "gives way in a split: its DRBD primary has no current disk"
+				  : "no longer gives way in a split");
 	else if (item == &f->own && now->total != was->total)
 		f->log(LOG_NOTICE, "Pacemaker would start %s on this node",
 		       now->total ? "no service" : "services again");
@@ -253,13 +284,17 @@ static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const str
 static void forecast_update_own(struct forecast *f, const struct evict_answer *a,
 				const struct node_serving *own, struct bridge_facts *facts)
 {
-	bool idle = own->phase == CIBNODE_PROBED && own->unable == UNABLE_NO && !own->running;
+	bool able = own->phase == CIBNODE_PROBED && own->unable == UNABLE_NO;
+	bool in_doubt = !own->running || own->borrows_data;
+	bool asks = able && in_doubt && a->has_suspects;
 
-	if (!idle || !a->has_suspects) {
+	if (!asks || own->borrows_data != f->borrows_data) {
 		forecast_cancel(f, &f->own);
 		memset(&f->own, 0, sizeof(f->own));
-		return;
 	}
+	f->borrows_data = own->borrows_data;
+	if (!asks)
+		return;
 	f->own.node_id = a->own_node_id;
 	f->own.wanted = f->quorate;
 	if (f->own.answer.total)

@@ -40,6 +40,7 @@ struct forecast {
 	char *cib; /* or NULL */
 	uint64_t digest, digest_ms;
 	bool quorate;
+	bool borrows_data; /* `own` is about a DRBD primary, not about an idle node */
 	uint32_t own_node_id;
 	struct forecast_item node[NODES_MAX]; /* by index of evict_answer.node */
 	struct forecast_item own;	      /* only answer.total is used */

@@ -13,6 +13,7 @@ struct drbd_view {
 	uint32_t volumes;
 	uint32_t spare_disks; /* up to date, and not on a primary */
 	bool is_primary;      /* this node */
+	bool lacks_data;      /* likewise */
 	bool misses_peer;
 };
 
@@ -67,6 +68,8 @@ static struct drbd_view cibdrbd_parse(const char *status, const char *name)
 		} else if (cibvalue_is(key, "disk") || cibvalue_is(key, "peer-disk")) {
 			v.volumes += cibvalue_is(key, "disk");
 			v.spare_disks += !on_primary && cibvalue_is(value, "UpToDate");
+			if (cibvalue_is(key, "disk") && !cibvalue_is(value, "UpToDate"))
+				v.lacks_data = true;
 		} else if (cibvalue_is(key, "connection")) {
 			v.misses_peer = true;
 		}
@@ -148,4 +151,25 @@ uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id)
 			i->unseen = cibdrbd_is_unseen(live, i->rsc, own_node_id);
 	}
 	return digest;
+}
+
+bool cibdrbd_borrows_data(const struct cibactive *live, uint32_t own_node_id)
+{
+	char *status = cibdrbd_read_status();
+	bool borrows = false;
+
+	if (status == NULL)
+		return false;
+	for (CIBACTIVE_EACH(i, live)) {
+		const char *name = cibdrbd_name(live, i->rsc);
+		struct drbd_view view;
+
+		if (name == NULL || cibactive_node_id(i->state) != own_node_id ||
+		    cibscore_data_source(&live->c, i->state, i->rsc) == NULL)
+			continue;
+		view = cibdrbd_parse(status, name);
+		borrows = borrows || (view.is_primary && view.lacks_data);
+	}
+	free(status);
+	return borrows;
 }

@@ -10,5 +10,7 @@
  * Set `unseen` in each primary that has a copy about which only other cluster nodes can ask.
  * returns: a number that changes with the result for this CIB; 0 if there was nothing to ask. */
 uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id);
+/* Do both the scores and drbdsetup show that a primary on this node has no current disk? */
+bool cibdrbd_borrows_data(const struct cibactive *live, uint32_t own_node_id);
 
 #endif

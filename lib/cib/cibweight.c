@@ -3,6 +3,7 @@
 #include "cib/cibusage.h"
 
 #include "base/util.h"
+#include "cib/cibscore.h"
 
 enum {
 	/* The lead of a promoted role. It is more than the number of resources in any cluster. */
@@ -177,4 +178,6 @@ void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const
 		load->divisor = cibusage_gcd(load->divisor, max_u32(priority, 1));
 	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
 		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
+	if (needed == ROLE_PROMOTED && cibscore_data_source(c, host, rsc) != NULL)
+		load->borrows_data = true;
 }

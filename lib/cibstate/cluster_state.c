@@ -129,6 +129,7 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 	/* If Pacemaker leaves a service running here, report that the node can run resources. */
 	s.unable = s.detached ? UNABLE_NO : cibnode_reason(&a, &load);
 	s.weight = load.weight;
+	s.borrows_data = load.borrows_data && !s.detached;
 	return s;
 }
 

@@ -22,6 +22,8 @@ struct node_serving {
 	bool running;	/* a service runs on the node */
 	bool unmanaged; /* a service would keep running there if Pacemaker stopped */
 	bool detached;	/* an unmanaged service is running there now */
+	/* By the scores, a DRBD primary there works with the data of another node. */
+	bool borrows_data;
 };
 
 struct cibnode {

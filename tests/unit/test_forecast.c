@@ -358,6 +358,34 @@ static void a_node_without_a_current_copy_evicts_no_primary_that_works(void **st
 	assert_true(may_be_evicted());
 }
 
+static bool gives_way_with(const char *drbdsetup)
+{
+	program_replace("drbdsetup", drbdsetup);
+	(void)settle();
+	program_replace("drbdsetup", NULL);
+	return facts.unable == UNABLE_BANNED;
+}
+
+static void a_primary_without_a_current_disk_gives_way(void **state)
+{
+	const char *diskless = DRBD_PRINTS(DRBD_OWN("Primary", "Diskless") DRBD_NO_PEER);
+
+	(void)state;
+	skip_without_scheduler();
+	answer.own_node_id = 1;
+	answer.node[0].candidate = false;
+	own.borrows_data = true;
+	USE(2, LOSES_DISK);
+	assert_true(gives_way_with(diskless));
+	assert_true(gives_way_with(DRBD_PRINTS(DRBD_OWN("Primary", "Inconsistent"))));
+	assert_false(gives_way_with(DRBD_PRINTS(PRIMARY DRBD_PEER("Secondary", "Diskless"))));
+	assert_false(gives_way_with("exit 20"));
+	USE(2, LOSES_DISK, BY_DRBD);
+	assert_false(gives_way_with(diskless));
+	USE(2, LOSES_DISK, BAN("no", "app", "2"));
+	assert_false(gives_way_with(diskless));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -374,6 +402,7 @@ int main(void)
 		cmocka_unit_test_setup(a_broken_link_spares_only_a_primary_that_works, reset),
 		cmocka_unit_test_setup(an_old_answer_ends_while_drbd_hangs_and_then_the_cib_decides,
 				       reset),
+		cmocka_unit_test_setup(a_primary_without_a_current_disk_gives_way, reset),
 		cmocka_unit_test_setup(an_idle_node_reports_that_it_is_banned, reset),
 		cmocka_unit_test_setup(an_older_qarbd_gets_only_what_it_can_read, reset),
 		cmocka_unit_test_setup(a_node_without_a_current_copy_evicts_no_primary_that_works,
