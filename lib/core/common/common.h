@@ -111,6 +111,11 @@ uint32_t node_peer_id(const struct arb *a);
 /* A node that is not in the node list has no votes. */
 uint32_t node_votes(const struct arb *a, uint32_t node_id);
 uint64_t node_votes_total(const struct arb *a);
+uint64_t node_member_votes(const struct arb *a, const struct members *m);
+/* Does the algorithm let a ring with so many votes win? */
+bool node_votes_may_win(const struct arb *a, uint64_t votes);
+/* Is a ring with so many votes quorate without the device? */
+bool node_votes_are_quorum(const struct arb *a, uint64_t votes);
 /* The votes of the members of this node's ring. */
 uint64_t node_ring_votes(const struct arb *a);
 /* Is this node's ring quorate without the device? */

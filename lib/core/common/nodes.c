@@ -36,25 +36,40 @@ uint64_t node_votes_total(const struct arb *a)
 	return sum;
 }
 
-uint64_t node_ring_votes(const struct arb *a)
+uint64_t node_member_votes(const struct arb *a, const struct members *m)
 {
 	uint64_t votes = 0;
 
 	for (uint32_t i = 0; i < a->nodes.count; i++) {
-		if (members_contain(&a->view.members, a->nodes.node_id[i]))
+		if (members_contain(m, a->nodes.node_id[i]))
 			votes += a->nodes.votes[i];
 	}
 	return votes;
 }
 
+uint64_t node_ring_votes(const struct arb *a)
+{
+	return node_member_votes(a, &a->view.members);
+}
+
+bool node_votes_may_win(const struct arb *a, uint64_t votes)
+{
+	return a->policy.algorithm != ALGORITHM_FFSPLIT || 2 * votes >= node_votes_total(a);
+}
+
 /* With lms the device has one vote less than all nodes together, and with ffsplit it has one vote.
  */
-bool node_ring_suffices(const struct arb *a)
+bool node_votes_are_quorum(const struct arb *a, uint64_t votes)
 {
 	uint64_t all = node_votes_total(a);
 	uint64_t quorum = a->policy.algorithm == ALGORITHM_LMS ? all : (all + 1) / 2 + 1;
 
-	return node_ring_votes(a) >= quorum;
+	return votes >= quorum;
+}
+
+bool node_ring_suffices(const struct arb *a)
+{
+	return node_votes_are_quorum(a, node_ring_votes(a));
 }
 
 /* While the node has quorum, a kept weight stands for reports that are still missing. */

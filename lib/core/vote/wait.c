@@ -91,8 +91,7 @@ static bool had_outage(const struct arb *a)
 /* With ffsplit, a ring with less than half of the votes is never granted. */
 static bool is_hopeless(const struct arb *a)
 {
-	return a->policy.algorithm == ALGORITHM_FFSPLIT &&
-	       2 * node_ring_votes(a) < node_votes_total(a) && RULE(a_hopeless_ring_does_not_wait);
+	return !node_votes_may_win(a, node_ring_votes(a)) && RULE(a_hopeless_ring_does_not_wait);
 }
 
 /* In a partial cut, the node that is left out must carry out on_loss before the leader gives up on
