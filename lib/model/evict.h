@@ -90,7 +90,8 @@ enum evict_progress { EVICT_STATES(ROW_ID) EVICT_PROGRESS_COUNT };
 	X(EVICT_GATE_LAST_ABLE, "last_able", "no other node could run the resources") \
 	X(EVICT_GATE_SCHEDULER, "scheduler", "Pacemaker's scheduler has not answered yet") \
 	X(EVICT_GATE_MANAGED, "managed", "Pacemaker has not lost the node") \
-	X(EVICT_GATE_ANOTHER, "another", "another node is being fenced first")
+	X(EVICT_GATE_ANOTHER, "another", "another node is being fenced first") \
+	X(EVICT_GATE_NEEDED, "needed", "the other members would lose quorum without the node")
 /* clang-format on */
 enum evict_gate { EVICT_GATES(ROW_ID) EVICT_GATE_COUNT };
 

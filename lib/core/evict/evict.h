@@ -55,6 +55,8 @@ uint64_t gate_silence_ms(const struct arb *a, uint8_t i);
 bool gate_policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk);
 /* Does the node of slot i report a loss of arbiters for which it will not be evicted? */
 bool gate_tolerates_loss(const struct arb *a, uint8_t i);
+/* Would the other members be too few for the vote without this one? */
+bool gate_quorum_needs(const struct arb *a, uint32_t node_id);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);

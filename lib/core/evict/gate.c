@@ -424,18 +424,45 @@ static bool a_lighter_goes_first(const struct arb *a, const struct target *t)
 	return false;
 }
 
+bool gate_quorum_needs(const struct arb *a, uint32_t node_id)
+{
+	return members_contain(&a->view.members, node_id) &&
+	       !node_votes_may_win(a, node_ring_votes(a) - node_votes(a, node_id));
+}
+
+static bool others_serve(const struct arb *a, uint32_t node_id)
+{
+	FOR_EACH_SLOT (i, node_slots(a, &a->view.members)) {
+		if (a->map.node_id[i] != node_id && a->peer[i].slot.weight != 0)
+			return true;
+	}
+	return node_serves(a);
+}
+
+/* Without quorum all services stop. That costs nothing only if the target has failed and no other
+ * member serves. Then its reboot can bring the services back. */
+static bool loss_of_quorum_harms(const struct arb *a, const struct target *t, bool only_silent)
+{
+	bool target_works = !only_silent && !pacemaker_has_lost(a, t->node_id);
+
+	return gate_quorum_needs(a, t->node_id) && (target_works || others_serve(a, t->node_id));
+}
+
 /* The gates that keep services running. If only qarbd is silent, the fault is most likely its own.
  */
 static enum evict_gate check_services(const struct arb *a, const struct target *t,
 				      enum evict_why why)
 {
 	bool only_silent = why == EVICT_DEAD && !t->greets;
+	bool must_go = why == EVICT_ADMIN || why == EVICT_DISOBEDIENT;
 
+	if (!must_go && loss_of_quorum_harms(a, t, only_silent))
+		return EVICT_GATE_NEEDED;
 	if (only_silent && !pacemaker_has_lost(a, t->node_id) && RULE(silence_alone_evicts_nobody))
 		return EVICT_GATE_MANAGED;
 	if (able_spares_target(a, t->node_id, why))
 		return EVICT_GATE_LAST_ABLE;
-	if (why == EVICT_ADMIN || why == EVICT_DISOBEDIENT)
+	if (must_go)
 		return EVICT_GATE_OPEN;
 	if (able_awaits_scheduler(a, t->node_id))
 		return EVICT_GATE_SCHEDULER;

@@ -56,7 +56,7 @@ static bool own_loss_counts(const struct arb *a)
  */
 static void outlook_self(const struct arb *a, uint64_t now_ms, struct peer_status *s)
 {
-	if (!a->policy.evict || !own_loss_counts(a))
+	if (!a->policy.evict || !own_loss_counts(a) || gate_quorum_needs(a, a->node_id))
 		return;
 	if (s->silent_ms == UINT64_MAX || s->silent_ms < a->policy.hold_ms)
 		return;

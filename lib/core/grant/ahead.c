@@ -77,6 +77,9 @@ static bool await_others(struct arb *a, uint64_t set)
 
 bool ahead_is_possible(struct arb *a, const struct contender *own, uint64_t running)
 {
+	/* The next ring would lack the silent members. */
+	if (own->last_resort)
+		return false;
 	return a->policy.poll_ahead && choice_contends(a, own) && all_read_format_2(a) &&
 	       !await_others(a, running);
 }

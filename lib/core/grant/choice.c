@@ -146,6 +146,24 @@ void choice_borrow(const struct arb *a, struct choice *c)
 	}
 }
 
+/* Votequorum also counts the members that lack the arbiters or qarbd. But these have no quorum, and
+ * one may be Pacemaker's DC. So a half that depends on them contends only if no other ring can. */
+static void admit_last_resorts(const struct arb *a, struct choice *c)
+{
+	if (!c->settled)
+		return;
+	for (uint32_t k = 0; k < c->count; k++) {
+		if (choice_contends(a, &c->contender[k]))
+			return;
+	}
+	for (uint32_t k = 0; k < c->count; k++) {
+		struct contender *it = &c->contender[k];
+		uint64_t votes = node_member_votes(a, &it->view.members);
+
+		it->last_resort = node_votes_may_win(a, votes) && !node_votes_are_quorum(a, votes);
+	}
+}
+
 void choice_collect(const struct arb *a, const struct agreed_state *last, struct choice *c)
 {
 	uint64_t live = peers_that(a, peer_live);
@@ -170,7 +188,10 @@ void choice_collect(const struct arb *a, const struct agreed_state *last, struct
 		it->cold = it->set != 0 && cold_bars(a, last, it->set, &it->view.members);
 		if (!it->consistent)
 			c->settled = false;
-		if (it->fit_votes != 0 && choice_contends(a, it))
+	}
+	admit_last_resorts(a, c);
+	for (uint32_t k = 0; k < c->count; k++) {
+		if (c->contender[k].fit_votes != 0 && choice_contends(a, &c->contender[k]))
 			some_fit = true;
 	}
 	for (uint32_t k = 0; k < c->count; k++)
@@ -182,8 +203,7 @@ bool choice_contends(const struct arb *a, const struct contender *c)
 {
 	if (c->set == 0 || !c->listed || c->superseded || c->cold)
 		return false;
-	return a->policy.algorithm != ALGORITHM_FFSPLIT || !RULE(ffsplit_needs_half) ||
-	       2 * c->votes >= node_votes_total(a);
+	return node_votes_may_win(a, c->votes) || c->last_resort || !RULE(ffsplit_needs_half);
 }
 
 static bool tie_prefers(const struct arb *a, const struct contender *x, const struct contender *y)

@@ -18,6 +18,7 @@ struct contender {
 	bool serves;	    /* a node of set can run resources, and is fit if any node is */
 	bool cold;	    /* cold_start denies it the vote */
 	bool listed;	    /* a node of set is in the node list */
+	bool last_resort;   /* it contends only by the votes of members that cannot cast */
 	bool consistent;    /* every live member reports it */
 	bool superseded;    /* one of its members is in a newer ring that another node reports */
 };

@@ -117,7 +117,21 @@ static bool better(const struct world *w, const struct party *a, const struct pa
 	return tie(w, a, b, why);
 }
 
-uint64_t winner_nodes(struct world *w)
+/* Has the part quorum with the device, and only with it? Nodes that cannot cast count too. */
+static bool needs_only_the_device(const struct world *w, uint32_t part, uint64_t all)
+{
+	uint64_t votes = 0;
+
+	for (uint32_t i = 0; i < w->nodes; i++) {
+		const struct node *n = &w->node[i];
+
+		if (w->net.part[i] == part && n->power)
+			votes += n->votes;
+	}
+	return votes == (all + 1) / 2;
+}
+
+static uint64_t best_party(struct world *w, bool last_resort)
 {
 	struct party best = { 0 };
 	enum cover last = COVER_COUNT;
@@ -133,7 +147,8 @@ uint64_t winner_nodes(struct world *w)
 		if (p.set == 0 || (seen & p.set) != 0)
 			continue;
 		seen |= p.set;
-		if (w->policy.algorithm == ALGORITHM_FFSPLIT && 2 * p.votes < all)
+		if (w->policy.algorithm == ALGORITHM_FFSPLIT && 2 * p.votes < all &&
+		    !(last_resort && needs_only_the_device(w, w->net.part[i], all)))
 			continue;
 		p.votes = votes_for_ranking(w, &p);
 		if (best.set == 0 || better(w, &p, &best, &why))
@@ -142,6 +157,15 @@ uint64_t winner_nodes(struct world *w)
 	}
 	if (last != COVER_COUNT)
 		w->cover[last]++;
-	w->cover[COVER_BELOW_HALF] += best.set == 0;
 	return best.set;
+}
+
+uint64_t winner_nodes(struct world *w)
+{
+	uint64_t set = best_party(w, false);
+
+	if (set == 0)
+		set = best_party(w, true);
+	w->cover[COVER_BELOW_HALF] += set == 0;
+	return set;
 }
