@@ -14,10 +14,25 @@ const char *status_reason(enum vote_reason reason)
 	return COMMAND_WORD(words, reason);
 }
 
+static bool ring_is_too_small(const struct ipc_status *s)
+{
+	uint64_t present = 0, missing = 0;
+
+	for (uint32_t i = 0; i < s->node_count; i++) {
+		if (members_contain(&s->arb.view.members, s->node[i].node_id))
+			present += s->node[i].votes;
+		else
+			missing += s->node[i].votes;
+	}
+	return s->arb.policy.algorithm == ALGORITHM_FFSPLIT && present < missing;
+}
+
 const char *status_vote_reason(const struct ipc_status *s)
 {
 	if (status_votes_by_tenure(s))
 		return "granted by tenure";
+	if (s->arb.reason == REASON_SYNC_TIMEOUT && ring_is_too_small(s))
+		return "with ffsplit, the members need half of all votes";
 	if (s->arb.reason != REASON_COLD_START)
 		return status_reason(s->arb.reason);
 	if (s->arb.bound_to == 0)

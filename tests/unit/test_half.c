@@ -120,6 +120,29 @@ static void a_complete_half_wins_against_one_that_is_not(void **state)
 	free(l);
 }
 
+static enum vote_reason reported_reason(const struct lab *l, uint32_t i)
+{
+	static struct arb_status s;
+
+	arb_report(&l->node[i].arb, l->now_ms, &s);
+	return s.reason;
+}
+
+static void a_node_without_the_vote_does_not_blame_a_disk_that_is_back(void **state)
+{
+	struct lab *l = lab_of_four();
+
+	(void)state;
+	lose_disk(l, 0);
+	lab_run(l, 3000);
+	keep_first(l, 1);
+	assert_int_equal(reported_reason(l, 0), REASON_NO_ARBITER);
+	l->node[0].path = true;
+	lab_run(l, 5000);
+	assert_int_equal(reported_reason(l, 0), REASON_SYNC_TIMEOUT);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -129,6 +152,7 @@ int main(void)
 		cmocka_unit_test(the_last_half_wins_although_a_member_lacks_the_disk),
 		cmocka_unit_test(one_half_wins_if_each_has_a_member_without_the_disk),
 		cmocka_unit_test(a_complete_half_wins_against_one_that_is_not),
+		cmocka_unit_test(a_node_without_the_vote_does_not_blame_a_disk_that_is_back),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

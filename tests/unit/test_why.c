@@ -209,6 +209,22 @@ static void ffsplit_names_the_partition_with_less_than_half(void **state)
 	free(l);
 }
 
+static void the_last_of_four_names_ffsplit_as_the_reason(void **state)
+{
+	static struct ipc_status s = {
+		.node_count = 4,
+		.arb = { .reason = REASON_SYNC_TIMEOUT, .policy.algorithm = ALGORITHM_FFSPLIT },
+	};
+
+	(void)state;
+	for (uint32_t i = 0; i < 4; i++)
+		s.node[i] = (struct ipc_node){ .node_id = i + 1, .votes = 1 };
+	(void)members_add(&s.arb.view.members, 1);
+	assert_non_null(strstr(status_vote_reason(&s), "half of all votes"));
+	(void)members_add(&s.arb.view.members, 2);
+	assert_non_null(strstr(status_vote_reason(&s), "sync_timeout"));
+}
+
 static void a_node_in_standby_loses_against_a_smaller_part(void **state)
 {
 	struct lab *l = lab_granted(3, TIE_LOWEST);
@@ -300,6 +316,7 @@ int main(void)
 		cmocka_unit_test(a_survivor_was_the_only_partition),
 		cmocka_unit_test(a_late_node_is_added_by_growth),
 		cmocka_unit_test(ffsplit_names_the_partition_with_less_than_half),
+		cmocka_unit_test(the_last_of_four_names_ffsplit_as_the_reason),
 		cmocka_unit_test(a_node_in_standby_loses_against_a_smaller_part),
 		cmocka_unit_test(automatic_weights_are_named_as_such),
 		cmocka_unit_test(a_partition_that_cold_start_keeps_out_is_named),
