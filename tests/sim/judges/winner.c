@@ -150,6 +150,8 @@ static uint64_t best_party(struct world *w, bool last_resort)
 		if (w->policy.algorithm == ALGORITHM_FFSPLIT && 2 * p.votes < all &&
 		    !(last_resort && needs_only_the_device(w, w->net.part[i], all)))
 			continue;
+		if (p.fit_votes == p.votes)
+			p.fit_votes = votes_for_ranking(w, &p);
 		p.votes = votes_for_ranking(w, &p);
 		if (best.set == 0 || better(w, &p, &best, &why))
 			best = p;
