@@ -170,12 +170,22 @@ static uint64_t silence_limit_ms(const struct arb *a, const struct peer *p)
 	return max_u64(a->policy.dead_ms, 3 * (uint64_t)p->slot.timings.interval_ms);
 }
 
+/* Has a later grant taken the vote from p? A node that stays off never records that in its slot. */
+static bool was_replaced(const struct arb *a, const struct peer *p)
+{
+	const struct agreed_state *v = &a->reg.accepted;
+
+	return number_compare(&v->grant.number, &p->slot.cast_number) > 0 &&
+	       (value_named(v) & slot_bit((uint32_t)(p - a->peer))) == 0;
+}
+
 /* A casting node is not dead before its lease ends. Otherwise it would have to stop serving when
  * its disk is back. */
 static uint64_t dead_after_ms(const struct arb *a, const struct peer *p)
 {
-	if (p->slot.cast == CAST_GRANT && !lease_is_over(a, &p->slot) &&
-	    RULE(a_holder_lives_for_its_hold))
+	bool casts = p->slot.cast == CAST_GRANT && !was_replaced(a, p);
+
+	if (casts && !lease_is_over(a, &p->slot) && RULE(a_holder_lives_for_its_hold))
 		return max_u64(silence_limit_ms(a, p), live_lease_ms(a, p));
 	return silence_limit_ms(a, p);
 }
