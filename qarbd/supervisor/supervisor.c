@@ -379,10 +379,22 @@ static void supervisor_retire_watchdog(struct supervisor *s, uint64_t until)
  * rebooted. So give up the extended lease and the grace, unless services may depend on them. */
 static void supervisor_shorten_times(struct supervisor *s, uint64_t until)
 {
+	struct arb_status *status = &s->status;
+	uint64_t since_ms = clock_now_ms();
+
 	if (s->restarting || !atomic_load(&s->m->pacemaker_stopped))
 		return;
 	atomic_store(&s->m->normal_lease_wanted, 1);
-	supervisor_wait_for_decider(s, &s->m->normal_lease, until, 10);
+	while (atomic_load(&s->m->normal_lease) == 0 && clock_now_ms() < until) {
+		uint64_t waited_ms = clock_now_ms() - since_ms;
+
+		/* After a rest, even a live arbiter has an old heartbeat at first. */
+		if (LATEST_GET(&s->m->report, status) != 0 && waited_ms >= status->policy.dead_ms &&
+		    supervisor_arbiters_are_dead(s, status, waited_ms))
+			return;
+		atomic_fetch_add(&s->m->report_wanted, 1);
+		supervisor_wait_for_decider(s, &s->m->normal_lease, clock_now_ms() + 100, 10);
+	}
 }
 
 /* A daemon that is stopped cannot free its peer. So erase the mark, if the arbiters answer. */
