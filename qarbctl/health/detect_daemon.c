@@ -10,6 +10,7 @@
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/unfinished.h"
 #include "qarbctl/node/unit.h"
+#include "qarbctl/node/votes.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/shared/quorumstate.h"
 
@@ -89,6 +90,8 @@ static void check_change(struct health *h)
 
 	if (quorum.answers)
 		others = ask_about_others();
+	if (votes_are_taken() && others.missing[0] == 0 && others.voter == NULL)
+		PROBLEM_RAISE(h, ALONE, 0);
 	if (others.voter != NULL && !quorum.device_votes)
 		PROBLEM_RAISE(h, CHANGE_BEHIND, .value = others.voter);
 	else if (others.missing[0] != 0 && access(NODE_SAVED_ABSENT, F_OK) != 0)

@@ -67,6 +67,15 @@ bool __wrap_change_is_unfinished(void)
 	return unfinished;
 }
 
+static bool alone;
+
+bool __wrap_votes_are_taken(void);
+
+bool __wrap_votes_are_taken(void)
+{
+	return alone;
+}
+
 static struct ipc_response response;
 
 static int ask_served_by(void (*other)(void))
@@ -299,6 +308,11 @@ static void a_change_that_has_lost_a_node_gets_no_command_that_would_refuse(void
 	corosync_conf = "nodelist {\n node {\n  nodeid: 7\n  name: a\n }\n"
 			" node {\n  nodeid: 8\n  name: b\n }\n}\n";
 	assert_problem(COMMAND_NOT_RUNNING, "change-unfinished");
+	alone = true;
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(out, "do:      on this node, run 'qarbctl alone --undo'\n"));
+	assert_non_null(strstr(out, "also:    a change of the cluster is not finished"));
+	alone = false;
 	voter = 8;
 	assert_problem(COMMAND_NOT_RUNNING, "change-behind");
 	voter = UINT32_MAX;
