@@ -137,7 +137,7 @@ const char *health_foresee(const struct health *h)
 				   health_names(h, health_unfenced(h), false, "and"));
 	if (tenure && !status_current(h->s))
 		return status_text(
-			"this node keeps the vote, but after a reboot it needs its arbiter or %s",
+			"this node keeps the vote, but after a reboot it may have to wait for %s",
 			health_names(h, h->missing, false, "and"));
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)

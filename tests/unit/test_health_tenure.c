@@ -71,8 +71,8 @@ static void the_holder_survives_its_arbiter_without_a_countdown(void **state)
 		lab_run(l, 8000);
 		health_of(l, 0, 0);
 		assert_printed("UNPROTECTED, but has quorum");
-		assert_printed("next:    this node keeps the vote, but after a reboot it needs its "
-			       "arbiter or node2\n");
+		assert_printed("next:    this node keeps the vote, but after a reboot it may have "
+			       "to wait for node2\n");
 		assert_not_printed("qarbctl alone");
 		status_of(l, 0);
 		assert_printed("info: this node needs no arbiter now");
