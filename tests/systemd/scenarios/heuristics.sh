@@ -14,7 +14,8 @@ write_probe() {
 		{
 			printf '<%s>' "$@"
 			echo "$files|$PWD|$HOME|$LANG|$LC_ALL|$PATH|$SITE|$EDITED|$(umask)|$(id)"
-			grep -E '^(Cap|NoNewPrivs|Seccomp|SigIgn|SigBlk)' /proc/self/status
+			grep -E '^(Cap|NoNewPrivs|Seccomp|SigBlk)' /proc/self/status
+			trap -p | grep SIG
 			ulimit -S -c -n -s
 			ps -o cls=,ni= $$
 			cat /proc/self/oom_score_adj
