@@ -89,6 +89,16 @@ static enum problem_id problem_of_unable(enum unable unable)
 	return PROBLEM_NONE;
 }
 
+void health_raise_unable(struct health *h, uint32_t i, enum unable unable)
+{
+	const struct problem_facts facts = { .node = &h->node[i], .detail = status_unable(unable) };
+	enum problem_id id = problem_of_unable(unable);
+
+	h->node[i].note = notes[id];
+	problem_raise(h, id, &facts);
+	health_count_without(slot_bit(i));
+}
+
 /* Over a quick line, the hand-over of another node is over before it can be shown. */
 static bool hands_over(const struct health *h, const struct health_node *n)
 {

@@ -62,6 +62,31 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 	return found;
 }
 
+/* A peer with qarbd reports these states itself. One with corosync-qdevice cannot. */
+static void check_stock_peer(struct health *h, xmlXPathContext *x)
+{
+	static const struct {
+		const char *condition;
+		enum unable unable;
+	} states[] = {
+		{ "@online='false' or @pending='true'", UNABLE_STOPPED },
+		{ "@shutdown='true'", UNABLE_SHUTDOWN },
+		{ "@standby='true'", UNABLE_STANDBY },
+	};
+
+	FOR_EACH_SLOT (i, h->able & ~h->self) {
+		for (size_t k = 0; k < ARRAY_SIZE(states); k++) {
+			const char *path = status_text("/*/nodes/node[@id='%u'][%s]",
+						       h->node[i].node_id, states[k].condition);
+
+			if (holds(x, root_of(x), path)) {
+				health_raise_unable(h, i, states[k].unable);
+				break;
+			}
+		}
+	}
+}
+
 static void check_controllers(struct health *h, xmlXPathContext *x)
 {
 	const char *names[NODES_MAX] = { 0 };
@@ -138,6 +163,8 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	int count;
 	xmlXPathObject *found = select_all(x, SERVICES "[@managed='false']", &count);
 
+	if (h->s->arb.peer_client == CLIENT_STOCK)
+		check_stock_peer(h, x);
 	check_controllers(h, x);
 	if ((h->able & in_maintenance) != 0)
 		health_count_without(in_maintenance);

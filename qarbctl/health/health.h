@@ -71,6 +71,8 @@ enum health_verdict health_verdict_of(const struct health *h, const struct probl
 bool health_has(const struct health *h, enum problem_id id);
 /* For a detector: count again what is survived, because no service can move to these nodes. */
 void health_count_without(uint64_t nodes);
+/* For a detector: report a member that cannot run resources, and count without it. */
+void health_raise_unable(struct health *h, uint32_t i, enum unable unable);
 /* For a detector: the service does not survive the loss of one of these nodes, nor a split. */
 void health_depends_on(uint64_t nodes);
 /* Whether Pacemaker runs on this node, and there is time to ask it. */

@@ -193,6 +193,41 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 	free(l);
 }
 
+static void a_peer_with_corosync_qdevice_that_cannot_serve_is_named(void **state)
+{
+	static const struct {
+		const char *code, *attributes;
+	} cases[] = {
+		{ "", "standby='false' pending='false'" },
+		{ "pacemaker-stopped", "online='false'" },
+		{ "pacemaker-stopped", "online='true' pending='true' standby='true'" },
+		{ "pacemaker-stopped", "online='true' shutdown='true'" },
+		{ "node-standby", "standby='true'" },
+	};
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	char text[256];
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.arb.evict.bridge = shown.status.arb.evict.known = true;
+	shown.status.arb.evict.fencer = shown.status.arb.evict.fencing_enabled = true;
+	shown.status.arb.peer_client = CLIENT_STOCK;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		bool unable = cases[i].code[0] != 0;
+		const struct health *h;
+
+		(void)snprintf(text, sizeof(text), STATE("<node id='2' %s/>", MANAGED("db", "1")),
+			       cases[i].attributes);
+		crm_mon = text;
+		h = health_examine(&shown);
+		assert_int_equal(h->fatal_nodes, unable ? 1 : 0);
+		if (unable)
+			assert_string_equal(problem_types[h->problems[0]->id].code, cases[i].code);
+	}
+	crm_mon = NULL;
+	free(l);
+}
+
 static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
 {
 	static const struct {
@@ -248,6 +283,7 @@ int main(void)
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
+		cmocka_unit_test(a_peer_with_corosync_qdevice_that_cannot_serve_is_named),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 	};
 
