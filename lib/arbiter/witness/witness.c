@@ -68,6 +68,7 @@ void witness_resolve(const struct witness_address *a, struct net_hosts *hosts)
 struct attempt {
 	struct nbd_handle *nbd; /* NULL: not running */
 	bool greeting; /* TCP is established, and nbd belongs to the thread of the handshake */
+	uint64_t begun_ms;
 	pthread_t thread;
 	int fd; /* a duplicate: libnbd closes its descriptor when the connection ends */
 	int done_fd;
@@ -224,6 +225,7 @@ static void begin_attempt(struct dial *d, uint32_t i)
 		d->unreachable[i / 2] = diagnose_lookup(address, error);
 		return;
 	}
+	a->begun_ms = clock_now_ms();
 	a->nbd = nbd_create();
 	if (a->nbd == NULL || !set_options(d, a->nbd) ||
 	    nbd_aio_connect(a->nbd, to->ai_addr, to->ai_addrlen) != 0 ||
@@ -250,6 +252,13 @@ static void set_names(const struct witness_address *a, const char *address,
 	}
 }
 
+/* The host has accepted or refused the connection. If that took long, a short wait would miss its
+ * next answer, and "no answer" would hide the real cause. */
+static void note_answer(struct witness *w, const struct attempt *a)
+{
+	w->slow |= clock_now_ms() - a->begun_ms > WITNESS_TCP_MS / 2;
+}
+
 /* Call this when the socket is writable: it is connected, or connecting has failed. */
 static void begin_handshake(struct dial *d, uint32_t i)
 {
@@ -264,11 +273,14 @@ static void begin_handshake(struct dial *d, uint32_t i)
 		size = sizeof(error);
 		(void)getsockopt(nbd_aio_get_fd(a->nbd), SOL_SOCKET, SO_ERROR, &error, &size);
 		d->unreachable[i / 2] = diagnose_connect(address, error);
+		if (error == ECONNREFUSED)
+			note_answer(d->w, a);
 		if (error == EHOSTUNREACH)
 			d->w->no_route_ms[i / 2] = clock_now_ms() + WITNESS_NO_ROUTE_MS;
 		fail_address(d, i, (struct diagnosis){ FAILURE_NONE, "" });
 		return;
 	}
+	note_answer(d->w, a);
 	drop_attempt(&d->attempt[i ^ 1]);
 	d->end_ms = clock_now_ms() + d->params->timeout_ms +
 		    (uint64_t)min_u32(tcp.tcpi_rtt / 1000, WITNESS_SLOW_TCP_MS) *
@@ -366,8 +378,9 @@ static bool try_all(struct dial *d)
 {
 	const struct witness_params *params = d->params;
 	uint64_t again_ms = clock_now_ms() + params->again_ms;
-	uint32_t tcp_ms = params->slow ? WITNESS_SLOW_TCP_MS : WITNESS_TCP_MS;
+	uint32_t tcp_ms = params->slow || d->w->slow ? WITNESS_SLOW_TCP_MS : WITNESS_TCP_MS;
 
+	d->w->slow = false;
 	d->end_ms = clock_now_ms() + (params->again_ms != 0 ? tcp_ms : params->timeout_ms);
 	for (uint32_t i = 0; i < params->hosts->count; i++)
 		begin_attempt(d, 2 * i);

@@ -62,6 +62,7 @@ struct witness {
 	bool heard;		      /* while connecting: a server answered, even if it refused */
 	bool rejected; /* while connecting: other credentials might have been accepted */
 	bool banned;   /* while connecting: the witness refuses this daemon until it restarts */
+	bool slow;     /* while connecting: the host answered late, so the next call waits longer */
 	char address[NET_ADDRESS_SIZE]; /* that the last connection was made to */
 	enum export_role role;
 	enum storage_state storage; /* as the last replies have shown it */
