@@ -193,9 +193,25 @@ static void alone_ends_the_long_wait_with_a_short_vote(void **state)
 	free(l);
 }
 
+static void a_holder_whose_qarbd_restarts_has_missed_no_change(void **state)
+{
+	struct lab *l = begin_tenure();
+
+	(void)state;
+	cluster_cut(0, 0, NO_ANSWER);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	shown.status.arb.disk[0].beats = 0;
+	assert_false(health_judge(&shown)->maybe_outdated);
+	shown.status.arb.tenure = false;
+	assert_true(health_judge(&shown)->maybe_outdated);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_holder_whose_qarbd_restarts_has_missed_no_change),
 		cmocka_unit_test(the_holder_survives_its_arbiter_without_a_countdown),
 		cmocka_unit_test(a_holder_that_is_silent_may_still_serve),
 		cmocka_unit_test(a_dead_holder_is_not_reported_as_running),
