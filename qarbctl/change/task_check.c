@@ -138,15 +138,26 @@ static void refuse_undo_of_ended_change(const struct job *job)
 			     node_name(&job->after, job->node_id));
 }
 
+/* `alone` edits the file, and only its own undo takes that back. */
+static void refuse_file_of_alone(const struct job *job)
+{
+	if (votes_are_taken() && !job->flags.others_off)
+		COMMAND_FAIL(COMMAND_UNSAFE,
+			     "%s runs alone: first run 'qarbctl alone --undo' there",
+			     node_name(&job->after, job->node_id));
+}
+
 bool task_unedited(const struct job *job)
 {
 	const char *path = foreign_file(job);
 
 	if (job->flags.back)
 		refuse_undo_of_ended_change(job);
-	if (path != NULL)
+	if (path != NULL) {
+		refuse_file_of_alone(job);
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s was edited meanwhile, and the plan would overwrite that", path);
+	}
 	return true;
 }
 
@@ -156,6 +167,7 @@ static void refuse_foreign_file(const struct job *job)
 
 	if (path == NULL)
 		return;
+	refuse_file_of_alone(job);
 	text = node_load(path);
 	COMMAND_FAIL(COMMAND_UNSAFE,
 		     "%s differs from the other copies (%s): if a node was off during a change, "

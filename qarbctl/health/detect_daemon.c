@@ -51,13 +51,25 @@ static bool check_file(struct health *h)
 }
 
 struct others {
-	const char *missing; /* the names of the nodes that are not members, or "" */
-	const char *voter;   /* a member for which a quorum device votes, or NULL */
+	const char *missing;		 /* the names of the nodes that are not members, or "" */
+	const char *voter;		 /* a member for which a quorum device votes, or NULL */
+	const struct health_node *taker; /* a member that runs alone, or NULL */
 };
+
+/* Does a member have more votes than entry i of this node's list gives it? */
+static bool has_taken_votes(const struct config_items *items, uint32_t i, uint32_t node_id)
+{
+	const char *listed = config_find(items, status_text("nodelist.node.%u.quorum_votes", i));
+
+	if (listed == NULL)
+		listed = config_find(items, "quorum.votes");
+	return quorumstate_of(node_id).votes > (listed != NULL ? strtoul(listed, NULL, 10) : 1);
+}
 
 /* During a change the file may be one that qarbd would refuse, so only the node list is read. */
 static struct others ask_about_others(void)
 {
+	static struct health_node taker;
 	const struct config_items *items = health_file()->items;
 	struct others o = { .missing = "" };
 
@@ -77,6 +89,11 @@ static struct others ask_about_others(void)
 						      : name;
 		else if (o.voter == NULL && quorumstate_of(id).device_votes)
 			o.voter = name;
+		if (ring.joined && id != ring.self && has_taken_votes(items, i, id)) {
+			taker.node_id = id;
+			(void)snprintf(taker.name, sizeof(taker.name), "%s", name);
+			o.taker = &taker;
+		}
 	}
 	return o;
 }
@@ -90,8 +107,8 @@ static void check_change(struct health *h)
 
 	if (quorum.answers)
 		others = ask_about_others();
-	if (votes_are_taken() && others.missing[0] == 0 && others.voter == NULL)
-		PROBLEM_RAISE(h, ALONE, 0);
+	if (others.voter == NULL && (votes_are_taken() || others.taker != NULL))
+		PROBLEM_RAISE(h, ALONE, .node = others.taker);
 	if (others.voter != NULL && !quorum.device_votes)
 		PROBLEM_RAISE(h, CHANGE_BEHIND, .value = others.voter);
 	else if (others.missing[0] != 0 && access(NODE_SAVED_ABSENT, F_OK) != 0)

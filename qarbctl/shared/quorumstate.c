@@ -39,6 +39,7 @@ struct quorumstate quorumstate_of(uint32_t node_id)
 	return (struct quorumstate){
 		.answers = answers,
 		.quorate = (flags & VOTEQUORUM_INFO_QUORATE) != 0,
+		.votes = info.node_votes,
 		.device_votes = (flags & voting) == voting,
 		.needs_device = (flags & voting) == voting && info.total_votes >= info.quorum &&
 				info.total_votes < info.quorum + info.qdevice_votes,

@@ -9,6 +9,7 @@
 struct quorumstate {
 	bool answers;
 	bool quorate;
+	uint32_t votes;	   /* of this node itself */
 	bool device_votes; /* a quorum device votes for this node */
 	bool needs_device; /* this node has quorum, but only with that vote */
 	bool two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale;
@@ -16,7 +17,7 @@ struct quorumstate {
 
 /* returns: all false if corosync does not answer. */
 struct quorumstate quorumstate_ask(void);
-/* The same, but device_votes is that of a member. 0 is this node. */
+/* The same, but votes and device_votes are those of a member. 0 is this node. */
 struct quorumstate quorumstate_of(uint32_t node_id);
 
 #endif

@@ -30,7 +30,7 @@ enum ipc_connect_result __wrap_ipc_connect(size_t size, int wait_ms, struct qb_i
 /* What `health` finds on this machine if qarbd gives no status. NULL: there is no file. */
 static const char *corosync_conf;
 static bool corosync_runs = true;
-static uint32_t node_off, voter = UINT32_MAX;
+static uint32_t node_off, taker, voter = UINT32_MAX;
 
 enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
 enum rc __wrap_disk_ring_ask(uint32_t node_id, struct disk_ring *ring);
@@ -55,6 +55,7 @@ struct quorumstate __wrap_quorumstate_of(uint32_t node_id)
 {
 	return (struct quorumstate){ .answers = true,
 				     .quorate = node_off == 0,
+				     .votes = node_id == taker ? 2 : 1,
 				     .device_votes = node_id == voter };
 }
 
@@ -313,6 +314,9 @@ static void a_change_that_has_lost_a_node_gets_no_command_that_would_refuse(void
 	assert_non_null(strstr(out, "do:      on this node, run 'qarbctl alone --undo'\n"));
 	assert_non_null(strstr(out, "also:    a change of the cluster is not finished"));
 	alone = false;
+	taker = 8;
+	assert_int_equal(call(health_main, "health", NULL), COMMAND_NOT_RUNNING);
+	assert_non_null(strstr(out, "do:      on b, run 'qarbctl alone --undo'\n"));
 	voter = 8;
 	assert_problem(COMMAND_NOT_RUNNING, "change-behind");
 	voter = UINT32_MAX;
