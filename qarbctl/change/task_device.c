@@ -207,6 +207,30 @@ static bool has_new_times(const struct arb_status *s, const struct policy *p)
 	return used->timeout_ms == p->timeout_ms && used->sync_timeout_ms == p->sync_timeout_ms;
 }
 
+/* One node has just initialised the arbiters. Does this node find something else?
+ * returns: the reason for a missing vote, which is `otherwise` if it does not. */
+static const char *why_not_granted(const struct job *job, const struct ipc_status *s,
+				   const char *otherwise)
+{
+	static char text[STATUS_TEXT_SIZE];
+
+	if (!job->flags.initialise || job->flags.back)
+		return otherwise;
+	for (uint32_t k = 0; k < s->arb.arbiter_count; k++) {
+		enum arbiter_failure failure = status_failure(s, k);
+
+		if (failure == FAILURE_NOT_SHARED || failure == FAILURE_NOT_INITIALISED ||
+		    failure == FAILURE_OTHER_CLUSTER) {
+			(void)snprintf(text, sizeof(text),
+				       "arbiter %s is not shared: this node does not find there "
+				       "what another one has written",
+				       s->disk[k].name);
+			return text;
+		}
+	}
+	return otherwise;
+}
+
 /* returns: why the change is not in force here, or NULL. */
 static const char *why_no_vote(const struct job *job)
 {
@@ -226,9 +250,9 @@ static const char *why_no_vote(const struct job *job)
 	if (!s->registered)
 		return "corosync has not registered the quorum device";
 	if (!status_has_vote(&r.status))
-		return status_vote_reason(&r.status);
+		return why_not_granted(job, &r.status, status_vote_reason(&r.status));
 	if (job->flags.initialise && !job->flags.back && s->grants < s->arbiter_count)
-		return "not every arbiter grants it";
+		return why_not_granted(job, &r.status, "not every arbiter grants it");
 	/* qarbd casts a new vote only after a test of the ring. */
 	if (!limit_ask_quorum().device_votes)
 		return "corosync does not count it";

@@ -138,7 +138,8 @@ int __wrap_ctl_ask_running(const struct ipc_request *q, struct ipc_response *r)
 		bool silent = mock->silent && strstr(device, "w1") != NULL;
 
 		s->disk[i] = (struct disk_status){ .phase = DISK_BEATING,
-						   .shared = true,
+						   .shared = mock->failure == FAILURE_NONE,
+						   .failure = mock->failure,
 						   .beats = 1,
 						   .beat_age_ms = silent ? 5000 : 0 };
 		(void)snprintf(r->status.disk[i].device, sizeof(r->status.disk[i].device), "%.99s",

@@ -58,7 +58,8 @@ static struct mock {
 	bool pacemaker_stopped;		/* only its saved CIB can be read */
 	bool lost;			/* node2 is cut off, and goes on as it was */
 	bool no_vote, no_witness_ssh;
-	bool ignores_quorum; /* in the CIB */
+	enum arbiter_failure failure; /* that each qarbd has with its arbiters */
+	bool ignores_quorum;	      /* in the CIB */
 	bool no_qnetd, no_certificate, qnetd_refuses;
 	bool one_path, no_force_gather; /* of node2 */
 	const char *cib;		/* the configuration, or NULL */

@@ -362,9 +362,26 @@ static void the_plan_warns_when_a_first_node_begins_to_fence_slower_ones(void **
 	demand(set("cold_start=any") == 0 && !said("dc-deadtime"));
 }
 
+static void an_arbiter_that_is_not_shared_is_named(void **state)
+{
+	static const enum arbiter_failure failures[] = { FAILURE_NOT_INITIALISED,
+							 FAILURE_NOT_SHARED, FAILURE_OTHER_CLUSTER,
+							 FAILURE_NO_ANSWER };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		begin(usual);
+		mock->no_vote = true;
+		mock->failure = failures[i];
+		demand(setup("--yes", "witness:w3") != COMMAND_DONE);
+		demand(said("is not shared") == (failures[i] != FAILURE_NO_ANSWER));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_arbiter_that_is_not_shared_is_named),
 		cmocka_unit_test(the_plan_warns_when_a_first_node_begins_to_fence_slower_ones),
 		cmocka_unit_test(a_harmful_setting_in_force_blocks_no_change),
 		cmocka_unit_test(a_change_creates_no_harmful_setting),
