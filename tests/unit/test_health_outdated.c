@@ -93,6 +93,7 @@ static void it_does_so_after_it_has_reached_the_old_witness(void **state)
 	look(l, NODE3);
 	assert_printed("\nproblem: arbiter w1 is not shared with node1 and node2" SYNC_FIRST);
 	assert_printed("compare the address behind its name");
+	assert_printed("lsblk -o +WWN,SERIAL");
 	assert_printed("\nnode1  yes     ?     OTHER          uses another arbiter\n");
 	assert_not_printed("LOST");
 	cluster_ring(l, 4);
