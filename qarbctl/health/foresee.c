@@ -81,6 +81,25 @@ static const char *foresee_sparing(const struct health *h)
 	return "";
 }
 
+/* These gates stay closed, and no problem of `health` explains them. */
+static const char *foresee_blocked_eviction(const struct health *h)
+{
+	static const bool lasts[EVICT_GATE_COUNT] = {
+		[EVICT_GATE_NOT_SHARED] = true,
+		[EVICT_GATE_NOT_SEEN] = true,
+		[EVICT_GATE_OUTWEIGHED] = true,
+		[EVICT_GATE_NEEDED] = true,
+	};
+	const struct evict_status *e = &h->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (!t->ordered && lasts[t->gate])
+			return status_text("this node does not evict %s: %s",
+					   status_node_called(h->s, t->node_id),
+					   evict_gate_text(t->gate));
+	return "";
+}
+
 /* Whether too many arbiters have failed. One that is only being opened has not. */
 static bool lacks_arbiters(const struct health *h)
 {
@@ -142,5 +161,7 @@ const char *health_foresee(const struct health *h)
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);
-	return next[0] != 0 ? next : foresee_sparing(h);
+	if (next[0] == 0)
+		next = foresee_sparing(h);
+	return next[0] != 0 ? next : foresee_blocked_eviction(h);
 }

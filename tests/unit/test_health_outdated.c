@@ -211,9 +211,24 @@ static void two_of_three_arbiters_do_not_hide_a_missed_change(void **state)
 	free(l);
 }
 
+static void a_restart_that_blocks_an_eviction_is_reported(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	l->node[NODE3].up = false; /* its qarbd hangs, so it stays in the ring */
+	restart_both(l);
+	lab_run(l, 60000);
+	has_lists = false;
+	health_of(l, 0, 0);
+	assert_printed("\nnext:    this node does not evict node3: ");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_restart_that_blocks_an_eviction_is_reported),
 		cmocka_unit_test(the_node_that_returns_names_the_sync_before_the_old_witness),
 		cmocka_unit_test(it_does_so_after_it_has_reached_the_old_witness),
 		cmocka_unit_test(it_does_so_until_the_old_witness_proves_to_be_unshared),
