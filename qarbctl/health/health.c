@@ -190,6 +190,14 @@ bool health_has(const struct health *of, enum problem_id id)
 	return false;
 }
 
+bool health_is_uncertain(const struct health *of)
+{
+	for (uint32_t i = 0; i < of->problem_count; i++)
+		if (problem_types[of->problems[i]->id].voids == VOIDS_CERTAINTY)
+			return true;
+	return false;
+}
+
 enum health_verdict health_verdict_of(const struct health *of, const struct problem *p)
 {
 	if (p->accepted)
@@ -242,6 +250,11 @@ static const struct health *conclude(void)
 		h->survives_split = false;
 	if (h->voids >= VOIDS_FAILOVER)
 		h->fatal_nodes = h->members;
+	if (health_is_uncertain(h)) {
+		h->unchecked_nodes = h->members;
+		h->unchecked_split = h->survives_split;
+		h->survives_split = false;
+	}
 	if (h->verdict != HEALTH_HEALTHY) {
 		h->problem = h->problems[0]->text;
 		h->advice = h->problems[0]->remedy.text;

@@ -44,10 +44,11 @@ struct health {
 	uint64_t voters;	  /* members that have the vote, or have only yielded it */
 	uint64_t able;		  /* members that can run resources */
 	uint64_t fatal_nodes;	  /* the cluster would not survive the loss of one of these */
-	uint64_t unchecked_nodes; /* only another node can check that */
+	uint64_t unchecked_nodes; /* for these, that was not checked */
 	uint32_t reached, lost, fatal_arbiters; /* reached, lost: by any member */
 	uint32_t without_storage;		/* witnesses that cannot record a change */
 	bool survives_split;			/* certainly, however it splits in two */
+	bool unchecked_split;			/* only a missing check speaks against that */
 	bool exposed;		/* by the votes alone, the loss of one node or arbiter is fatal */
 	bool maybe_outdated;	/* this node may have missed a change of the arbiters */
 	bool change_unfinished; /* on this node */
@@ -68,6 +69,8 @@ const struct health *health_examine_node(const struct ipc_response *r);
 const struct health *health_without_status(const struct ctl_reply *reply);
 /* returns: the verdict that this problem alone would give to a node with quorum. */
 enum health_verdict health_verdict_of(const struct health *h, const struct problem *p);
+/* Whether a check has failed, so that no failover is promised. */
+bool health_is_uncertain(const struct health *h);
 bool health_has(const struct health *h, enum problem_id id);
 /* For a detector: count again what is survived, because no service can move to these nodes. */
 void health_count_without(uint64_t nodes);

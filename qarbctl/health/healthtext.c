@@ -190,6 +190,7 @@ void health_print(const struct health *h, uint32_t rows)
 {
 	static const enum colour colours[] = { GREEN, YELLOW, RED, RED };
 	int count = __builtin_popcountll(h->members);
+	bool fatal_split = count > 1 && !h->survives_split && !h->unchecked_split;
 	const char *split = count == 2 ? "a network split" : "maybe a split: see 'qarbctl explain'";
 
 	(void)printf("cluster %s, seen from %s: ", h->s->cluster_name,
@@ -210,8 +211,9 @@ void health_print(const struct health *h, uint32_t rows)
 			h->reached & ~h->lost & ~h->fatal_arbiters,
 			h->survives_split ? split_text(h) : NULL);
 		print_failures(h, "does not survive:", h->fatal_nodes,
-			       h->reached & h->fatal_arbiters,
-			       count > 1 && !h->survives_split ? split : NULL);
+			       h->reached & h->fatal_arbiters, fatal_split ? split : NULL);
+		print_failures(h, "not checked:", h->unchecked_nodes & ~h->fatal_nodes, 0,
+			       h->unchecked_split ? "a network split" : NULL);
 		(void)printf("\n");
 	}
 	health_print_table(h, rows);

@@ -13,12 +13,13 @@ enum problem_severity {
 	UNPROTECTED,
 };
 
-/* Each value includes those before it. */
+/* Each value includes those before it, except that VOIDS_SPLIT leaves failovers certain. */
 enum problem_voids {
 	VOIDS_NOTHING,
-	VOIDS_WINNER,	/* the winner of a split is not known */
-	VOIDS_SPLIT,	/* a split may not be survived */
-	VOIDS_FAILOVER, /* nor the loss of a node */
+	VOIDS_WINNER,	 /* the winner of a split is not known */
+	VOIDS_CERTAINTY, /* nor whether a split or the loss of a node is survived */
+	VOIDS_SPLIT,	 /* a split may not be survived */
+	VOIDS_FAILOVER,	 /* nor the loss of a node */
 };
 
 enum remedy_place {

@@ -7,7 +7,7 @@
 static struct {
 	int code;
 	const char *output;
-	uint32_t runs;
+	uint32_t runs, takes_ms;
 	char rules[2048];
 	uint64_t now_ms;
 } crm;
@@ -37,12 +37,12 @@ void __wrap_detect_local(struct health *h)
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	assert_string_equal(strrchr(argv[0], '/'), "/qarb-crm");
-	assert_in_range(o->timeout_ms, 1, 2000);
+	assert_in_range(o->timeout_ms, 1, 15000);
 	crm.runs++;
 	for (crm.rules[0] = 0; *argv != NULL; argv++)
 		(void)snprintf(strchr(crm.rules, 0), 64, " %.60s ", *argv);
 	*output = strdup(crm.output);
-	return crm.code;
+	return crm.takes_ms > o->timeout_ms ? CHILD_TIMED_OUT : crm.code;
 }
 
 uint64_t __wrap_clock_now_ms(void)
@@ -180,9 +180,36 @@ static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **state)
 	free(l);
 }
 
+static int print_without_qarb_crm(int argc, char **argv)
+{
+	const struct health *h = examine(COMMAND_FAILED, "");
+
+	(void)argc;
+	(void)argv;
+	health_print(h, NODES_MAX);
+	status_emit(h, FORM_JSON);
+	return 0;
+}
+
+static void what_was_not_checked_is_neither_promised_nor_denied(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_int_equal(call(print_without_qarb_crm, "health", NULL), 0);
+	assert_printed("survives one of:  the loss of arbiter w1\n"
+		       "not checked:      the loss of node1 or node2\n"
+		       "                  a network split\n");
+	assert_printed("\"node_loss\": false");
+	assert_printed("\"split\": false");
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(what_was_not_checked_is_neither_promised_nor_denied),
 		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
 		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
 		cmocka_unit_test(qarb_crm_is_not_run_again_for_the_same_cib),

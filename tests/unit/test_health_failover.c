@@ -154,7 +154,8 @@ static void the_scheduler_runs_again_only_after_a_change_or_a_failure(void **sta
 	cluster_cib = scheduler_text(changed);
 	assert_true(health_has(examine(), PROBLEM_CIB_UNCHECKED));
 	assert_int_equal(examine()->verdict, HEALTH_AT_RISK);
-	assert_int_equal(examine()->fatal_nodes, 3);
+	assert_int_equal(examine()->fatal_nodes, 0);
+	assert_int_equal(examine()->unchecked_nodes, 3);
 	scheduler_replace(NULL);
 	/* Beside corosync-qdevice, qarbd knows nothing about its peer. */
 	shown.status.arb.peer_client = CLIENT_STOCK;

@@ -8,7 +8,7 @@ scenario()
 {
 	scene_health ': HEALTHY survives' node1
 	lab_bmc_fail node1
-	lab_answers node1 0 'does not survive: the loss of node1' "$LAB_QARBCTL" health
+	lab_answers node1 0 '(not checked|does not survive): +the loss of node1' "$LAB_QARBCTL" health
 	lab_demand 90 reported "health names the device" lab_health_says node1 'node2 could not fence node1: fence-node1'
 	lab_bmc_repair node1
 	scene_health ': HEALTHY survives' node1

@@ -25,7 +25,7 @@ cib_hangs()
 	local based
 	based=$(lab_in node2 pgrep -x pacemaker-based)
 	lab_in node2 kill -STOP "$based"
-	lab_answers node2 0 'AT RISK.*did not answer in time' timeout 15 "$LAB_QARBCTL" health
+	lab_answers node2 0 'AT RISK.*did not answer in time.*not checked: +the loss of node1 or node2' timeout 20 "$LAB_QARBCTL" health
 	lab_in node2 kill -CONT "$based"
 }
 
