@@ -9,6 +9,11 @@
 #include "qarbctl/shared/ctl.h"
 #include "sys/clock.h"
 
+enum {
+	CIB_URGENT_WAIT_MS = 2000, /* in an emergency, or if the CIB manager has just failed */
+	CIB_CHECK_WAIT_MS = 15000, /* for qarb-crm, which runs several of Pacemaker's tools */
+};
+
 /* Any other error is PROBLEM_CIB_ERROR, and any other warning PROBLEM_CIB_WARNING. */
 static const struct {
 	const char *rule;
@@ -60,14 +65,14 @@ static void check_watchdogs(struct health *h)
 			PROBLEM_RAISE(h, UNFENCEABLE, .node = &h->node[i]);
 }
 
-const char *health_cib(void)
+const char *health_cib(const struct health *h)
 {
 	static char *cib;
 	static uint64_t keep_until_ms;
 
 	if (clock_now_ms() >= keep_until_ms) {
 		free(cib);
-		cib = crmcheck_cib(HEALTH_CIB_WAIT_MS);
+		cib = crmcheck_cib(may_ask(h) ? HEALTH_CIB_WAIT_MS : CIB_URGENT_WAIT_MS);
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	return cib;
@@ -87,18 +92,18 @@ static uint64_t digest_inputs(const char *cib)
 }
 
 /* qarb-crm may run the scheduler, so its findings are kept while nothing changes. */
-static void renew_check(struct crmcheck *check)
+static void renew_check(const struct health *h, struct crmcheck *check)
 {
 	static uint64_t checked;
 	uint64_t late_ms = clock_now_ms() + HEALTH_CIB_WAIT_MS;
-	const char *cib = health_cib();
+	const char *cib = health_cib(h);
 	uint64_t digest = cib != NULL ? digest_inputs(cib) : 0;
 
 	/* If the CIB manager hangs, wait for it only once. */
 	if (cib == NULL && clock_now_ms() >= late_ms)
 		*check = (struct crmcheck){ .result = CRMCHECK_TIMED_OUT };
 	else if (cib == NULL || digest != checked || check->result != CRMCHECK_DONE)
-		crmcheck_run(NULL, HEALTH_CIB_WAIT_MS, check);
+		crmcheck_run(NULL, cib != NULL ? CIB_CHECK_WAIT_MS : CIB_URGENT_WAIT_MS, check);
 	checked = digest;
 }
 
@@ -116,7 +121,7 @@ void detect_cib(struct health *h)
 	if (!may_ask(h))
 		return;
 	if (clock_now_ms() >= keep_until_ms) {
-		renew_check(&check);
+		renew_check(h, &check);
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	if (check.result != CRMCHECK_DONE)

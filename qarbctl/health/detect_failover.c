@@ -264,7 +264,7 @@ void detect_failover(struct health *h)
 
 	if (!a->evict.bridge || !a->evict.known || !a->quorate)
 		return;
-	cib = health_cib();
+	cib = health_cib(h);
 	if (cib != NULL)
 		check_cib(h, cib, &nodes);
 	else if (nodes.count != 0)

@@ -7,7 +7,7 @@
 
 enum {
 	PROBLEMS_MAX = 2 * NODES_MAX,
-	HEALTH_CIB_WAIT_MS = 2000, /* for each of Pacemaker's tools */
+	HEALTH_CIB_WAIT_MS = 5000, /* for each of Pacemaker's tools */
 	HEALTH_KEEP_MS = 5000,	   /* an answer of another program: `monitor` asks each second */
 };
 
@@ -81,7 +81,7 @@ void health_depends_on(uint64_t nodes);
 /* Whether Pacemaker runs on this node, and there is time to ask it. */
 bool health_may_ask_pacemaker(const struct health *h);
 /* returns: the live CIB, or NULL. It is valid until the next call. */
-const char *health_cib(void);
+const char *health_cib(const struct health *h);
 /* Whether a member writes to no arbiter, and gives no reason for that. */
 bool health_writes_nowhere(const struct health *h, const struct health_node *n);
 struct nodelist health_nodelist(const struct health *h);

@@ -265,7 +265,7 @@ char *__wrap_crmcheck_cib(uint32_t timeout_ms);
 
 char *__wrap_crmcheck_cib(uint32_t timeout_ms)
 {
-	assert_in_range(timeout_ms, 1, 2000);
+	assert_in_range(timeout_ms, 1, 5000);
 	return strdup(cluster_cib);
 }
 

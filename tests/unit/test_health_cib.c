@@ -180,6 +180,18 @@ static void a_node_that_fence_qarb_cannot_fence_is_not_survived(void **state)
 	free(l);
 }
 
+static void a_slow_node_is_checked(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	crm.takes_ms = 9000;
+	assert_int_equal(examine(0, "")->problem_count, 0);
+	crm.takes_ms = 0;
+	free(l);
+}
+
 static int print_without_qarb_crm(int argc, char **argv)
 {
 	const struct health *h = examine(COMMAND_FAILED, "");
@@ -210,6 +222,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_was_not_checked_is_neither_promised_nor_denied),
+		cmocka_unit_test(a_slow_node_is_checked),
 		cmocka_unit_test(the_findings_of_qarb_crm_reach_the_verdict),
 		cmocka_unit_test(every_rule_that_can_find_an_error_is_run),
 		cmocka_unit_test(qarb_crm_is_not_run_again_for_the_same_cib),

@@ -26,7 +26,7 @@ void __wrap_detect_links(struct health *h);
 
 char *__wrap_crmcheck_state(uint32_t timeout_ms)
 {
-	assert_in_range(timeout_ms, 1, 2000);
+	assert_in_range(timeout_ms, 4000, 5000);
 	return crm_mon != NULL ? strdup(crm_mon) : NULL;
 }
 
