@@ -18,13 +18,12 @@ imitate_drbd()
 }
 
 is_promoted() { [[ $(lab_in "$1" crm_resource --resource data-clone --locate 2>&1) =~ $1\ (Promoted|Master) ]]; }
+set_score() { lab_in "$1" crm_attribute --node "$1" --lifetime reboot --name master-data --update "$2"; }
 knows_ban() { [[ $(lab_in node2 "$LAB_QARBCTL" status --quick) == *'cannot run resources (banned)'* ]]; }
 
-scenario()
+# Stateful gives its primary the score 10, which DRBD's agent gives to one without a disk.
+promote_node1()
 {
-	scene_both_vote
-	imitate_drbd node1 Primary Diskless Secondary UpToDate
-	imitate_drbd node2 Secondary UpToDate Primary Diskless
 	lab_configure_live node1 '<resources><clone id="data-clone">
 		<meta_attributes id="data-meta"><nvpair id="data-promotable" name="promotable" value="true"/></meta_attributes>
 		<primitive id="data" class="ocf" provider="pacemaker" type="drbd"><instance_attributes id="data-options">
@@ -32,7 +31,15 @@ scenario()
 		<constraints><rsc_location id="stays" rsc="data-clone" role="Master" node="node1" score="15000"/></constraints>'
 	lab_require 40 "node1 is the primary" is_promoted node1
 	lab_in node1 crm_resource --wait --timeout=60s
-	lab_in node2 crm_attribute --node node2 --lifetime reboot --name master-data --update 10000
+}
+
+scenario()
+{
+	scene_both_vote
+	imitate_drbd node1 Primary Diskless Secondary UpToDate
+	imitate_drbd node2 Secondary UpToDate Primary Diskless
+	promote_node1
+	set_score node2 10000
 	lab_demand 30 reported "node2 knows that node1 cannot serve alone" knows_ban
 	scene_health 'UNPROTECTED.* problem: only node2 can keep data-clone .*not survive: the loss of node2' node1 node2
 	lab_expect service 'stop:node1?' start:node2
