@@ -116,12 +116,32 @@ static void votes_and_self_fencing_count(void **state)
 	free(l);
 }
 
+static void a_slow_node_is_fenced_only_when_it_falls_silent(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+
+	(void)state;
+	paths[1][0].delay_ms = 700;
+	lab_run(l, 10000);
+	for (uint32_t i = 0; i < 10; i++) {
+		lab_run(l, 300);
+		cluster_ask(l, 0, 0);
+		assert_string_equal(health_judge(&shown)->next, "");
+	}
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 5000);
+	cluster_ask(l, 0, 0);
+	assert_non_null(strstr(health_judge(&shown)->next, "node2 will be fenced in "));
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_winner_that_it_names_wins),
 		cmocka_unit_test(what_it_says_it_survives_it_survives),
 		cmocka_unit_test(votes_and_self_fencing_count),
+		cmocka_unit_test(a_slow_node_is_fenced_only_when_it_falls_silent),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
