@@ -456,7 +456,7 @@ static enum evict_gate check_services(const struct arb *a, const struct target *
 	bool only_silent = why == EVICT_DEAD && !t->greets;
 	bool must_go = why == EVICT_ADMIN || why == EVICT_DISOBEDIENT;
 
-	if (!must_go && loss_of_quorum_harms(a, t, only_silent))
+	if (!must_go && loss_of_quorum_harms(a, t, only_silent) && RULE(a_needed_member_stays))
 		return EVICT_GATE_NEEDED;
 	if (only_silent && !pacemaker_has_lost(a, t->node_id) && RULE(silence_alone_evicts_nobody))
 		return EVICT_GATE_MANAGED;

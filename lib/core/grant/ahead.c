@@ -78,7 +78,7 @@ static bool await_others(struct arb *a, uint64_t set)
 bool ahead_is_possible(struct arb *a, const struct contender *own, uint64_t running)
 {
 	/* The next ring would lack the silent members. */
-	if (own->last_resort)
+	if (own->last_resort && RULE(an_impaired_half_is_not_ahead))
 		return false;
 	return a->policy.poll_ahead && choice_contends(a, own) && all_read_format_2(a) &&
 	       !await_others(a, running);

@@ -150,7 +150,7 @@ void choice_borrow(const struct arb *a, struct choice *c)
  * one may be Pacemaker's DC. So a half that depends on them contends only if no other ring can. */
 static void admit_last_resorts(const struct arb *a, struct choice *c)
 {
-	if (!c->settled)
+	if (!c->settled || !RULE(an_impaired_half_contends))
 		return;
 	for (uint32_t k = 0; k < c->count; k++) {
 		if (choice_contends(a, &c->contender[k]))

@@ -176,7 +176,8 @@ static bool was_replaced(const struct arb *a, const struct peer *p)
 	const struct agreed_state *v = &a->reg.accepted;
 
 	return number_compare(&v->grant.number, &p->slot.cast_number) > 0 &&
-	       (value_named(v) & slot_bit((uint32_t)(p - a->peer))) == 0;
+	       (value_named(v) & slot_bit((uint32_t)(p - a->peer))) == 0 &&
+	       RULE(a_replaced_holder_dies_soon);
 }
 
 /* A casting node is not dead before its lease ends. Otherwise it would have to stop serving when
