@@ -424,10 +424,28 @@ static bool a_lighter_goes_first(const struct arb *a, const struct target *t)
 	return false;
 }
 
+/* The votes of the other members, without those that are being evicted already. */
+static uint64_t remaining_votes(const struct arb *a, uint32_t node_id)
+{
+	const struct slot *own = &a->round.own;
+	uint64_t votes = node_ring_votes(a) - node_votes(a, node_id);
+
+	FOR_EACH_SLOT (i, node_slots(a, &a->view.members)) {
+		const struct slot *s = &a->peer[i].slot;
+		uint32_t member_id = a->map.node_id[i];
+		bool goes = poison_has(own->poison, own->poison_count, member_id, s->incarnation) ||
+			    other_evicts(a, member_id, s->incarnation);
+
+		if (goes && member_id != node_id && RULE(evictions_add_up))
+			votes -= node_votes(a, member_id);
+	}
+	return votes;
+}
+
 bool gate_quorum_needs(const struct arb *a, uint32_t node_id)
 {
 	return members_contain(&a->view.members, node_id) &&
-	       !node_votes_may_win(a, node_ring_votes(a) - node_votes(a, node_id));
+	       !node_votes_may_win(a, remaining_votes(a, node_id));
 }
 
 static bool others_serve(const struct arb *a, uint32_t node_id)

@@ -305,6 +305,7 @@ static const struct mutant_rule {
 	{ "the_target_has_its_device", 0, 0, "evict-unregistered" },
 	{ "the_living_outweigh_the_dead", 0, 0, "evict-outweighed" },
 	{ "a_needed_member_stays", 0, 0, "half-impaired" },
+	{ "evictions_add_up", 0, 0, "half-two-hang" },
 	{ "the_evictor_has_the_vote,the_evictor_is_quorate", 0, 0, "evict-voteless" },
 	{ "defiance_begins_after_the_return", 0, 0, "evict-restarted" },
 	{ "only_watched_time_counts", 0, 0, "evict-unfit-again" },
