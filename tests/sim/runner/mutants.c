@@ -124,6 +124,7 @@ static const struct mutant_rule {
 	{ "slow_nodes_do_not_win", 0, 0, "too-slow-member" },
 	{ "only_a_sound_side_gains", 0, 0, "too-slow-standby" },
 	{ "one_pause_is_not_slowness", 0, 0, "too-slow-once" },
+	{ "a_slow_path_is_no_outage", 0, 0, "too-slow-decides" },
 	{ "the_tie_breaker_decides", 0, 0, "split-lowest" },
 	{ "a_reboot_ends_activity", 0, 0, "booted-lowest" },
 	{ "a_stronger_side_is_awaited", 0, 0, "late-majority" },
