@@ -129,6 +129,23 @@ static const char *foresee_decision(const struct health *h)
 	return "";
 }
 
+/* In a ring that needs the vote, a member without it has no quorum. As DC it fences nobody. */
+static const char *condition_of_recovery(const struct health *h)
+{
+	uint64_t doubtful = h->members & ~h->voters;
+	uint32_t votes = 0;
+
+	FOR_EACH_SLOT (i, h->members) {
+		votes += h->s->node[i].votes;
+		/* The slot of a slow node shows a vote that the node may not have. */
+		if (h->node[i].peer->beat_ms_max > h->s->arb.policy.hold_ms / 2)
+			doubtful |= slot_bit(i);
+	}
+	if ((doubtful & ~h->self) == 0 || votes >= h->s->quorum_votes)
+		return "";
+	return ", if its DC has the vote";
+}
+
 const char *health_foresee(const struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
@@ -152,8 +169,9 @@ const char *health_foresee(const struct health *h)
 				   loses_quorum ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
 	if (health_unfenced(h) != 0 && !health_has(h, PROBLEM_FENCING_FAILS))
-		return status_text("Pacemaker will fence %s, and only then recover the services",
-				   health_names(h, health_unfenced(h), false, "and"));
+		return status_text("Pacemaker will fence %s, and only then recover the services%s",
+				   health_names(h, health_unfenced(h), false, "and"),
+				   condition_of_recovery(h));
 	if (tenure && !status_current(h->s))
 		return status_text(
 			"this node keeps the vote, but after a reboot it may have to wait for %s",

@@ -135,6 +135,27 @@ static void a_slow_node_is_fenced_only_when_it_falls_silent(void **state)
 	free(l);
 }
 
+static void a_fencing_needs_a_dc_with_quorum(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1, .disks = true });
+
+	(void)state;
+	paths[1][0].delay_ms = 700;
+	lab_run(l, 10000);
+	power_off(l, 2);
+	lab_run(l, 10000);
+	for (uint32_t i = 0; i < 10; i++) {
+		lab_run(l, 300);
+		cluster_ask(l, 0, 0);
+		shown.status.pacemaker.expected = 7;
+		shown.status.quorum_votes = 3;
+		assert_string_equal(health_judge(&shown)->next,
+				    "Pacemaker will fence node3, and only then recover the "
+				    "services, if its DC has the vote");
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -142,6 +163,7 @@ int main(void)
 		cmocka_unit_test(what_it_says_it_survives_it_survives),
 		cmocka_unit_test(votes_and_self_fencing_count),
 		cmocka_unit_test(a_slow_node_is_fenced_only_when_it_falls_silent),
+		cmocka_unit_test(a_fencing_needs_a_dc_with_quorum),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
