@@ -57,6 +57,9 @@ static bool cibfence_properties_hold(const struct reading *r)
 		{ "fencing-enabled", value_is_false, "is false" },
 		{ "stonith-enabled", value_is_false, "is false" },
 		{ "startup-fencing", value_is_false, "is false" },
+		/* Pacemaker would ignore the mark of fence-bridge/joinwatch.c. */
+		{ "stop-removed-resources", value_is_false, "is false" },
+		{ "stop-orphan-resources", value_is_false, "is false" },
 		{ "fencing-watchdog-timeout", value_is_timeout, watchdog },
 		{ "stonith-watchdog-timeout", value_is_timeout, watchdog },
 	};

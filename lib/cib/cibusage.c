@@ -327,6 +327,8 @@ static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 	enum role role = rsc == NULL ? ROLE_STOPPED : cibusage_role(c, rsc, history, &load->failed);
 	enum role needed;
 
+	if (cibvalue_after(cibxml_id(history), CIBUSAGE_LOST_MARK) != NULL)
+		load->active = true;
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
 		return;
 	load->active = true;

@@ -7,6 +7,9 @@
 
 #include "cib/cibxml.h"
 
+/* With a node's ID, the resource that the fence bridge records on it to have it fenced. */
+#define CIBUSAGE_LOST_MARK "qarb-lost-node-"
+
 /* Data that is the same for all nodes. Its pointers point into the CIB. */
 struct cibusage_cluster {
 	xmlHashTable *ids;

@@ -3,7 +3,6 @@
 
 #include "cib/cibfence.h"
 #include "model/kind.h"
-#include "qarbctl/change/guard.h"
 #include "qarbctl/predict/times.h"
 
 /* A smaller difference is lost in the noise of a failover. */
@@ -165,6 +164,4 @@ void gain_print(const struct job *job)
 	fence = cibfence_decide(CIBFENCE_SAVED);
 	gain_print_gains(job, &fence);
 	gain_print_costs(job, &fence);
-	if (fence.fences_first)
-		guard_print_cut_in_join();
 }

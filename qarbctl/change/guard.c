@@ -47,26 +47,14 @@ static bool guard_waits_at_boot(const struct node_file *file)
 	return file->device == NODE_NO_DEVICE || file->config.policy.cold_start == COLD_START_ALL;
 }
 
-static bool guard_deadtime_is_unset(void)
-{
-	return CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=unset", "--name",
-			  "dc-deadtime") &&
-	       strstr(change_output, "unset") != NULL;
-}
-
-void guard_print_cut_in_join(void)
-{
-	if (guard_deadtime_is_unset())
-		(void)puts("warning: if a node is cut off just as Pacemaker starts on its peer, a "
-			   "service can run twice (costs.md#known-faults). To prevent that, run: "
-			   "crm_attribute --name dc-deadtime --update 120s");
-}
-
 void guard_print_cold_start(const struct job *job)
 {
 	if (!guard_waits_at_boot(&job->before) || guard_waits_at_boot(&job->after))
 		return;
-	if (guard_deadtime_is_unset())
+	if (!CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=unset", "--name",
+			"dc-deadtime"))
+		return;
+	if (strstr(change_output, "unset") != NULL)
 		(void)puts("note: after a power cut, the first nodes to boot can get quorum, and "
 			   "Pacemaker fences those that come over 20 s later. To allow more, run: "
 			   "crm_attribute --name dc-deadtime --update 120s");

@@ -11,8 +11,5 @@
 int guard_settings(const struct job *job, const struct config_items *items);
 /* For the plan: note if the first node to boot will no longer wait for the others. */
 void guard_print_cold_start(const struct job *job);
-/* For the plan: Pacemaker does not fence a member that it loses before its own join. Only
- * dc-deadtime then keeps it from starting the services during that node's long wait. */
-void guard_print_cut_in_join(void);
 
 #endif

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbd takes over from corosync-qdevice and gives back, and the model that `setup` chooses. */
-#include "cib/cibfence.h"
 #include "fixture_change.h"
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
@@ -324,16 +323,6 @@ static void without_peer_and_qnetd_remove_takes_no_quorum_away(void **state)
 	demand(mock->node[0].qdevice && !mock->node[0].qarbd && !mock->node[0].enabled);
 }
 
-static bool fences_first;
-
-struct cibfence __wrap_cibfence_decide(const char *path);
-
-struct cibfence __wrap_cibfence_decide(const char *path)
-{
-	(void)path;
-	return (struct cibfence){ .known = fences_first, .fences_first = fences_first };
-}
-
 static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 {
 	(void)state;
@@ -346,10 +335,7 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 	demand(run(setup, "-n", "witness:w1") == 0 && said("#witness-state") && !said("(now 12"));
 	mock_reset("totem {\n token: 10000\n}\n" FILE_OF(NODE(1) NODE(2), NET));
 	demand(run(setup, "-n") == 0 && said("note: a failover begins within about 22.0 s"));
-	demand(!said("#early-failover") && !said("run twice"));
-	fences_first = true;
-	demand(run(setup, "-n") == 0 && said("run twice") && said("--name dc-deadtime"));
-	fences_first = false;
+	demand(!said("#early-failover"));
 }
 
 static void a_heuristic_must_fit_into_its_converted_time(void **state)

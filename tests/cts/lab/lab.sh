@@ -65,6 +65,8 @@ LAB_BIN=$LAB_BUILD/release/cts
 . "$LAB_HOME/rest.sh"
 # shellcheck source=tenure.sh
 . "$LAB_HOME/tenure.sh"
+# shellcheck source=join.sh
+. "$LAB_HOME/join.sh"
 
 lab_defaults()
 {
