@@ -5,6 +5,8 @@
  */
 #include "pair/rules.h"
 
+#include "rules/mixed.h"
+
 enum { MERGE_LEAST_MS = 6000 }; /* the ports of a switch do not return at the same moment */
 
 uint64_t silence_merge_ms(const struct pair *p)
@@ -70,8 +72,12 @@ static bool decision_is_near(struct pair *p)
 }
 
 /* A node that is cut off from everything may serve on only if the peer would fence it first. */
-static bool may_wait_without_server(const struct pair *p)
+static bool may_wait_without_server(struct pair *p)
 {
+	bool mixed = beside_stock(p) || p->peer_may_be_stock || p->peer_is_older;
+
+	if (mixed && is_due(p, mixed_wait_until_ms(&p->policy, p->parted_ms, p->beat_ms)))
+		return false;
 	return p->bridge.fences_first || !RULE(a_blind_silence_needs_fencing);
 }
 

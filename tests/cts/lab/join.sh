@@ -48,3 +48,14 @@ scene_fenced_in_join()
 	lab_require 90 "node2 serves" lab_service_runs node2
 	lab_require 20 "the fencing has removed the mark" lab_has_no_mark node2
 }
+
+# node2 marks no node, so node1 must give up long before its 30 s are over.
+scene_gives_up_unfenced()
+{
+	lab_pacemaker_stop node2
+	lab_expect service stop:node1
+	lab_isolate node1
+	sleep 8
+	lab_require 1 "node1 still serves" lab_service_runs node1
+	lab_require 18 "node1 has stopped the service" scene_service_stopped node1
+}
