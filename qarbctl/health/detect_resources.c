@@ -62,8 +62,9 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 	return found;
 }
 
-/* A peer with qarbd reports these states itself. One with corosync-qdevice cannot. */
-static void check_stock_peer(struct health *h, xmlXPathContext *x)
+/* A peer reports these states itself, but some seconds late after a boot, and never if it runs
+ * corosync-qdevice. */
+static void check_peer(struct health *h, xmlXPathContext *x)
 {
 	static const struct {
 		const char *condition;
@@ -163,8 +164,9 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	int count;
 	xmlXPathObject *found = select_all(x, SERVICES "[@managed='false']", &count);
 
-	if (h->s->arb.peer_client == CLIENT_STOCK)
-		check_stock_peer(h, x);
+	/* In a larger cluster, a node may be meant to run only corosync. */
+	if (h->s->node_count == 2)
+		check_peer(h, x);
 	check_controllers(h, x);
 	if ((h->able & in_maintenance) != 0)
 		health_count_without(in_maintenance);

@@ -194,7 +194,7 @@ static void a_mixed_pair_is_warned_if_its_serving_node_would_lose(void **state)
 	free(l);
 }
 
-static void a_peer_with_corosync_qdevice_that_cannot_serve_is_named(void **state)
+static void a_peer_that_cannot_serve_is_named_without_its_report(void **state)
 {
 	static const struct {
 		const char *code, *attributes;
@@ -212,7 +212,6 @@ static void a_peer_with_corosync_qdevice_that_cannot_serve_is_named(void **state
 	cluster_ask(l, 0, 0);
 	shown.status.arb.evict.bridge = shown.status.arb.evict.known = true;
 	shown.status.arb.evict.fencer = shown.status.arb.evict.fencing_enabled = true;
-	shown.status.arb.peer_client = CLIENT_STOCK;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		bool unable = cases[i].code[0] != 0;
 		const struct health *h;
@@ -284,7 +283,7 @@ int main(void)
 		cmocka_unit_test(an_idle_node_in_maintenance_is_reported_once),
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
-		cmocka_unit_test(a_peer_with_corosync_qdevice_that_cannot_serve_is_named),
+		cmocka_unit_test(a_peer_that_cannot_serve_is_named_without_its_report),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 	};
 
