@@ -65,8 +65,10 @@ static struct forecast_reply forecast_loss(const struct forecast *f,
 static struct forecast_reply forecast_borrower(const struct forecast *f,
 					       struct cibloss_cluster *cluster)
 {
+	enum { HAS_DATA = 1, BORROWS_DATA }; /* a digest of 0 means that DRBD was not asked */
 	bool borrows = cibdrbd_borrows_data(&cluster->live, f->own_node_id);
-	struct forecast_reply reply = { .answer.known = true, .drbd_digest = borrows ? 2 : 1 };
+	struct forecast_reply reply = { .answer.known = true,
+					.drbd_digest = borrows ? BORROWS_DATA : HAS_DATA };
 	struct cibloss_question q = { .copies = COPIES_CURRENT };
 	struct cibloss loss;
 
