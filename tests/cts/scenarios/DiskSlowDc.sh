@@ -8,8 +8,6 @@ LAB_DISK=faulty
 LAB_BRIDGE=yes
 LAB_DC=node2
 
-service_is_stopped() { ! lab_service_runs node1; }
-
 scenario()
 {
 	scene_bridges
@@ -17,7 +15,7 @@ scenario()
 	sleep 4
 	lab_expect fenced node3
 	lab_power_off node3
-	lab_wait 60 service_is_stopped || true
+	lab_wait 60 scene_service_stopped node1 || true
 	lab_disk_repair node2
 	lab_require 60 "node3 is fenced" lab_was_fenced node3
 	lab_require 40 "node1 serves" lab_service_runs node1
