@@ -113,7 +113,7 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 			shown.status.arb.policy.tie_breaker = TIE_HIGHEST;
 		h = health_examine(&shown);
 		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
-		    (h->fatal_nodes | h->unchecked_nodes) != cases[i].fatal ||
+		    (crm_mon != NULL ? h->fatal_nodes : h->unchecked_nodes) != cases[i].fatal ||
 		    h->survives_split != (cases[i].fatal == 0))
 			fail_msg("case %zu: %s, '%s', fatal nodes %u", i, health_titles[h->verdict],
 				 codes_of(h), (unsigned)h->fatal_nodes);
