@@ -67,6 +67,11 @@ static const char *codes_of(const struct health *h)
 	return codes;
 }
 
+static uint64_t nodes_at_stake(const struct health *h)
+{
+	return health_has(h, PROBLEM_CIB_UNCHECKED) ? h->unchecked_nodes : h->fatal_nodes;
+}
+
 static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 {
 	static const struct {
@@ -113,7 +118,7 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 			shown.status.arb.policy.tie_breaker = TIE_HIGHEST;
 		h = health_examine(&shown);
 		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
-		    (crm_mon != NULL ? h->fatal_nodes : h->unchecked_nodes) != cases[i].fatal ||
+		    nodes_at_stake(h) != cases[i].fatal ||
 		    h->survives_split != (cases[i].fatal == 0))
 			fail_msg("case %zu: %s, '%s', fatal nodes %u", i, health_titles[h->verdict],
 				 codes_of(h), (unsigned)h->fatal_nodes);
