@@ -28,6 +28,16 @@ static bool cibactive_is_listed(const struct cibactive *a, const xmlNode *rsc)
 	       !cibxml_has(agent, "provider", "qarb");
 }
 
+static bool cibactive_is_pending(const xmlNode *history, enum role role)
+{
+	const char *operation = role == ROLE_PROMOTED ? "promote" : "start";
+
+	for (CIBXML_EACH(op, history, "lrm_rsc_op"))
+		if (cibusage_pending(op) && cibxml_has(op, "operation", operation))
+			return true;
+	return false;
+}
+
 /* in: state, or NULL. */
 static void cibactive_add_node(struct cibactive *a, uint32_t host_id, const xmlNode *state)
 {
@@ -42,6 +52,7 @@ static void cibactive_add_node(struct cibactive *a, uint32_t host_id, const xmlN
 		i.role = cibusage_role(&a->c, i.rsc, history, &failed);
 		if (i.role != ROLE_STARTED && i.role != ROLE_PROMOTED)
 			continue;
+		i.pending = cibactive_is_pending(history, i.role);
 		longer = reallocarray(a->instance, a->count + 1, sizeof(i));
 		if (longer == NULL)
 			abort();

@@ -10,6 +10,7 @@ struct cibinstance {
 	const xmlNode *state; /* the node_state of its node, which may be a remote or guest node */
 	uint32_t host_id;     /* the cluster node that it depends on */
 	enum role role;	      /* started or promoted */
+	bool pending;	      /* the operation that gives it this role has not ended */
 	bool stale;	      /* see cibdrbd_mark_stale() */
 	bool unseen;	      /* likewise */
 };

@@ -490,6 +490,30 @@ const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *
 	return id;
 }
 
+/* in: goal, of l->settled. */
+static bool cibloss_is_up(const struct cibloss_cluster *l, const struct cibinstance *goal)
+{
+	const xmlNode *rsc = cibxml_find(l->live.c.ids, cibxml_id(goal->rsc));
+
+	for (CIBACTIVE_EACH(i, &l->live))
+		if (i->rsc == rsc && i->role >= goal->role && !i->pending)
+			return true;
+	return false;
+}
+
+const struct cibinstance *cibloss_find_starting(const struct cibloss_cluster *l)
+{
+	const struct cibinstance *found = NULL;
+
+	for (CIBACTIVE_EACH(i, &l->settled)) {
+		if (!cibloss_is_service(&l->settled, i) || cibloss_is_up(l, i))
+			continue;
+		if (found == NULL || i->role > found->role)
+			found = i;
+	}
+	return found;
+}
+
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)
 {
 	struct cibloss_question q = { .copies = COPIES_ALL };

@@ -151,7 +151,7 @@ static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlN
 
 /* ---- the history ---- */
 
-static bool cibusage_pending(const xmlNode *op)
+bool cibusage_pending(const xmlNode *op)
 {
 	return cibxml_has(op, "op-status", "-1");
 }

@@ -58,6 +58,7 @@ enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode 
 const xmlNode *cibusage_clone_of(const xmlNode *rsc);
 const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
 				 char guest[CIBUSAGE_ID_SIZE]);
+bool cibusage_pending(const xmlNode *op);
 enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
 			const xmlNode *history, bool *failed);
 const xmlNode *cibusage_histories(const xmlNode *state);

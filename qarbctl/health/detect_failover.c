@@ -21,7 +21,9 @@ static struct answers {
 	char down[CIBUSAGE_ID_SIZE];	/* a service that has failed everywhere, or empty */
 	char stopped[CIBUSAGE_ID_SIZE]; /* a service that the obstacle stops, or empty */
 	struct cibobstacle obstacle;
-	bool outage; /* one of these two is meant to fail over */
+	bool outage;			 /* one of these two is meant to fail over */
+	char starting[CIBUSAGE_ID_SIZE]; /* a service that is not up yet, or empty */
+	enum role starting_role;
 	/* These two are in the order of `asked`. */
 	struct cibeach_answer node[NODES_MAX];
 	char failed_device[NODES_MAX][CIBUSAGE_ID_SIZE];
@@ -71,6 +73,16 @@ static bool should_fail_over(const struct cibusage_cluster *c, const char *id)
 	return rsc != NULL && !cibobstacle_is_pinned(c, rsc);
 }
 
+/* in: i, or NULL. */
+static void note_starting(const struct cibinstance *i)
+{
+	answers.starting[0] = 0;
+	if (i == NULL)
+		return;
+	copy_id(answers.starting, cibxml_id(i->rsc));
+	answers.starting_role = i->role;
+}
+
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
 	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL), drbd_digest;
@@ -95,6 +107,7 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
 	answers.outage = should_fail_over(&cluster.live.c, answers.down) ||
 			 should_fail_over(&cluster.live.c, answers.stopped);
+	note_starting(cibloss_find_starting(&cluster));
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
 	answers.failure = cluster.failure;
@@ -207,6 +220,11 @@ static void check_outage(struct health *h)
 	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
 		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
 			      .detail = obstacle_text(h, &answers.obstacle));
+	/* The simulations leave maintenance mode out. */
+	if (answers.starting[0] != 0 && !h->s->arb.evict.maintenance)
+		PROBLEM_RAISE(h, RESOURCE_STARTING, .what = answers.starting,
+			      .value = answers.starting_role == ROLE_PROMOTED ? "promoted"
+									      : "started");
 	if (answers.outage) {
 		health_depends_on(h->members);
 		h->exposed = true;

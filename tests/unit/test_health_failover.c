@@ -308,6 +308,46 @@ static void a_node_without_a_copy_promises_no_failover_of_drbd(void **state)
 	free(l);
 }
 
+#define HISTORY(rsc) "//node_state[@id='1']//lrm_resource[@id='" rsc "']"
+#define DID(rsc, operation, status, rc)                                                            \
+	HISTORY(rsc)                                                                               \
+	"/*", "", HISTORY(rsc),                                                                    \
+		"<lrm_rsc_op id='" rsc "_last_0' operation='" operation                            \
+		"' call-id='90' op-status='" status "' rc-code='" rc "' interval='0' "             \
+		"transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+#define DONE(rsc, operation) DID(rsc, operation, "0", "0")
+#define PENDING(rsc, operation) DID(rsc, operation, "-1", "193")
+
+static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
+{
+	static const struct {
+		const char *problem, *edit[10];
+	} cases[] = {
+		{ "Pacemaker has not yet promoted db", { THEN, DONE("db", "demote") } },
+		{ "Pacemaker has not yet promoted db", { THEN, PENDING("db", "promote") } },
+		{ "Pacemaker has not yet started app", { THEN, PENDING("app", "start") } },
+		{ "", { THEN, DONE("app", "stop"), SET("app", "target-role", "Stopped") } },
+		{ "", { THEN, SET("app", "target-role", "Stopped") } },
+		{ "Pacemaker has not yet started app", { THEN, DONE("app", "stop") } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
+		assert_string_equal(examine()->problem, cases[i].problem);
+	}
+	/* In maintenance mode, waiting would not help. */
+	shown.status.arb.evict.maintenance = true;
+	files.corosync_conf = ACCEPTING("maintenance-mode");
+	assert_string_equal(examine()->problem, "");
+	files.corosync_conf = NULL;
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -316,6 +356,7 @@ int main(void)
 		cmocka_unit_test(a_broken_drbd_link_shows_without_a_change_of_the_cib),
 		cmocka_unit_test(an_accepted_problem_hides_no_other_one_and_no_lost_quorum),
 		cmocka_unit_test(each_cause_is_a_problem_with_its_own_services),
+		cmocka_unit_test(a_service_that_is_not_up_yet_is_not_healthy),
 		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};

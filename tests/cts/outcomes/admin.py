@@ -46,6 +46,7 @@ class Admin:
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
             (r"^wait for \d", self.wait_out),
             (r"until another copy has caught up", self.await_copy),
+            (r"shows as pending or failed", self.await_start),
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
             (r"boot the host of|start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
@@ -191,6 +192,18 @@ class Admin:
         number, unit = health.advice.split()[2:4]
         self.changes_within(int(number) * (1 if unit == "s" else 60), health)
         self.idle = ""
+        return False
+
+    def outwait(self, health: Health) -> bool:
+        """Returns whether the advice has ended. One other answer is not enough, because a check can time out."""
+        def has_ended() -> bool:
+            return self.ask().advice != health.advice and self.await_calm().advice != health.advice
+
+        return wait(COPY_SECONDS, has_ended, 1)
+
+    def await_start(self, health: Health) -> bool:
+        """Waiting is not a step."""
+        self.outwait(health)
         return False
 
     def await_copy(self, health: Health) -> bool:
