@@ -237,7 +237,7 @@ static bool alarm_voids_failover(const struct health *h)
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		const struct problem *p = h->problems[i];
 
-		if (!p->accepted && problem_types[p->id].voids >= VOIDS_FAILOVER)
+		if (!p->accepted && problem_types[p->id].voids == VOIDS_FAILOVER)
 			return true;
 	}
 	return false;

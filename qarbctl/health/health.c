@@ -192,10 +192,7 @@ bool health_has(const struct health *of, enum problem_id id)
 
 bool health_is_uncertain(const struct health *of)
 {
-	for (uint32_t i = 0; i < of->problem_count; i++)
-		if (problem_types[of->problems[i]->id].voids == VOIDS_CERTAINTY)
-			return true;
-	return false;
+	return (of->voids & VOIDS_CERTAINTY) != 0;
 }
 
 enum health_verdict health_verdict_of(const struct health *of, const struct problem *p)
@@ -243,12 +240,12 @@ static const struct health *conclude(void)
 {
 	problem_sort(h);
 	for (uint32_t i = 0; i < h->problem_count; i++) {
-		h->voids = max_u32(h->voids, problem_types[h->problems[i]->id].voids);
+		h->voids |= problem_types[h->problems[i]->id].voids;
 		h->verdict = max_u32(h->verdict, health_verdict_of(h, h->problems[i]));
 	}
-	if (h->voids >= VOIDS_SPLIT)
+	if ((h->voids & (VOIDS_SPLIT | VOIDS_FAILOVER)) != 0)
 		h->survives_split = false;
-	if (h->voids >= VOIDS_FAILOVER)
+	if ((h->voids & VOIDS_FAILOVER) != 0)
 		h->fatal_nodes = h->members;
 	if (health_is_uncertain(h)) {
 		h->unchecked_nodes = h->members;

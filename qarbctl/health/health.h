@@ -53,7 +53,7 @@ struct health {
 	bool maybe_outdated;	/* this node may have missed a change of the arbiters */
 	bool change_unfinished; /* on this node */
 	bool may_accept;	/* what the owner has accepted counts */
-	enum problem_voids voids;
+	uint32_t voids;		/* enum problem_voids, of all problems */
 };
 
 /* Nothing counts as accepted here, so a command can base its safety on the result.

@@ -106,7 +106,7 @@ const struct health_node *health_winner(const struct health *h)
 	struct predict_split s = { .count = 2 };
 	struct predict_result r;
 
-	if (h->verdict == HEALTH_NO_QUORUM || !h->survives_split || h->voids >= VOIDS_WINNER)
+	if (h->verdict == HEALTH_NO_QUORUM || !h->survives_split || h->voids != VOIDS_NOTHING)
 		return NULL;
 	if (__builtin_popcountll(h->members) != 2)
 		return NULL;

@@ -13,13 +13,13 @@ enum problem_severity {
 	UNPROTECTED,
 };
 
-/* Each value includes those before it, except that VOIDS_SPLIT leaves failovers certain. */
+/* These are bits. With any of them, the winner of a split is not known. */
 enum problem_voids {
-	VOIDS_NOTHING,
-	VOIDS_WINNER,	 /* the winner of a split is not known */
-	VOIDS_CERTAINTY, /* nor whether a split or the loss of a node is survived */
-	VOIDS_SPLIT,	 /* a split may not be survived */
-	VOIDS_FAILOVER,	 /* nor the loss of a node */
+	VOIDS_NOTHING = 0,
+	VOIDS_WINNER = 1 << 0,	  /* only that */
+	VOIDS_CERTAINTY = 1 << 1, /* it is not known whether a split or a node's loss is survived */
+	VOIDS_SPLIT = 1 << 2,	  /* a split may not be survived */
+	VOIDS_FAILOVER = 1 << 3,  /* a split or the loss of a node may not be survived */
 };
 
 enum remedy_place {
