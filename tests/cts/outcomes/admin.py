@@ -207,11 +207,27 @@ class Admin:
         return False
 
     def await_copy(self, health: Health) -> bool:
-        """Waiting is not a step. The replication fails because of a cut, or because the replica is broken."""
-        if self.changes_within(COPY_SECONDS, health):
+        """Waiting is not a step. The replication fails because of a cut, a broken replica, or diverged data."""
+        if self.outwait(health):
             return False
         repaired = self.repair(*CUTS)
-        return self.world.repair_replica() or repaired
+        return self.world.repair_replica() or repaired or self.copy_again(health)
+
+    def copy_again(self, health: Health) -> bool:
+        """A former primary that was started while no node served has kept its own data. Its next start gets a copy."""
+        users = self.world.users
+        primary = users.await_serving()
+        if not primary:
+            return False
+        streaming = users.query(primary, "select application_name from pg_stat_replication where state = 'streaming'")
+        former = {reign.node for reign in users.reigns} - {primary}
+        nodes = sorted(n for n in former if streaming is not None and f"node{n}" not in streaming)
+        for node in nodes:
+            self.c.run(node, "systemctl", "stop", "pacemaker", timeout=COPY_SECONDS)
+            self.world.start(node)
+        if nodes:
+            self.outwait(health)
+        return bool(nodes)
 
     def act_if_it_lasts(self, health: Health) -> bool:
         if self.changes_within(LASTING_SECONDS, health):
