@@ -64,7 +64,7 @@ void task_require_unit_writes(const struct job *job);
 /* Whether the job brings a key for a new arbiter which this node cannot open without it. */
 bool task_needs_key(const struct job *job, uint32_t arbiter);
 
-/* Whether this node can open a disk, witness or bucket of the new file, with such a key. */
+/* Whether this node can open a disk, witness or bucket of the new file, with the job's key. */
 bool task_reaches(const struct job *job, uint32_t arbiter);
 
 /* Whether so many arbiters that go cannot be reached that they could give a vote to a node that is

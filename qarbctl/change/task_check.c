@@ -211,14 +211,16 @@ static void refuse_resize_without_quorum(const struct job *job)
 					     "joined: give it fewer votes");
 }
 
-/* returns: the new configuration, with the keys of witnesses that are not installed yet. */
+/* task_save() installs the job's key unless this node's key works. So only the job's key must work,
+ * and trying both would cost another login.
+ * returns: the new configuration, with the job's keys for the witnesses. */
 static const struct config *with_new_keys(const struct job *job)
 {
 	static struct config c;
 
 	c = job->after.config;
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
-		if (!kind_of(c.arbiter[i].device)->has_credentials && task_needs_key(job, i))
+		if (!kind_of(c.arbiter[i].device)->has_credentials && job->key[i] != NULL)
 			(void)snprintf(c.arbiter[i].key, sizeof(c.arbiter[i].key), "%s",
 				       ctl_memory_file(job->key[i]));
 	return &c;

@@ -67,6 +67,7 @@ enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode
 {
 	(void)mode;
 	io->ops = NULL;
+	mock->node[mock_here].logins++;
 	for (uint32_t i = 0; i < mock_config.policy.arbiter_count; i++)
 		if (strcmp(mock_config.arbiter[i].device, path) == 0 &&
 		    mock_config.arbiter[i].key[0] != 0)
@@ -93,6 +94,7 @@ void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_pur
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 	const char host[] = { a->device[8], a->device[9], 0 };
 
+	mock->node[mock_here].logins++;
 	if (a->key[0] == 0 && !mock_has_key(host))
 		COMMAND_FAIL(COMMAND_FAILED, "%s: no keys", a->device);
 	if (purpose != DISK_RESET_OWN && purpose != DISK_RETIRE_OWN)

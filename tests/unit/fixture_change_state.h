@@ -45,6 +45,7 @@ struct mock_node {
 	bool freezes_late;	/* that begins with the first change */
 	const char *fails;	/* each command that begins so */
 	const char *revives_at; /* before such a command, something starts corosync-qdevice */
+	uint32_t logins;	/* at any witness */
 	bool router_answers, has_carrier;
 	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */

@@ -89,6 +89,15 @@ static void a_chatty_shell_disturbs_nothing(void **state)
 	}
 }
 
+/* Each takes five round trips. They are for two checks, the rehearsal, and the node's own key. */
+static void a_node_logs_in_four_times_at_each_witness(void **state)
+{
+	(void)state;
+	begin();
+	demand(setup("witness:w1", "witness:w2", "witness:w3") == 0);
+	assert_int_equal(mock->node[1].logins, 3 * 4);
+}
+
 static void another_user_logs_in_and_uses_sudo(void **state)
 {
 	(void)state;
@@ -202,6 +211,7 @@ int main(void)
 		cmocka_unit_test(a_forced_command_that_speaks_like_qarbctl_is_no_other_release),
 		cmocka_unit_test(the_answer_to_another_task_or_from_another_node_does_not_count),
 		cmocka_unit_test(a_chatty_shell_disturbs_nothing),
+		cmocka_unit_test(a_node_logs_in_four_times_at_each_witness),
 		cmocka_unit_test(another_user_logs_in_and_uses_sudo),
 		cmocka_unit_test(a_wrong_user_is_refused),
 		cmocka_unit_test(after_a_failed_login_it_waits_only_if_the_other_commands_can_come),
