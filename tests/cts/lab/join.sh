@@ -49,6 +49,15 @@ scene_fenced_in_join()
 	lab_require 20 "the fencing has removed the mark" lab_has_no_mark node2
 }
 
+# node1 is cut off while Pacemaker starts on node2, which takes over without a fencing.
+scene_unfenced_in_join()
+{
+	scene_before_join 2s node2
+	lab_expect service start:node2 'stop:node1?'
+	scene_cut_in_join node1 node2
+	lab_require 90 "node2 serves" lab_service_runs node2
+}
+
 # node2 marks no node, so node1 must give up long before its 30 s are over.
 scene_gives_up_unfenced()
 {
