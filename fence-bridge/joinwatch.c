@@ -3,9 +3,11 @@
 
 #include <corosync/cpg.h>
 #include <corosync/votequorum.h>
+#include <errno.h>
 #include <glib.h>
 #include <poll.h>
 #include <stdatomic.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -59,43 +61,53 @@ static void joinwatch_append_mark(GString *xml, uint32_t node_id)
 		node_id, node_id, node_id, node_id);
 }
 
-/* returns: as child_run(). */
-static int joinwatch_write_status(const char *xml)
+/* in: code, what child_run() has just returned. */
+static const char *joinwatch_describe_exit(int code)
+{
+	if (code == CHILD_NOT_RUN)
+		return strerror(errno);
+	return crm_exit_str(code == CHILD_TIMED_OUT ? CRM_EX_TIMEOUT : (crm_exit_t)code);
+}
+
+/* out: reason, the result in words. returns: as child_run(). */
+static int joinwatch_write_status(const char *xml, const char **reason)
 {
 	const char *argv[] = { "cibadmin", "--modify", "--scope=status", "--xml-text", xml, NULL };
 	const struct child_options options = { .timeout_ms = JOINWATCH_WRITE_MS };
 	char *output;
 	int code = child_run(argv, &options, &output);
 
+	*reason = joinwatch_describe_exit(code);
 	free(output);
 	return code;
 }
 
-static void joinwatch_log(uint32_t node_id, int code)
+static void joinwatch_log(uint32_t node_id, int code, const char *reason)
 {
 	if (code == CRM_EX_OK)
 		syslog(LOG_NOTICE,
 		       "node %u was lost before Pacemaker had joined here: marked it for fencing",
 		       node_id);
 	else
-		syslog(LOG_ERR, "%snode %u was lost, and may not be fenced: cibadmin failed (%d)",
-		       notify_prefix(LOG_ERR), node_id, code);
+		syslog(LOG_ERR, "%snode %u was lost, and may not be fenced: cibadmin failed: %s",
+		       notify_prefix(LOG_ERR), node_id, reason);
 }
 
 static void joinwatch_mark(const struct members *lost)
 {
 	GString *xml = g_string_new("<status>");
+	const char *reason;
 	int code;
 
 	for (uint32_t i = 0; i < lost->count; i++)
 		joinwatch_append_mark(xml, lost->node_id[i]);
-	code = joinwatch_write_status(g_string_append(xml, "</status>")->str);
+	code = joinwatch_write_status(g_string_append(xml, "</status>")->str, &reason);
 	(void)g_string_free(xml, TRUE);
 	/* A Pacemaker that starts later has never seen these nodes, and fences them for that. */
 	if (code == CRM_EX_DISCONNECT)
 		return;
 	for (uint32_t i = 0; i < lost->count; i++)
-		joinwatch_log(lost->node_id[i], code);
+		joinwatch_log(lost->node_id[i], code, reason);
 }
 
 /* ---- the watch ---- */
