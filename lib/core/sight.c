@@ -51,5 +51,6 @@ void arb_sight(const struct arb *a, struct sight *s)
 			continue;
 		s->member[i].seen = sighting_of(a, slot);
 		s->member[i].written_ms = peer_last_sign_ms(a, &a->peer[slot]);
+		s->member[i].unable = slot_unable(&a->peer[slot].slot) != UNABLE_NO;
 	}
 }

@@ -16,6 +16,7 @@ enum sighting {
 struct sighted_member {
 	enum sighting seen;
 	uint64_t written_ms; /* when this node first read the member's last block */
+	bool unable;	     /* by that block, it cannot run resources */
 };
 
 struct sight {

@@ -137,6 +137,19 @@ static uint64_t link_doubt_ms(const struct look *l, uint32_t i)
 	return min_u64(l->wait->late_ms, l->config->policy.token_ms);
 }
 
+/* Can it run resources, while no node of the decision ahead can? */
+static bool is_irreplaceable(const struct look *l, uint32_t i)
+{
+	const struct gather_facts *f = l->facts;
+
+	for (uint32_t k = 0; k < f->voter.members.count; k++) {
+		if (members_contain(&f->publication.next, f->voter.members.node_id[k]) &&
+		    !f->sight.member[k].unable)
+			return false;
+	}
+	return !f->sight.member[i].unable;
+}
+
 /* A node that dies falls silent on its link and on the arbiters at once. One that lost them at
  * different times has two faults, and may well be serving. */
 static bool looks_dead(const struct look *l, uint32_t i)
@@ -148,6 +161,9 @@ static bool looks_dead(const struct look *l, uint32_t i)
 	if (sighting(l, i) == SIGHTED_NO_COROSYNC)
 		return true;
 	if (sighting(l, i) != SIGHTED_SILENT || l->facts->one_path)
+		return false;
+	/* It may only have paused, and fencing it early would bring no failover. */
+	if (is_irreplaceable(l, i) && RULE(an_early_end_needs_an_able_node))
 		return false;
 	if (!RULE(a_death_ends_both_paths_at_once))
 		return true;

@@ -78,7 +78,8 @@ static void miss_token(void)
 
 static void fall_silent(uint32_t node_id, uint64_t ms)
 {
-	facts.sight.member[node_id - 1] = (struct sighted_member){ SIGHTED_SILENT, ms };
+	facts.sight.member[node_id - 1].seen = SIGHTED_SILENT;
+	facts.sight.member[node_id - 1].written_ms = ms;
 }
 
 /* The nodes above `survivors` died a token and a second ago, and the others have decided ahead. */
@@ -151,6 +152,40 @@ static void a_write_is_repeated_only_if_totem_has_reacted_and_still_waits(void *
 	facts.counts.commits++;
 	totem_waits = false;
 	assert_int_equal(ends_after(LONG_MS), -1);
+}
+
+static void survivors_that_cannot_run_resources_take_the_safe_wait(void **state)
+{
+	for (uint32_t survivors = 1; survivors <= 2; survivors++) {
+		assert_int_equal(start(state), 0);
+		for (uint32_t i = 0; i < survivors; i++)
+			facts.sight.member[i].unable = true;
+		lose_nodes(survivors);
+		assert_safe_wait(1000);
+	}
+}
+
+static void assert_early_end(void)
+{
+	assert_in_range(ends_after(LONG_MS), 0, 2 * INTERVAL_MS);
+	assert_int_equal(last_end, GATHER_OTHERS_STOPPED);
+}
+
+static void one_able_survivor_is_enough_for_an_early_end(void **state)
+{
+	(void)state;
+	facts.sight.member[0].unable = true;
+	lose_nodes(2);
+	assert_early_end();
+}
+
+static void a_cluster_without_an_able_node_ends_the_wait_early(void **state)
+{
+	(void)state;
+	for (uint32_t i = 0; i < 3; i++)
+		facts.sight.member[i].unable = true;
+	lose_nodes(1);
+	assert_early_end();
 }
 
 static void a_write_that_failed_is_tried_again(void **state)
@@ -365,6 +400,10 @@ int main(void)
 		cmocka_unit_test_setup(a_lone_survivor_ends_the_wait_with_the_decision, start),
 		cmocka_unit_test_setup(
 			a_write_is_repeated_only_if_totem_has_reacted_and_still_waits, start),
+		cmocka_unit_test_setup(survivors_that_cannot_run_resources_take_the_safe_wait,
+				       start),
+		cmocka_unit_test_setup(one_able_survivor_is_enough_for_an_early_end, start),
+		cmocka_unit_test_setup(a_cluster_without_an_able_node_ends_the_wait_early, start),
 		cmocka_unit_test_setup(a_write_that_failed_is_tried_again, start),
 		cmocka_unit_test_setup(several_survivors_first_read_the_decision, start),
 		cmocka_unit_test_setup(the_second_survivor_only_stands_in_for_the_first, start),

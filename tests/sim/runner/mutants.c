@@ -59,6 +59,7 @@ static const struct mutant_rule {
 	/* ending the wait for consensus */
 	{ "a_working_ring_is_left_alone", 0, 0, "patient-disk-lost" },
 	{ "a_plain_cut_is_waited_for", 0, 0, "patient-cut" },
+	{ "an_early_end_needs_an_able_node", 0, 0, "patient-standby" },
 	{ "a_death_ends_both_paths_at_once", 0, 0, "patient-impaired-cut" },
 	{ "each_dropped_node_needs_a_reason", 0, 0, "patient-death-and-cut" },
 	{ "a_second_fault_ends_the_patience", 0, 0, "patient-lone-daemon" },
