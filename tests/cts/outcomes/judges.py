@@ -11,7 +11,7 @@ from typing import Iterator, Optional
 
 from outcome import Health, Outcome
 from story import SERVER_FAULTS, Story, names
-from tags import tags_of
+from tags import detection_seconds, paused_beyond, tags_of
 
 HERE = Path(__file__).resolve().parent
 MOST_STEPS = 3
@@ -121,9 +121,13 @@ def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Findin
 
 def outcome_tags(story: Story, run: Outcome) -> set[str]:
     primaries = {node for node, begin, _ in run.reigns if begin <= run.end}
+    fenced = run.healthy_fenced()
     found = {
         "node-down": run.down_at_dead_end,
-        "only-idle-nodes-fenced": run.healthy_fenced().isdisjoint({*primaries, *story.small}),
+        "only-idle-nodes-fenced": fenced.isdisjoint({*primaries, *story.small}),
+        "primary-fenced": story.primary in fenced,
+        "fenced-only-for-pause-over-3-s": fenced and fenced <= paused_beyond(story, 3),
+        "fenced-only-for-pause-beyond-consensus": fenced and fenced <= paused_beyond(story, detection_seconds(story)),
     }
     return {tag for tag, present in found.items() if present}
 
@@ -139,7 +143,8 @@ class Excuse:
     def covers(self, finding: Finding, story: Story, run: Outcome) -> bool:
         if finding.code not in self.codes or finding.excess > self.seconds:
             return False
-        tags = tags_of(replace(story, profile=run.profile)) | outcome_tags(story, run)
+        played = replace(story, profile=run.profile)
+        tags = tags_of(played) | outcome_tags(played, run)
         return self.tags <= tags and story.qnetd == ("qnetd" in self.tags)
 
 

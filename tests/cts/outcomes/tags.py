@@ -25,6 +25,16 @@ def decision_seconds(story: Story) -> int:
     return {"default": 8, "fast": 3, "fast-patient": 22}[story.profile]
 
 
+def detection_seconds(story: Story) -> float:
+    """Token + consensus. Corosync adds 650 ms to the token for each node beyond two."""
+    token = (3 if story.profile == "default" else 1) + 0.65 * (story.count - 2)
+    return token + (20 if story.profile == "fast-patient" else 1.2 * token)
+
+
+def paused_beyond(story: Story, seconds: float) -> set[int]:
+    return {e.nodes[0] for e in story.events if e.kind == "pause" and not 0 < e.seconds <= seconds}
+
+
 def lasts_until_eviction(story: Story, event: Event) -> bool:
     return not event.seconds or event.seconds > (7 if story.profile == "fast" else 22)
 
