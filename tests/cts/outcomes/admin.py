@@ -219,9 +219,7 @@ class Admin:
         primary = users.await_serving()
         if not primary:
             return False
-        streaming = users.query(primary, "select application_name from pg_stat_replication where state = 'streaming'")
-        former = {reign.node for reign in users.reigns} - {primary}
-        nodes = sorted(n for n in former if streaming is not None and f"node{n}" not in streaming)
+        nodes = sorted({reign.node for reign in users.reigns} - {primary})
         for node in nodes:
             self.c.run(node, "systemctl", "stop", "pacemaker", timeout=COPY_SECONDS)
             self.world.start(node)
