@@ -6,13 +6,18 @@
 #include <string.h>
 
 #include "arbiter/witness/witness.h"
+#include "sys/clock.h"
 
 enum {
 	WITNESS_CONNECT_MS = 5000,
 	WITNESS_REPLY_MS = 10000,
+	/* A reply also gets the time of this many logins. A login takes five round trips, and a new
+	 * TCP connection needs about ten for a whole disk. */
+	WITNESS_REPLY_LOGINS = 3,
 };
 
 static struct witness connection;
+static uint32_t login_ms;
 static bool in_use;
 
 static bool witness_same_machine(const struct witness_address *a, const struct witness_address *b)
@@ -66,6 +71,7 @@ static enum rc witness_access_open(struct access *io, const char *path, enum acc
 					 .timeout_ms = WITNESS_CONNECT_MS };
 	const char *why = witnessaddr_parse(path, &a);
 	const char *key_file;
+	uint64_t begun_ms;
 	enum rc rc;
 
 	if (in_use)
@@ -82,9 +88,11 @@ static enum rc witness_access_open(struct access *io, const char *path, enum acc
 	key_file = witness_find_arbiter(&a);
 	if (a.tls && !credentials_load(&credentials, access_key_dir(io->ops), key_file, &a, flaw))
 		return access_fail(RC_REFUSED, credentials.failure, flaw);
+	begun_ms = clock_now_ms();
 	rc = witness_connect(&connection, &params);
 	if (rc != RC_OK)
 		return access_fail(rc, connection.failure, connection.why);
+	login_ms = (uint32_t)(clock_now_ms() - begun_ms);
 	in_use = true;
 	return RC_OK;
 }
@@ -104,7 +112,8 @@ static enum rc witness_access_transfer(const struct access *io, struct transfer 
 	(void)io;
 	if (connection.nbd == NULL)
 		return RC_IO;
-	rc = witness_transfer(&connection, part, t, WITNESS_REPLY_MS);
+	rc = witness_transfer(&connection, part, t,
+			      WITNESS_REPLY_MS + WITNESS_REPLY_LOGINS * login_ms);
 	if (rc == RC_TIMEOUT)
 		witness_close(&connection);
 	return rc == RC_OK ? RC_OK : access_fail(RC_IO, connection.failure, connection.why);

@@ -20,6 +20,9 @@ scenario()
 	scene_both_vote
 	lab_expect steady node1 node2
 	lab_device_stop node1
+	# Over this line, a whole disk takes more than 10 s.
+	lab_path_slow node1 1900 0
+	lab_answers node1 0 lab "$LAB_QARBCTL" disk dump "$LAB_DISK_NODE"
 	lab_path_slow node1 1200 0
 	lab_path_slow node2 1200 0
 	lab_device_start node1
