@@ -44,6 +44,8 @@ struct access_ops {
 	enum rc (*open)(struct access *io, const char *device, enum access_mode mode);
 	void (*close)(struct access *io);
 	enum rc (*transfer)(const struct access *io, struct transfer t, bool writing);
+	/* Only qarb writes to it, so it holds nothing but headers and slots. */
+	bool is_dedicated;
 
 	/* Only if some stores of this kind are unfit: test one, and measure its rounds.
 	 * returns: RC_OK | RC_UNSAFE: it is unfit | RC_IO. */

@@ -393,10 +393,20 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 		disk_replace(dev->path, &h);
 }
 
+/* The slots show who uses an arbiter, and whether it holds other data. Neither is in question for
+ * this cluster's witness while the nodes may run, and reading them takes many round trips. */
+static bool header_suffices(const struct disk_device *dev, const struct init *i)
+{
+	return i->own && i->while_running && dev->io.ops->is_dedicated;
+}
+
 static void inspect(struct disk_device *dev, struct init *i)
 {
+	size_t size = header_suffices(dev, i) ? HEADWIRE_SLOT_OFFSET : HEADWIRE_DISK_SIZE;
+
 	check_device(dev, i);
-	disk_read(dev, dev->now, HEADWIRE_DISK_SIZE, 0);
+	memset(dev->now, 0, HEADWIRE_DISK_SIZE);
+	disk_read(dev, dev->now, size, 0);
 	disk_decode(dev);
 	check_content(dev, i);
 	if (!i->while_running)

@@ -164,6 +164,7 @@ const struct access_ops witness_access_ops = {
 	.open = witness_access_open,
 	.close = witness_access_close,
 	.transfer = witness_access_transfer,
+	.is_dedicated = true,
 	.key_dir = CREDENTIALS_DIR,
 	.key_text = witness_key_text,
 	.key_path = witness_key_path,
