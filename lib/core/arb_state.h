@@ -336,6 +336,7 @@ struct pace {
 	uint32_t own_ms;      /* the interval that this node's rounds need; 0: the configured one */
 	uint32_t slowest_ms;  /* the longest interval that a decision may have to wait for, or 0 */
 	uint32_t previous_ms; /* the duration of the round before the last one */
+	uint32_t round_ms;    /* the shorter of the last two rounds */
 	uint64_t needed_ms;   /* when rounds last needed own_ms */
 };
 

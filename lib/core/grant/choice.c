@@ -182,6 +182,12 @@ static bool loses_to_quick_side(const struct arb *a, const struct choice *c,
 	return false;
 }
 
+/* Only the block with a slow node's new ring shows whether that node has lengthened its lease. */
+static bool may_still_lengthen(const struct arb *a, const struct contender *c)
+{
+	return !c->consistent && speed_awaited_round_ms(a) != 0 && RULE(a_slow_report_is_awaited);
+}
+
 /* A node that is too slow has no quorum in a ring that needs the vote, and may be Pacemaker's DC.
  * It is left out only if its side then loses, because a grant without it has to wait for it. */
 static void drop_slow_nodes(const struct arb *a, struct choice *c, bool some_fit)
@@ -191,7 +197,7 @@ static void drop_slow_nodes(const struct arb *a, struct choice *c, bool some_fit
 	for (struct contender *it = c->contender; it < c->contender + c->count; it++) {
 		struct contender rest;
 
-		if ((it->set & slow) == 0)
+		if ((it->set & slow) == 0 || may_still_lengthen(a, it))
 			continue;
 		rest = (struct contender){ .view = it->view,
 					   .cold = it->cold,

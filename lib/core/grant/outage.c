@@ -42,7 +42,8 @@ void outage_round(struct arb *a)
 {
 	struct outage *o = &a->outage;
 
-	if (a->round.missed_ms >= a->policy.hold_ms && !only_own_path_is_slow(a))
+	/* The round that publishes lengthened times is slow too, and is no outage. */
+	if (a->round.missed_ms >= a->wanted.hold_ms && !only_own_path_is_slow(a))
 		outage_end(a);
 	if (a->now_ms >= o->until_ms)
 		o->absent = 0;

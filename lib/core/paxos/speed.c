@@ -55,3 +55,15 @@ bool peer_quick(const struct arb *a, uint8_t i)
 
 	return rounds_fit(s, timings_normal_ms(&s->timings));
 }
+
+uint32_t speed_awaited_round_ms(const struct arb *a)
+{
+	if (!a->evictor.facts.fences_first)
+		return 0;
+	/* The release that brought rest also brought the long wait. */
+	FOR_EACH_SLOT (i, peers_that(a, peer_live)) {
+		if (!slot_reads(&a->peer[i].slot, READS_REST))
+			return 0;
+	}
+	return a->given.wait_max_ms / DECISION_ROUNDS;
+}

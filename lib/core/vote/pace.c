@@ -30,15 +30,24 @@ static bool may_lengthen(const struct arb *a)
 	return RULE(slow_rounds_lengthen_the_times);
 }
 
-/* One slow round is only a pause of the arbiter, so two in a row count.
- * returns: the interval for them, or 0 if the configured one will do. */
+/* Would this node lack quorum with its configured lease? Then its times follow the rounds even
+ * without a stretch, as with a disk, because the long wait keeps the other nodes' quorum. */
+static bool quorum_needs_longer_times(const struct arb *a)
+{
+	uint32_t round_ms = a->pace.round_ms;
+
+	if (round_ms <= a->given.hold_ms / 2 || round_ms > speed_awaited_round_ms(a))
+		return false;
+	return !node_ring_suffices(a) && RULE(a_needed_vote_lengthens_the_times);
+}
+
+/* returns: the interval for the last rounds, or 0 if the configured one will do. */
 static uint32_t needed_interval_ms(const struct arb *a)
 {
-	uint32_t round_ms = RULE(one_slow_round_changes_nothing)
-				    ? min_u32(a->round.took_ms, a->pace.previous_ms)
-				    : a->round.took_ms;
+	uint32_t round_ms = min_u32(a->pace.round_ms, a->given.slow_max_ms);
 
-	round_ms = min_u32(round_ms, a->given.slow_max_ms);
+	if (quorum_needs_longer_times(a))
+		return timing_lengthened(&a->given, a->pace.round_ms).interval_ms;
 	if (round_ms <= a->given.interval_ms || !may_lengthen(a))
 		return 0;
 	return timing_lengthened(&a->given, round_ms).interval_ms;
@@ -53,7 +62,6 @@ static bool follow_own_rounds(struct arb *a)
 	bool patient = a->now_ms < p->needed_ms + (uint64_t)PACE_PATIENCE * a->given.dead_ms ||
 		       !RULE(quick_rounds_shorten_the_times);
 
-	p->previous_ms = a->round.took_ms;
 	if (needed_ms >= p->own_ms || !patient) {
 		p->own_ms = needed_ms;
 		p->needed_ms = a->now_ms;
@@ -76,16 +84,13 @@ static uint32_t slowest_interval_ms(const struct arb *a)
 	return interval_ms;
 }
 
-void pace_round(struct step *st)
+static void follow_rounds(struct step *st)
 {
 	struct arb *a = st->a;
 	struct pace *p = &a->pace;
 	uint32_t slowest_before_ms = p->slowest_ms;
-	bool changed;
+	bool changed = follow_own_rounds(a);
 
-	if (a->given.slow_max_ms == 0 && p->slowest_ms == 0)
-		return;
-	changed = follow_own_rounds(a);
 	p->slowest_ms = slowest_interval_ms(a);
 	if (changed || p->slowest_ms != slowest_before_ms)
 		times_change(a);
@@ -93,6 +98,26 @@ void pace_round(struct step *st)
 		step_log(st, LOG_TIMES_LONGER, p->own_ms, a->wanted.hold_ms);
 	else if (changed)
 		step_log(st, LOG_TIMES_BACK);
+}
+
+void pace_round(struct step *st)
+{
+	struct arb *a = st->a;
+	struct pace *p = &a->pace;
+
+	/* One slow round is only a pause of the arbiter, so two in a row count. */
+	p->round_ms = a->round.took_ms;
+	if (RULE(one_slow_round_changes_nothing))
+		p->round_ms = min_u32(p->round_ms, p->previous_ms);
+	p->previous_ms = a->round.took_ms;
+	if (a->given.slow_max_ms != 0 || p->slowest_ms != 0 || quorum_needs_longer_times(a))
+		follow_rounds(st);
+}
+
+void pace_view_changed(struct step *st)
+{
+	if (quorum_needs_longer_times(st->a))
+		follow_rounds(st);
 }
 
 /* The hint stays for as long as the slot publishes the longer times, even across a restart. */

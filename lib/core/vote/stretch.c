@@ -9,14 +9,11 @@
  */
 #include "core/vote/vote.h"
 
-/* The takeover time of a dead node and the decision take about ten slow rounds. */
-enum { STRETCH_ROUNDS = 12 };
-
 static uint32_t wanted_ms(const struct arb *a)
 {
 	if (a->leaving || !RULE(a_slow_line_stretches_the_sync))
 		return 0;
-	return (uint32_t)min_u64((uint64_t)STRETCH_ROUNDS * a->pace.slowest_ms,
+	return (uint32_t)min_u64((uint64_t)DECISION_ROUNDS * a->pace.slowest_ms,
 				 a->wanted.stretch_max_ms);
 }
 

@@ -122,6 +122,8 @@ static const struct mutant_rule {
 	{ "ffsplit_needs_half", 0, 0, "ffsplit-halves" },
 	{ "an_impaired_half_contends", 0, 0, "half-impaired" },
 	{ "an_impaired_half_is_not_ahead", 0, 0, "half-not-ahead" },
+	{ "a_needed_vote_lengthens_the_times", 0, 0, "too-slow-survivor" },
+	{ "a_slow_report_is_awaited", 0, 0, "too-slow-partner" },
 	{ "slow_nodes_do_not_win", 0, 0, "too-slow-member" },
 	{ "only_a_sound_side_gains", 0, 0, "too-slow-standby" },
 	{ "one_pause_is_not_slowness", 0, 0, "too-slow-once" },
