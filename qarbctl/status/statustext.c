@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/status/statustext.h"
 
+#include "rules/algorithm.h"
 #include "rules/timing.h"
 
 /* A slow arbiter counts as silent after so many missed answers, or after that time. A new
@@ -16,15 +17,14 @@ const char *status_reason(enum vote_reason reason)
 
 static bool ring_is_too_small(const struct ipc_status *s)
 {
-	uint64_t present = 0, missing = 0;
+	uint64_t present = 0, all = 0;
 
 	for (uint32_t i = 0; i < s->node_count; i++) {
 		if (members_contain(&s->arb.view.members, s->node[i].node_id))
 			present += s->node[i].votes;
-		else
-			missing += s->node[i].votes;
+		all += s->node[i].votes;
 	}
-	return s->arb.policy.algorithm == ALGORITHM_FFSPLIT && present < missing;
+	return !algorithm_admits(s->arb.policy.algorithm, present, all);
 }
 
 const char *status_vote_reason(const struct ipc_status *s)

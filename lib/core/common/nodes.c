@@ -2,6 +2,8 @@
 /* Corosync's node list, and lists of nodes. */
 #include "core/common/common.h"
 
+#include "rules/algorithm.h"
+
 bool node_listed(const struct arb *a, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < a->nodes.count; i++) {
@@ -54,7 +56,7 @@ uint64_t node_ring_votes(const struct arb *a)
 
 bool node_votes_may_win(const struct arb *a, uint64_t votes)
 {
-	return a->policy.algorithm != ALGORITHM_FFSPLIT || 2 * votes >= node_votes_total(a);
+	return algorithm_admits(a->policy.algorithm, votes, node_votes_total(a));
 }
 
 /* With lms the device has one vote less than all nodes together, and with ffsplit it has one vote.

@@ -89,9 +89,7 @@ static bool must_end(const struct arb *a)
 /* With ffsplit, the vote gives no quorum to the node with fewer votes. */
 static bool can_serve_alone(const struct arb *a)
 {
-	return a->policy.algorithm != ALGORITHM_FFSPLIT ||
-	       2 * (uint64_t)node_votes(a, a->node_id) >= node_votes_total(a) ||
-	       !RULE(a_hopeless_node_declines);
+	return node_votes_may_win(a, node_votes(a, a->node_id)) || !RULE(a_hopeless_node_declines);
 }
 
 bool tenure_is_possible(const struct arb *a)

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which partitions an algorithm admits (doc/protocol.md#whom-to-grant). */
+#ifndef QARB_RULES_ALGORITHM_H
+#define QARB_RULES_ALGORITHM_H
+
+#include "model/config.h"
+
+/* May nodes with so many votes get the vote?  in: all, the votes of all nodes. */
+static inline bool algorithm_admits(enum algorithm algorithm, uint64_t votes, uint64_t all)
+{
+	return algorithm != ALGORITHM_FFSPLIT || 2 * votes >= all;
+}
+
+#endif
