@@ -207,22 +207,6 @@ static void report_arbiter(const struct arb *a, const struct arbiter *at, uint64
 	}
 }
 
-/* A "no" keeps its first reason for the whole ring. But once the arbiters answer, and show no grant
- * for this ring, they are no longer the cause. */
-static enum vote_reason present_reason(const struct arb *a)
-{
-	const struct grant *g = &a->reg.accepted.grant;
-
-	if (a->vote.reason != REASON_NO_ARBITER && a->vote.reason != REASON_HOLD_PASSED)
-		return a->vote.reason;
-	if (cast_verdict(a) != REASON_UNDECIDED || !a->reg.accepted_valid ||
-	    grant_is_for(g, &a->view.ring, &a->view.members))
-		return a->vote.reason;
-	if (g->set != 0 && !members_contain(&g->members, a->node_id))
-		return REASON_NOT_GRANTED;
-	return REASON_SYNC_TIMEOUT;
-}
-
 void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 {
 	memset(s, 0, sizeof(*s));
@@ -237,7 +221,7 @@ void arb_report(const struct arb *a, uint64_t now_ms, struct arb_status *s)
 	s->leaving = a->leaving;
 	s->outdone = a->less_fit_ms != 0 && now_ms >= a->less_fit_ms + fitness_patience_ms(a);
 	s->publication = a->vote.publication;
-	s->reason = present_reason(a);
+	s->reason = a->vote.reason;
 	if (a->cold_barred && !a->leaving && now_ms < round_last_ms(a) + a->policy.hold_ms)
 		s->reason = REASON_COLD_START;
 	s->arbiter_count = a->policy.arbiter_count;

@@ -110,6 +110,23 @@ static struct decision refusal(enum vote_reason reason)
 	return (struct decision){ ANSWER_NO, reason, 0 };
 }
 
+/* A "no" keeps its reason while the ring is undecided, unless the cause is gone: a bond has ended,
+ * or the arbiters answer again and show no grant for this ring. */
+static enum vote_reason lasting_reason(const struct arb *a)
+{
+	const struct grant *g = &a->reg.accepted.grant;
+
+	if (a->vote.reason == REASON_COLD_START)
+		return REASON_STARTING;
+	if (a->vote.reason != REASON_NO_ARBITER && a->vote.reason != REASON_HOLD_PASSED)
+		return a->vote.reason;
+	if (!a->reg.accepted_valid || grant_is_for(g, &a->view.ring, &a->view.members))
+		return a->vote.reason;
+	if (g->set != 0 && !members_contain(&g->members, a->node_id))
+		return REASON_NOT_GRANTED;
+	return REASON_SYNC_TIMEOUT;
+}
+
 /* The answer for a ring that is not granted now. */
 static struct decision without_grant(const struct arb *a)
 {
@@ -147,10 +164,8 @@ static struct decision without_grant(const struct arb *a)
 	}
 	if (no.reason != REASON_UNDECIDED)
 		return no;
-	/* The reason stays, unless it was a bond that has ended. */
 	if (same_ring && p->answer == ANSWER_NO)
-		return refusal(a->vote.reason != REASON_COLD_START ? a->vote.reason
-								   : REASON_STARTING);
+		return refusal(lasting_reason(a));
 	/* Poll "no", because without a poll votequorum may count the old yes again. */
 	if (has_lapsed(a))
 		return refusal(REASON_HOLD_PASSED);
