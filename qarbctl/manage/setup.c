@@ -85,7 +85,7 @@ static void setup_note_winner(struct conf *f, const struct config *c)
 		       "corosync-qdevice, run afterwards: qarbctl set workload=off");
 	if (c->heuristics.count == 0)
 		config_problem(&f->notes,
-			       "it also wins if clients cannot reach it. If a default router "
+			       "it wins even if clients cannot reach it. If a default router "
 			       "answers pings, run afterwards: qarbctl set gateway=auto");
 }
 
