@@ -464,6 +464,9 @@ struct tenure {
 	struct recall recall; /* open until the voter knows that the tenure has ended */
 	uint64_t sole_ms;     /* the start of the last round, if it confirmed a lone vote */
 	uint64_t rival_ms;    /* since when the peer's slot shows a vote of its own */
+	/* The block that it showed at that time. */
+	uint64_t rival_incarnation;
+	uint64_t rival_beats;
 	/* bond.c */
 	uint32_t heir_id;    /* of this node's pledge, or 0 */
 	uint64_t pledge_seq; /* the ring of that pledge, or 0 */

@@ -202,6 +202,36 @@ static bool casts_apart(const struct arb *a, const struct peer *p)
 	       grant_names(&a->reg.accepted.grant, i, &s->view, s->host_life);
 }
 
+/* Is the block from a corosync instance before the one that sent NOTE_FREE? This node had read that
+ * instance by then, or the daemon that pledged has outlasted it. */
+static bool is_of_ended_life(const struct tenure_memory *m, const struct slot *s)
+{
+	bool is_other = m->freed_life != 0 && s->host_life != m->freed_life;
+
+	return s->host_life == m->ended_life || (s->incarnation == m->pledger && is_other);
+}
+
+/* The rings of a corosync instance that has ended prove nothing, because the nodes may have lost
+ * their numbers since. */
+static bool has_later_ring(const struct tenure_memory *m, const struct slot *s)
+{
+	if (is_of_ended_life(m, s) && RULE(an_ended_life_has_no_later_ring))
+		return false;
+	return s->view.ring.seq >= m->since_seq;
+}
+
+/* The slot of a silent node can change too: a witness raises it, or its last block is found late.
+ * That adds at most one beat. */
+static bool goes_on_writing(const struct arb *a, const struct peer *p)
+{
+	const struct tenure *t = &a->tenure;
+
+	if (p->first_end_ms <= t->rival_ms + a->policy.dead_ms)
+		return false;
+	return p->slot.incarnation != t->rival_incarnation || p->slot.beats > t->rival_beats + 1 ||
+	       !RULE(a_rival_completes_rounds);
+}
+
 /* After an outage, the arbiters may still show a vote from before this tenure. A later vote has a
  * later ring, or goes on writing. */
 static bool find_rival(struct arb *a)
@@ -210,11 +240,15 @@ static bool find_rival(struct arb *a)
 	const struct peer *p = find_peer(a);
 	bool casts = has_tenure(a) && p != NULL && casts_apart(a, p);
 
+	if (casts && t->rival_ms == 0) {
+		t->rival_incarnation = p->slot.incarnation;
+		t->rival_beats = p->slot.beats;
+	}
 	track_since(&t->rival_ms, casts, a->now_ms);
 	if (!casts)
 		return false;
-	return p->slot.view.ring.seq >= t->memory.since_seq ||
-	       p->first_end_ms > t->rival_ms + a->policy.dead_ms || !RULE(an_old_vote_is_no_rival);
+	return has_later_ring(&t->memory, &p->slot) || goes_on_writing(a, p) ||
+	       !RULE(an_old_vote_is_no_rival);
 }
 
 void tenure_round(struct step *st)

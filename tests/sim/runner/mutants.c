@@ -232,6 +232,8 @@ static const struct mutant_rule {
 	{ "a_stopping_node_declines", 0, 0, "tenure-stop-all" },
 	{ "a_hopeless_node_declines", 0, 0, "tenure-light-heir" },
 	{ "an_old_vote_is_no_rival", 0, 0, "tenure-old-vote" },
+	{ "a_rival_completes_rounds", 0, 0, "tenure-old-vote-raised" },
+	{ "an_ended_life_has_no_later_ring", 0, 0, "tenure-old-vote-rings-lost" },
 	{ "an_heir_keeps_its_yes", 0, 0, "tenure-late-no" },
 	{ "an_answer_ends_an_earlier_life", 0, 0, "tenure-rings-lost" },
 	{ "a_carried_yes_keeps_the_mark", 0, 0, "tenure-memory-lost" },
