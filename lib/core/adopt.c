@@ -56,7 +56,6 @@ static void adopt_block(struct step *st, const struct arbiter *s, const struct s
 	 * counted the vote is gone. */
 	if (own->host_life != 0 && own->host_life != a->host_life)
 		own->cast = CAST_NONE;
-	grace_adopt(a);
 	times_adopt(a);
 	(void)node_update_block(a);
 	if (several_arbiters(a))

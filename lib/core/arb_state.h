@@ -319,6 +319,8 @@ struct published {
 	bool shared; /* that lease is wanted, and other nodes of the ring hold the vote too */
 	struct extension cover; /* of the counted time, while the vote is turned on (cover.c) */
 	uint64_t due_ms;	/* when the slot may stop publishing earlier, longer times */
+	/* The previous daemon's counted time, while the slot still publishes it. */
+	uint32_t carried_counted_ms;
 };
 
 /* ---- vote/times.c: configured times that change ---- */

@@ -23,9 +23,16 @@ static uint32_t queued_ms(const struct arb *a)
 	       a->stretch.ms;
 }
 
+static bool is_covered_by(const struct arb *a, uint32_t counted_ms)
+{
+	return counted_ms >= timing_of(&a->wanted).counted_ms + queued_ms(a);
+}
+
 uint32_t cover_ms(const struct arb *a)
 {
 	if (a->published.cover.state == EXTENSION_NONE || !RULE(a_queued_yes_is_waited_for))
+		return 0;
+	if (is_covered_by(a, a->published.carried_counted_ms) && RULE(covers_do_not_add_up))
 		return 0;
 	return queued_ms(a);
 }
@@ -41,9 +48,8 @@ static bool lease_may_be_shared(const struct arb *a)
 
 uint32_t cover_lacking_ms(const struct arb *a)
 {
-	uint32_t counted_ms = timing_of(&a->wanted).counted_ms + queued_ms(a);
 	bool wanted = a->published.cover.state == EXTENSION_WANTED;
-	bool in_force = round_times_in_force(a).counted_ms >= counted_ms;
+	bool in_force = is_covered_by(a, round_times_in_force(a).counted_ms);
 
 	if (votes_by_tenure(a))
 		return 0;

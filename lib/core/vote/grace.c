@@ -109,18 +109,6 @@ uint32_t grace_published_ms(const struct arb *a)
 	return RULE(a_grace_is_published) ? a->grace.ms : 0;
 }
 
-void grace_adopt(struct arb *a)
-{
-	struct timings *t = &a->round.own.timings;
-
-	if (!RULE(graces_do_not_add_up))
-		return;
-	if (t->normal_ms != 0 && t->hold_ms > t->normal_ms + a->grace.ms)
-		t->hold_ms -= a->grace.ms;
-	else if (t->normal_ms == 0 && t->counted_ms > a->grace.ms)
-		t->counted_ms -= a->grace.ms;
-}
-
 /* To votequorum, a daemon that has not polled yet is the same as one that is still dead. */
 uint64_t grace_silence_until_ms(const struct arb *a)
 {

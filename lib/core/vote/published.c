@@ -116,6 +116,7 @@ void published_adopt(struct arb *a)
 	if (own->cast != CAST_NONE) {
 		keep_for_takeover(a, &old);
 		own->timings = times_longest(&own->timings, &old);
+		a->published.carried_counted_ms = old.counted_ms;
 	}
 	if (own->timings.hold_ms > a->wanted.hold_ms)
 		a->published.lease.state = EXTENSION_CARRIED;
@@ -191,6 +192,7 @@ void published_round(struct arb *a)
 		return;
 	a->round.own.timings = wanted_times(a);
 	p->due_ms = 0;
+	p->carried_counted_ms = 0;
 	if (p->lease.state == EXTENSION_RECALLED)
 		p->lease.state = EXTENSION_NONE;
 }

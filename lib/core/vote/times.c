@@ -109,11 +109,24 @@ uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 	       excess_ms(own->timings.interval_ms, a->given.interval_ms);
 }
 
+/* Take a time out of the predecessor's block, because each block of this daemon adds it again. */
+static void remove_extra(struct timings *t, uint32_t extra_ms)
+{
+	if (t->normal_ms != 0 && t->hold_ms > t->normal_ms + extra_ms)
+		t->hold_ms -= extra_ms;
+	else if (t->normal_ms == 0 && t->counted_ms > extra_ms)
+		t->counted_ms -= extra_ms;
+}
+
 void times_adopt(struct arb *a)
 {
 	struct slot *own = &a->round.own;
 
 	own->config_hash = a->wanted.hash;
+	if (RULE(graces_do_not_add_up))
+		remove_extra(&own->timings, a->grace.ms);
+	if (RULE(stretches_do_not_add_up))
+		remove_extra(&own->timings, a->stretch.ms);
 	/* The predecessor's yes may still be counted with the predecessor's times. */
 	if (own->cast != CAST_NONE)
 		times_keep_counted(a, own->timings.counted_ms);

@@ -81,8 +81,6 @@ void grace_poll_done(struct arb *a, const struct event_poll *p);
 uint32_t grace_asked_ms(const struct arb *a);
 /* What the next block adds to its times. */
 uint32_t grace_published_ms(const struct arb *a);
-/* a->round.own has just been taken over. Take out the grace, which each block adds again. */
-void grace_adopt(struct arb *a);
 /* Until when a new daemon without a grant need not poll "no"; 0: it has no such time. */
 uint64_t grace_silence_until_ms(const struct arb *a);
 

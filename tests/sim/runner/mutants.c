@@ -54,6 +54,7 @@ static const struct mutant_rule {
 	{ "a_yes_waits_for_the_ring", 0, 0, "old-yes-broken-ring" },
 	{ "an_unconfirmed_yes_may_return", 0, 0, "old-yes-late-cut" },
 	{ "a_queued_yes_is_waited_for", 0, 0, "old-yes-silent" },
+	{ "covers_do_not_add_up", 0, 0, "old-yes-restarts" },
 	{ "a_shared_lease_is_no_cover", 0, 0, "shared-old-yes" },
 	{ "a_node_left_out_has_no_cover", 0, 0, "shared-old-yes-left-out" },
 	/* ending the wait for consensus */
@@ -252,6 +253,7 @@ static const struct mutant_rule {
 	{ "long_times_need_a_stretch", 0, 0, "slow-old-survivor" },
 	{ "a_slow_line_stretches_the_sync", 0, 0, "slow-split" },
 	{ "a_stretch_is_published", 0, 0, "slow-loser-hangs" },
+	{ "stretches_do_not_add_up", 0, 0, "slow-restarts" },
 	{ "partners_do_not_wait_for_a_stretch", 0, 0, "slow-death" },
 	{ "a_leaving_node_hands_over", 0, 0, "slow-leave" },
 	/* rest */
