@@ -195,10 +195,12 @@ void combined_next(struct world *w)
 }
 
 /* Must the nodes go on serving that are left without v and u? They must if they outweigh v, which
- * has booted and is less active than they are. */
+ * has booted and is less active than they are. If v is heavier than a single node, it borrows the
+ * votes of that node. */
 static bool outweigh(const struct world *w, uint32_t v, uint32_t u)
 {
 	uint64_t votes = 0, weight = 0;
+	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
@@ -210,7 +212,10 @@ static bool outweigh(const struct world *w, uint32_t v, uint32_t u)
 			continue;
 		votes += n->votes;
 		weight += n->weight;
+		count++;
 	}
+	if (count == 1 && weight < w->node[v].weight)
+		return false;
 	return votes > w->node[v].votes ||
 	       (votes == w->node[v].votes && weight >= w->node[v].weight);
 }
