@@ -122,6 +122,10 @@
 	X(DOWNGRADED, "downgrades to a release without tenure")                                    \
 	X(DECLARED, "declarations that the other nodes are off")                                   \
 	X(ROLLING, "reboots in turn without the arbiters")                                         \
+	/* only with checks */                                                                     \
+	X(CHECKS_PASSED, "checks that run again and pass")                                         \
+	X(CHECKS_FAILED, "checks that run again and fail")                                         \
+	X(BY_CHECKS, "contests won by checks")                                                     \
 	/* only with a witness */                                                                  \
 	X(CONNECTED, "connections to a witness")                                                   \
 	X(REPLY_LOST, "answers of a witness that are lost")                                        \
@@ -158,6 +162,7 @@
 #define COVER_ID(id, text) COVER_##id,
 enum cover {
 	COVER_TABLE(COVER_ID) COVER_COUNT,
+	COVER_CHECKS_FIRST = COVER_CHECKS_PASSED,
 	COVER_WITNESS_FIRST = COVER_CONNECTED,
 	COVER_ARBITERS_FIRST = COVER_READ_WAITS,
 	COVER_RARE_FIRST = COVER_MOVED,

@@ -94,7 +94,7 @@ static bool better(const struct world *w, const struct party *a, const struct pa
 {
 	bool some_unfit = a->fit_votes != a->votes || b->fit_votes != b->votes;
 
-	*why = COVER_COUNT;
+	*why = COVER_BY_CHECKS;
 	if (some_unfit && a->fit_and_able != b->fit_and_able)
 		return a->fit_and_able;
 	if (some_unfit && a->fit_votes != b->fit_votes)

@@ -301,6 +301,8 @@ static bool counts(const struct options *o, uint32_t cover)
 			return false;
 	if (o->small && (cover == COVER_ALONE || cover == COVER_LARGE))
 		return false;
+	if (cover >= COVER_CHECKS_FIRST && cover < COVER_WITNESS_FIRST)
+		return o->checks;
 	if (cover >= COVER_ARBITERS_FIRST)
 		return several && (cover != COVER_MIXED || !o->witness);
 	return o->witness || several || cover < COVER_WITNESS_FIRST;
@@ -324,9 +326,11 @@ static void print_figures(const struct options *o, const struct result *r, doubl
 		       outside_text[i]);
 }
 
-/* Schedules with a witness or several arbiters need to cover only what is special about them. */
+/* Schedules with checks, a witness or several arbiters must cover only what is special there. */
 static uint32_t first_required(const struct options *o)
 {
+	if (o->checks)
+		return COVER_CHECKS_FIRST;
 	if (o->arbiters_any || o->arbiters > 1)
 		return COVER_ARBITERS_FIRST;
 	return o->witness ? COVER_WITNESS_FIRST : 0;

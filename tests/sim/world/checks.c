@@ -86,6 +86,7 @@ static void run_checks(struct world *w, struct node *n)
 	if (c->answered_ms == c->asked_ms || w->now < c->ends_at || c->hang)
 		return;
 	TRACE(w, "node %u: its checks have %s", n->id, c->will_fail ? "failed" : "passed");
+	w->cover[c->will_fail ? COVER_CHECKS_FAILED : COVER_CHECKS_PASSED]++;
 	c->answered_ms = c->asked_ms;
 	c->failed = c->will_fail;
 	n->decider.fitness_changed = true;
