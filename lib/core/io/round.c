@@ -149,6 +149,28 @@ static void measure_pause(struct arb *a)
 	r->complete_end_ms = a->now_ms;
 }
 
+/* Call this after a complete round on several arbiters. */
+static void settle_start_number(struct round *r)
+{
+	struct block_order *order = &r->own.order;
+
+	/* A majority has stored this daemon's claim, so no other daemon can get this start number.
+	 * The following blocks use that number, with a new count. */
+	if (!r->claimed) {
+		r->claimed = true;
+		order->start = order->claim;
+		order->count = 0;
+		r->again = true;
+	}
+	/* An arbiter that joined late has shown a start that the others have lost in a rollback.
+	 * A node that has read that block ignores lower numbers. The count goes on, because
+	 * hellos name it. */
+	if (r->claim_seen >= order->start && RULE(a_forgotten_start_is_passed)) {
+		order->start = order->claim = r->claim_seen + 1;
+		r->again = true;
+	}
+}
+
 /* in: reconnect_ms, of the cycle that has completed the round. */
 static void count_round(struct arb *a, uint64_t reconnect_ms)
 {
@@ -173,14 +195,8 @@ static void count_round(struct arb *a, uint64_t reconnect_ms)
 		r->own.state = SLOT_RUNNING;
 		r->again = true;
 	}
-	if (!several_arbiters(a) || r->claimed)
-		return;
-	/* A majority has stored this daemon's claim, so no other daemon can get this start number.
-	 * The following blocks use that number, with a new count. */
-	r->claimed = true;
-	r->own.order.start = r->own.order.claim;
-	r->own.order.count = 0;
-	r->again = true;
+	if (several_arbiters(a))
+		settle_start_number(r);
 }
 
 /* If a majority of the arbiters is shared, only the shared ones count. Otherwise all count, so that

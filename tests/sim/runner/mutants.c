@@ -284,6 +284,7 @@ static const struct mutant_rule {
 	{ "failed_writes_use_up_no_range", 0, 0, "witness-cannot-save" },
 	/* several arbiters */
 	{ "a_value_is_copied_first", 0, 0, "arbiters-value-on-one" },
+	{ "a_forgotten_start_is_passed", 0, 0, "witnesses-forget-starts" },
 	{ "a_copy_is_confirmed", 0, 0, "arbiters-copy-too-late" },
 	{ "most_arbiters_show_the_own_slot", ARBITERS, 100, NULL },
 	{ "the_first_value_needs_all", 0, 0, "arbiters-lists-differ" },
