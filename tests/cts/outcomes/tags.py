@@ -48,6 +48,11 @@ def loses_quorum_disk(story: Story, node: int) -> bool:
     return any(arbiters[k] == "disk" for k in paths) and 2 * len(lost) > len(arbiters)
 
 
+def power_cut_leaves_older_data(story: Story) -> bool:
+    """Nodes that lose power together all had the vote last, so only `cold_start: all` holds one of them back."""
+    return story.begins_by_setting("cold_start=all") or story.faults()[0].kind != "power-all"
+
+
 def situation_tags(story: Story) -> set[str]:
     """The tags that depend on which cluster a fault meets."""
     pair_splits = story.count == 2 and any(map(story.has, SPLITS))
@@ -55,6 +60,7 @@ def situation_tags(story: Story) -> set[str]:
         "cold-start-waits": not story.qnetd and not story.begins_by_setting("cold_start=any"),
         "lasting-split": any(e.kind in (*SPLITS, "cable") and not e.seconds for e in story.events),
         "node-loses-quorum-disk": any(loses_quorum_disk(story, node) for node in story.nodes),
+        "power-cut-leaves-older-data": story.has("power-all") and power_cut_leaves_older_data(story),
         "tie-is-against-primary": pair_splits and story.stock != 0 and story.primary != 1,
     }
     return {tag for tag, present in found.items() if present}
