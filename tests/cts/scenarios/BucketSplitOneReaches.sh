@@ -10,7 +10,7 @@ scenario()
 	lab_demand 70 rest "node1 rests" lab_rest_is node1 resting
 	lab_expect fenced node1
 	lab_expect service 'stop:node1?' start:node2
-	lab_bucket_credentials node1 another-secret-for-test-clusters
+	lab_bucket_fault answer 403 InvalidAccessKeyId from "$(lab_addr node1)"
 	lab_cut node1 node2
 	lab_require 90 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
