@@ -9,7 +9,12 @@
 
 #define OCFQUERY_ROOT "/usr/lib/ocf"
 
-enum { OCFQUERY_TEXT_SIZE = 512 };
+enum {
+	OCFQUERY_TEXT_SIZE = 512,
+	/* An agent gets Pacemaker's default timeout in ocfquery_finish(). */
+	OCFQUERY_LATE_MS = 20000,
+	OCFQUERY_FINISH_S = 2 * OCFQUERY_LATE_MS / 1000,
+};
 
 struct ocfquery_result {
 	bool known; /* false: there was no answer in time */
@@ -29,6 +34,10 @@ bool ocfquery_init(void);
 /* Begin the queries for one answer. Successes of at most this age are used again. If the older ones
  * take too long, the next answers renew the rest. */
 void ocfquery_begin(uint64_t age_ms, uint64_t deadline_ms);
+/* If the agent is too slow for the deadline, its last result stands in. */
 struct ocfquery_result ocfquery_run(const struct ocfquery *q);
+/* Call this when the answer is sent. It runs the queries that were too slow, for the next answer,
+ * and takes at most OCFQUERY_FINISH_S. */
+void ocfquery_finish(void);
 
 #endif

@@ -96,7 +96,11 @@ static _Noreturn void relay_answer(const char *question)
 	child_close_from(STDERR_FILENO + 1);
 	(void)alarm(RELAY_CHILD_S);
 	answer = readiness_answer(question, relay.own_node_id);
-	_exit(write(STDOUT_FILENO, answer, strlen(answer)) < 0);
+	if (write(STDOUT_FILENO, answer, strlen(answer)) < 0)
+		_exit(1);
+	(void)alarm(RELAY_CHILD_S + OCFQUERY_FINISH_S);
+	ocfquery_finish();
+	_exit(0);
 }
 
 static void relay_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,

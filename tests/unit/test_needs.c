@@ -15,6 +15,7 @@
 #define NETWORK " web a network interface that passes 'crm_resource --validate'\n"
 
 static int runs;
+static uint32_t agent_ms; /* an agent times out if it gets less */
 
 int __real_child_run(const char *const argv[], const struct child_options *o, char **output);
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
@@ -22,6 +23,10 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output)
 {
 	runs++;
+	if (o->timeout_ms < agent_ms) {
+		*output = NULL;
+		return CHILD_TIMED_OUT;
+	}
 	return __real_child_run(argv, o, output);
 }
 
@@ -104,6 +109,30 @@ static void only_a_success_serves_the_next_answer(void **state)
 	}
 }
 
+static void assert_answer(uint64_t wait_ms, const char *resources, const char *expected)
+{
+	begin(0, wait_ms);
+	assert_string_equal(report(resources, "2"), expected);
+	ocfquery_finish();
+}
+
+static void a_slow_agent_serves_the_next_answer(void **state)
+{
+	(void)state;
+	/* With 0, other checks have used up the time. */
+	for (uint64_t wait_ms = 0; wait_ms <= 4000; wait_ms += 4000) {
+		assert_true(ocfquery_init());
+		agent_ms = 5000;
+		assert_answer(wait_ms, ADDRESS("none0"), "late");
+		assert_answer(wait_ms, ADDRESS("none0"), "misses" NETWORK);
+		assert_answer(wait_ms, ADDRESS("lo"), "late");
+		agent_ms = UINT32_MAX;
+		assert_answer(wait_ms, ADDRESS("lo"), "");
+		assert_answer(wait_ms, ADDRESS("lo"), "late");
+	}
+	agent_ms = 0;
+}
+
 static void a_unit_needs_only_what_is_not_optional(void **state)
 {
 	const char *text;
@@ -127,6 +156,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_another_resource_provides_is_not_reported),
 		cmocka_unit_test(only_a_success_serves_the_next_answer),
+		cmocka_unit_test(a_slow_agent_serves_the_next_answer),
 		cmocka_unit_test(a_unit_needs_only_what_is_not_optional),
 	};
 
