@@ -121,9 +121,23 @@ static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
 		(void)close(fd);
 }
 
+uint32_t proc_priority(const struct config *c)
+{
+	enum { DEFAULT_PRIORITY = 1, COROSYNC_PRIORITY = 99 };
+	cpu_set_t usable;
+
+	if (c->scheduler != SCHEDULER_RR || c->priority != DEFAULT_PRIORITY)
+		return c->priority;
+	/* Corosync can spin while it waits for the vote (doc/corosync.md). On its processor, a
+	 * lower real-time priority then gets no time at all. */
+	if (sched_getaffinity(0, sizeof(usable), &usable) == 0 && CPU_COUNT(&usable) == 1)
+		return COROSYNC_PRIORITY;
+	return c->priority;
+}
+
 void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 {
-	struct sched_param p = { .sched_priority = (int)c->priority };
+	struct sched_param p = { .sched_priority = (int)proc_priority(c) };
 	int policy = c->scheduler == SCHEDULER_FIFO ? SCHED_FIFO : SCHED_RR;
 
 	if (c->scheduler == SCHEDULER_OTHER) {
@@ -132,7 +146,7 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 	}
 	if (sched_setscheduler(0, policy, &p) != 0 && proc_first_warning(warned, 2))
 		log_warning("scheduler %s, priority %u not permitted (%s): continuing without it",
-			    config_key_word(KEY_scheduler, c->scheduler), c->priority,
+			    config_key_word(KEY_scheduler, c->scheduler), proc_priority(c),
 			    strerror(errno));
 }
 

@@ -36,6 +36,8 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned);
 
 /* Apply the scheduling class and priority again after a reload. */
 void proc_schedule(const struct config *c, _Atomic uint32_t *warned);
+/* The real-time priority that proc_schedule() asks for. */
+uint32_t proc_priority(const struct config *c);
 
 /* Start a detached thread. */
 bool proc_start_thread(void *(*run)(void *user), void *user, size_t stack_size);

@@ -142,7 +142,7 @@ static uint32_t supervisor_wanted_priority(const struct config *c)
 	if (c->scheduler == SCHEDULER_FIFO)
 		return min_u32(c->priority + 1, SUPERVISOR_PRIORITY_MAX);
 	if (c->scheduler == SCHEDULER_RR)
-		return max_u32(c->priority, SUPERVISOR_PRIORITY);
+		return max_u32(proc_priority(c), SUPERVISOR_PRIORITY);
 	return SUPERVISOR_PRIORITY;
 }
 
