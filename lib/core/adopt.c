@@ -373,7 +373,8 @@ void adopt_read(struct step *st, struct arbiter *s, const struct read *read)
 	if (a->round.ready) {
 		/* The state is already known: this arbiter joins later than the others. */
 		s->read_faulty = false;
-		a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.start);
+		if (r->slot.node_id == a->node_id)
+			a->round.claim_seen = max_u64(a->round.claim_seen, r->slot.order.start);
 		join_rounds(st, s);
 		return;
 	}
