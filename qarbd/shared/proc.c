@@ -121,18 +121,24 @@ static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
 		(void)close(fd);
 }
 
-uint32_t proc_priority(const struct config *c)
+static bool proc_has_one_processor(void)
 {
-	enum { DEFAULT_PRIORITY = 1, COROSYNC_PRIORITY = 99 };
 	cpu_set_t usable;
 
-	if (c->scheduler != SCHEDULER_RR || c->priority != DEFAULT_PRIORITY)
+	return sched_getaffinity(0, sizeof(usable), &usable) == 0 && CPU_COUNT(&usable) == 1;
+}
+
+uint32_t proc_priority(const struct config *c)
+{
+	enum { LOWEST_PRIORITY = 1, COROSYNC_PRIORITY = 99 };
+
+	if (c->priority != 0)
 		return c->priority;
 	/* Corosync can spin while it waits for the vote (doc/corosync.md). On its processor, a
 	 * lower real-time priority then gets no time at all. */
-	if (sched_getaffinity(0, sizeof(usable), &usable) == 0 && CPU_COUNT(&usable) == 1)
+	if (c->scheduler == SCHEDULER_RR && proc_has_one_processor())
 		return COROSYNC_PRIORITY;
-	return c->priority;
+	return LOWEST_PRIORITY;
 }
 
 void proc_schedule(const struct config *c, _Atomic uint32_t *warned)

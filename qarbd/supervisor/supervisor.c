@@ -140,9 +140,9 @@ static void supervisor_set_priority(struct supervisor *s, uint32_t priority)
 static uint32_t supervisor_wanted_priority(const struct config *c)
 {
 	if (c->scheduler == SCHEDULER_FIFO)
-		return min_u32(c->priority + 1, SUPERVISOR_PRIORITY_MAX);
+		return min_u32(proc_priority(c) + 1, SUPERVISOR_PRIORITY_MAX);
 	if (c->scheduler == SCHEDULER_RR)
-		return max_u32(proc_priority(c), SUPERVISOR_PRIORITY);
+		return proc_priority(c);
 	return SUPERVISOR_PRIORITY;
 }
 

@@ -360,7 +360,7 @@ static void accepts_the_example_and_derives_its_times(void **state)
 	assert_string_equal(config.arbiter[0].name, "san1");
 	assert_string_equal(config.arbiter[0].device, "/dev/disk/by-id/x");
 	assert_int_equal(config.scheduler, SCHEDULER_RR);
-	assert_int_equal(config.priority, 1);
+	assert_int_equal(config.priority, 0);
 }
 
 static void totem_counts_its_nodes_unless_corosync_reports_its_times(void **state)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a process of the daemon sets for itself. */
 #include <errno.h>
+#include <sched.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -15,6 +16,7 @@
 
 #include "base/util.h"
 #include "fixture_skip.h"
+#include "model/config_key.h"
 #include "qarbd/shared/proc.h"
 
 static bool ignored(int number)
@@ -133,12 +135,41 @@ static void only_the_libraries_that_are_called_are_locked(void **state)
 	assert_int_equal(munlockall(), 0);
 }
 
+static uint32_t priority_for(enum scheduler scheduler, uint32_t priority)
+{
+	static struct config config;
+
+	config.scheduler = scheduler;
+	config.priority = priority;
+	return proc_priority(&config);
+}
+
+static void a_single_processor_changes_only_the_default_priority(void **state)
+{
+	uint32_t not_given = config_keys[KEY_priority].fallback;
+	cpu_set_t all, one;
+
+	(void)state;
+	assert_int_equal(sched_getaffinity(0, sizeof(all), &all), 0);
+	if (CPU_COUNT(&all) > 1)
+		assert_int_equal(priority_for(SCHEDULER_RR, not_given), 1);
+	CPU_ZERO(&one);
+	CPU_SET((size_t)sched_getcpu(), &one);
+	assert_int_equal(sched_setaffinity(0, sizeof(one), &one), 0);
+	assert_int_equal(priority_for(SCHEDULER_RR, not_given), 99);
+	assert_int_equal(priority_for(SCHEDULER_FIFO, not_given), 1);
+	assert_int_equal(priority_for(SCHEDULER_RR, 1), 1);
+	assert_int_equal(priority_for(SCHEDULER_FIFO, 7), 7);
+	assert_int_equal(sched_setaffinity(0, sizeof(all), &all), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_the_starting_program_ignored_or_blocked_is_undone),
 		cmocka_unit_test(only_the_libraries_that_are_called_are_locked),
 		cmocka_unit_test(a_hangup_that_nohup_has_ignored_stays_so),
+		cmocka_unit_test(a_single_processor_changes_only_the_default_priority),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
