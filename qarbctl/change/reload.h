@@ -7,5 +7,7 @@
 /* Have corosync read its file again, on all members. While it synchronises, this waits.
  * returns: whether this node has reloaded; the reason was printed. */
 bool reload_corosync(void);
+/* The same, when this node gives back the votes that it has taken over.  in: text, its new file. */
+bool reload_usual_votes(const char *text);
 
 #endif

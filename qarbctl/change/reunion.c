@@ -79,7 +79,7 @@ int reunion_run(void)
 		return command_refuse(COMMAND_UNSAFE, "'qarbctl alone' stays in force: %s",
 				      obstacle);
 	change_catch_signals();
-	if (!change_write(CTL_CONFIG, usual.text, 0644) || !reload_corosync())
+	if (!change_write(CTL_CONFIG, usual.text, 0644) || !reload_usual_votes(usual.text))
 		return COMMAND_FAILED;
 	(void)unlink(CHANGE_ALONE);
 	(void)puts("All nodes have the vote, so 'qarbctl alone' has ended.");

@@ -154,8 +154,8 @@ bool task_return_votes(const struct job *job)
 {
 	if (!votes_are_taken() || (job->flags.back && access(TOOK_VOTES, F_OK) != 0))
 		return true;
-	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) && reload_corosync() &&
-	       CHANGE_RUN("rm", "-f", CHANGE_ALONE);
+	return change_write(CTL_CONFIG, job_goal(job)->text, 0644) &&
+	       reload_usual_votes(job_goal(job)->text) && CHANGE_RUN("rm", "-f", CHANGE_ALONE);
 }
 
 bool task_retire(const struct job *job)

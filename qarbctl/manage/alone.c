@@ -70,7 +70,7 @@ static bool alone_switch(const struct conf *f)
 		return false;
 	if (f == &edited)
 		alone_declare_others_off();
-	if (!reload_corosync())
+	if (!(f == &usual ? reload_usual_votes(f->text) : reload_corosync()))
 		return false;
 	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
 		/* Votequorum counts again only after the reload has returned. */

@@ -1,0 +1,37 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="Two of three nodes return after qarbctl alone, and the witness does not: after --undo, every node has quorum"
+LAB_DEVICE=qarb
+LAB_DISK=witness
+LAB_NODES=3
+LAB_PACEMAKER=no
+LAB_FENCING=no
+
+scenario()
+{
+	local n
+	for n in node1 node2 node3; do
+		lab_require 60 "$n has the vote" lab_votes "$n"
+	done
+	lab_witness_end TERM
+	lab_power_off node2
+	lab_power_off node3
+	lab_require 90 "node1 has no quorum" lab_not_quorate node1
+	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+	for n in node2 node3; do
+		lab_power_on "$n"
+		lab_cluster_start "$n"
+		lab_require 60 "$n has joined" lab_is_quorate "$n"
+	done
+	sleep 5
+	# Any write to this section, as by qarbd, makes votequorum read node1's file again (doc/corosync.md).
+	lab_in node1 corosync-cmapctl -s quorum.lab u8 1
+	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --undo --yes
+	sleep 2
+	for n in node1 node2 node3; do
+		lab_demand 5 counted "$n has quorum" lab_is_quorate "$n"
+	done
+	lab_witness_start
+	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=60
+	lab_expect voting node1 node2 node3
+}
