@@ -9,6 +9,7 @@
 
 #include "base/number.h"
 #include "base/util.h"
+#include "client/flowprobe.h"
 #include "client/peer.h"
 #include "qarbd/shared/log.h"
 

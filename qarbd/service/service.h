@@ -87,15 +87,6 @@ struct extras stretchmap_during(struct extras a, struct extras b);
  * in: y, with what cmap has now.  returns: whether cmap has the new sums. */
 bool stretchmap_set(const struct policy *y, struct extras wanted);
 
-/* flowprobe.c: a connection that shows whether corosync holds back the requests of the connections
- * that were opened with it. */
-
-struct qb_ipcc_connection;
-/* returns: NULL if corosync cannot be reached. The other functions accept that. */
-struct qb_ipcc_connection *flowprobe_open(void);
-void flowprobe_close(struct qb_ipcc_connection *probe);
-bool flowprobe_is_held_back(struct qb_ipcc_connection *probe);
-
 /* totemmap.c: totem's state in cmap, over connections of its own. A function that returns false may
  * be tried again. None sends a request that corosync would hold back. */
 

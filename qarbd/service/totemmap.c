@@ -5,6 +5,7 @@
 #include <corosync/cmap.h>
 #include <stdio.h>
 
+#include "client/flowprobe.h"
 #include "qarbd/shared/log.h"
 
 enum { TOTEMMAP_LINKS_MAX = 8 };

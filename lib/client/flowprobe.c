@@ -5,10 +5,12 @@
  * priority, which can starve the decider and the voter. libcmap cannot tell, but libqb checks the
  * flow control before it refuses a request that is too large.
  */
-#include "qarbd/service/service.h"
+#include "client/flowprobe.h"
 
 #include <errno.h>
 #include <qb/qbipcc.h>
+#include <stddef.h>
+#include <stdint.h>
 
 #include "client/peer.h"
 
