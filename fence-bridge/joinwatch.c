@@ -17,6 +17,7 @@
 #include <crm/crm.h>
 
 #include "cib/cibfence.h"
+#include "client/flowprobe.h"
 #include "client/peer.h"
 #include "fence-bridge/serving.h"
 #include "sys/child.h"
@@ -25,6 +26,7 @@
 enum {
 	/* In a clean stop, much more time lies between the ends of controller and corosync. */
 	JOINWATCH_LOOK_MS = 20,
+	JOINWATCH_SYNC_MS = 2,	    /* the mark must be written before Pacemaker acts */
 	JOINWATCH_IDLE_MS = 500,    /* corosync needs longer to give up a member */
 	JOINWATCH_WRITE_MS = 90000, /* another ring can hold up the CIB for the long wait */
 };
@@ -37,6 +39,7 @@ struct joinwatch_shared {
 static struct {
 	pid_t pid;
 	struct joinwatch_shared *shared;
+	struct qb_ipcc_connection *probe;
 	cpg_handle_t groups;
 	votequorum_handle_t quorum;
 } joinwatch;
@@ -112,6 +115,13 @@ static void joinwatch_mark(const struct members *lost)
 
 /* ---- the watch ---- */
 
+/* Call this before each request to cpg, because one that is held back makes corosync spin. */
+static void joinwatch_await_synchronisation(void)
+{
+	while (flowprobe_is_held_back(joinwatch.probe))
+		(void)poll(NULL, 0, JOINWATCH_SYNC_MS);
+}
+
 /* Pacemaker would take a member of its group for a controller, so the group can only be polled.
  * out: peers, the other nodes on which a controller runs. */
 static cs_error_t joinwatch_list_controllers(struct members *peers)
@@ -119,8 +129,10 @@ static cs_error_t joinwatch_list_controllers(struct members *peers)
 	struct cpg_name group = { .length = sizeof("crmd"), .value = "crmd" };
 	struct cpg_address list[CPG_MEMBERS_MAX];
 	int count = CPG_MEMBERS_MAX;
-	cs_error_t error = cpg_membership_get(joinwatch.groups, &group, list, &count);
+	cs_error_t error;
 
+	joinwatch_await_synchronisation();
+	error = cpg_membership_get(joinwatch.groups, &group, list, &count);
 	*peers = (struct members){ 0 };
 	for (int i = 0; error == CS_OK && i < count; i++)
 		if (list[i].nodeid != atomic_load(&joinwatch.shared->own_id))
@@ -164,6 +176,7 @@ static void joinwatch_look_until_joined(void)
 	struct members peers = { 0 };
 	unsigned int own_id;
 
+	joinwatch_await_synchronisation();
 	if (cpg_local_get(joinwatch.groups, &own_id) != CS_OK)
 		return;
 	atomic_store(&joinwatch.shared->own_id, own_id);
@@ -181,7 +194,16 @@ static void joinwatch_connect_and_look(void)
 		joinwatch_look_until_joined();
 		(void)votequorum_finalize(joinwatch.quorum);
 	}
+	joinwatch_await_synchronisation();
 	(void)cpg_finalize(joinwatch.groups);
+}
+
+/* The probe comes first, so it is held back whenever the connection to cpg is. */
+static void joinwatch_watch(void)
+{
+	joinwatch.probe = flowprobe_open();
+	joinwatch_connect_and_look();
+	flowprobe_close(joinwatch.probe);
 }
 
 bool joinwatch_start(void)
@@ -203,7 +225,7 @@ bool joinwatch_start(void)
 	openlog("qarb-fence-bridge", LOG_PID, LOG_DAEMON);
 	while (getppid() == parent) {
 		if (!atomic_load(&joinwatch.shared->joined))
-			joinwatch_connect_and_look();
+			joinwatch_watch();
 		(void)poll(NULL, 0, JOINWATCH_IDLE_MS);
 	}
 	_exit(0);

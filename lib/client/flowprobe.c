@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Does corosync hold back requests to cmap? It does so during a synchronisation, on the connections
- * that existed when it began. A request that waits then keeps corosync spinning at real-time
- * priority, which can starve the decider and the voter. libcmap cannot tell, but libqb checks the
- * flow control before it refuses a request that is too large.
+ * Does corosync hold back requests? It does so during a synchronisation, for all services but
+ * votequorum, on the connections that existed when it began. A request that waits then keeps
+ * corosync spinning at real-time priority, which can starve the decider and the voter. Corosync's
+ * libraries cannot tell, but libqb checks the flow control before it refuses a request that is too
+ * large.
  */
 #include "client/flowprobe.h"
 

@@ -16,6 +16,7 @@ scenario()
 {
 	local count before
 	scene_patient_start
+	before=$(wanted_ms)
 	# The synchronisation of the next ring waits for this voter.
 	count=$(lab_corosync_lines node1 'A new membership')
 	lab_fault_signal node2 STOP qarbd-voter
@@ -23,9 +24,7 @@ scenario()
 	lab_corosync_await node1 'A new membership' "$count"
 	lab_power_off node2
 	lab_in node1 corosync-cmapctl -s quorum.device.qarb.evict str on
-	sleep 0.5
-	before=$(wanted_ms)
-	sleep 2
+	sleep 2.5
 	(($(wanted_ms) - before < 1500)) || lab_blame corosync "corosync on node1 spins"
 	lab_demand 6 fast "node1 is alone and has the vote" scene_alone_with_vote node1
 	lab_expect voting node1
