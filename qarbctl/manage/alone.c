@@ -46,6 +46,12 @@ static void alone_declare_others_off(void)
 	(void)ctl_try(&(struct ipc_request){ .type = IPC_ALONE }, &r);
 }
 
+/* This applies to all members. */
+static void alone_cancel_wait_for_all(void)
+{
+	(void)CHANGE_ASK("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1");
+}
+
 static void alone_end_waits(void)
 {
 	const struct ipc_status *s = change_ask_qarbd();
@@ -56,7 +62,20 @@ static void alone_end_waits(void)
 		alone_declare_others_off();
 	/* More votes do not always end this wait. */
 	if (s != NULL && s->wait_for_all == IPC_WFA_WAITING)
-		(void)CHANGE_ASK("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1");
+		alone_cancel_wait_for_all();
+}
+
+static bool alone_reload_usual(void)
+{
+	const struct ipc_status *s = change_ask_qarbd();
+	bool wait_is_over = s != NULL && s->wait_for_all == IPC_WFA_ON;
+
+	if (!reload_usual_votes(usual.text))
+		return false;
+	/* A member that loses quorum for a moment waits for all votes again. */
+	if (wait_is_over)
+		alone_cancel_wait_for_all();
+	return true;
 }
 
 /* Put the file in force, and wait for quorum. */
@@ -70,7 +89,7 @@ static bool alone_switch(const struct conf *f)
 		return false;
 	if (f == &edited)
 		alone_declare_others_off();
-	if (!(f == &usual ? reload_usual_votes(f->text) : reload_corosync()))
+	if (!(f == &usual ? alone_reload_usual() : reload_corosync()))
 		return false;
 	while (f != &before && change_signal == 0 && clock_now_ms() < end_ms) {
 		/* Votequorum counts again only after the reload has returned. */

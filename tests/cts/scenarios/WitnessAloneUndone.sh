@@ -32,6 +32,8 @@ scenario()
 		lab_demand 5 counted "$n has quorum" lab_is_quorate "$n"
 	done
 	lab_witness_start
-	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=60
+	for n in node1 node2 node3; do
+		lab_require 60 "$n has the vote again" lab_votes "$n"
+	done
 	lab_expect voting node1 node2 node3
 }
