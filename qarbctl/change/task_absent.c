@@ -231,6 +231,7 @@ static bool forget_earlier_commands(const struct job *job)
 
 bool task_catch_up(const struct job *job)
 {
+	bool was_alone = votes_are_taken();
 	struct members listed;
 	struct disk_ring ring;
 
@@ -245,5 +246,7 @@ bool task_catch_up(const struct job *job)
 	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
 	if (limit_ask_ring(job->node_id, &ring) != RC_OK)
 		return CHANGE_RUN("systemctl", "try-restart", "qarbd");
-	return reload_corosync() && CHANGE_RUN("systemctl", "restart", "qarbd");
+	if (!(was_alone ? reload_usual_votes(job->after.text) : reload_corosync()))
+		return false;
+	return CHANGE_RUN("systemctl", "restart", "qarbd");
 }

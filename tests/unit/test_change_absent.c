@@ -412,6 +412,7 @@ static void sync_records_no_votes_that_were_taken_over(void **state)
 	mock->lost = false;
 	demand(arbiter("sync", "--ssh-user=-x") == COMMAND_USAGE);
 	demand(arbiter("sync") == COMMAND_DONE && mock_text(1, CHANGE_ALONE) == NULL);
+	demand(strstr(mock->log, "node2: corosync-quorumtool -e 3 ") != NULL);
 	assert_string_equal(mock_text(1, HISTORY "/last/before.conf"), one_witness);
 }
 
