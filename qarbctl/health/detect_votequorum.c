@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds an option that corosync.conf no longer has, but that votequorum keeps until it restarts. */
+/* Finds what votequorum has kept from an earlier corosync.conf: an option, or a higher quorum. */
 #include <string.h>
 
 #include "qarbctl/health/health.h"
@@ -17,15 +17,33 @@ static bool file_lacks_wait_for_all(void)
 	return value == NULL || strcmp(value, "0") == 0;
 }
 
-/* qarbd's hint from cmap also stays when two_node has gone, and has taken the option with it. The
- * question can take seconds while the membership changes, so it needs a healthy cluster. */
+/* qarbd's hint from cmap also stays when two_node has gone, and has taken the option with it. */
+static void check_wait_for_all(struct health *h, const struct quorumstate *state)
+{
+	if (h->s->wait_for_all != IPC_WFA_ON)
+		return;
+	if (state->wait_for_all && !state->two_node && file_lacks_wait_for_all())
+		PROBLEM_RAISE(h, KEPT_WAIT_FOR_ALL, 0);
+}
+
+/* It is safe to lower the expected votes to the present ones only if no vote is missing. */
+static void check_quorum(struct health *h, const struct quorumstate *state)
+{
+	if (h->missing != 0 || !state->device_votes)
+		return;
+	if (state->quorum > state->total_votes / 2 + 1)
+		PROBLEM_RAISE(h, QUORUM_TOO_HIGH, .what = status_text("%u", state->quorum),
+			      .value = status_text("%u", state->total_votes));
+}
+
+/* The question can take seconds while the membership changes, so it needs a healthy cluster. */
 void detect_votequorum(struct health *h)
 {
 	struct quorumstate state;
 
-	if (h->s->wait_for_all != IPC_WFA_ON || h->verdict != HEALTH_HEALTHY)
+	if (h->verdict != HEALTH_HEALTHY)
 		return;
 	state = quorumstate_ask();
-	if (state.wait_for_all && !state.two_node && file_lacks_wait_for_all())
-		PROBLEM_RAISE(h, KEPT_WAIT_FOR_ALL, 0);
+	check_wait_for_all(h, &state);
+	check_quorum(h, &state);
 }

@@ -43,6 +43,8 @@ struct quorumstate quorumstate_of(uint32_t node_id)
 		.device_votes = (flags & voting) == voting,
 		.needs_device = (flags & voting) == voting && info.total_votes >= info.quorum &&
 				info.total_votes < info.quorum + info.qdevice_votes,
+		.total_votes = info.total_votes,
+		.quorum = info.quorum,
 		.two_node = (flags & VOTEQUORUM_INFO_TWONODE) != 0,
 		.wait_for_all = (flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0,
 		.auto_tie_breaker = (flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0,

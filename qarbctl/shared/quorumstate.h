@@ -12,6 +12,8 @@ struct quorumstate {
 	uint32_t votes;	   /* of this node itself */
 	bool device_votes; /* a quorum device votes for this node */
 	bool needs_device; /* this node has quorum, but only with that vote */
+	/* The votes of the members and the device, and how many of them this node needs. */
+	uint32_t total_votes, quorum;
 	bool two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale;
 };
 

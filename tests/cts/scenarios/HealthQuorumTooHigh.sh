@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="Corosync expects more votes than the cluster has: health says so, and its advice helps"
+LAB_DEVICE=qarb
+LAB_DISK=witness
+LAB_PACEMAKER=no
+LAB_FENCING=no
+
+scenario()
+{
+	scene_both_vote
+	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=30
+	lab_in node1 corosync-quorumtool -e 4
+	lab_answers node2 0 "UNPROTECTED.*corosync-quorumtool -e 3" "$LAB_QARBCTL" health
+	lab_in node2 corosync-quorumtool -e 3
+	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=30
+	lab_expect voting node1 node2
+}
