@@ -52,11 +52,11 @@ static void release(const struct config *c, uint32_t arbiter, const struct confi
 	    (disk_is_among(c, arbiter, goal) || try_to_reset(c, arbiter)))
 		return;
 	if (a->label[0] != 0)
-		command_warn("the disk %s could not be emptied: a command that takes it again says "
-			     "how to do that",
+		command_warn("the disk %s could not be emptied: a command that refuses it later "
+			     "says how to do that",
 			     a->label);
 	else
-		command_warn("%s could not be emptied: before you use it again, run '%s'",
+		command_warn("%s could not be emptied: if a command refuses it later, run '%s'",
 			     a->device, disk_init_command(a->name, a->device, false));
 }
 

@@ -14,8 +14,8 @@ takes_less() {
 	"${@:2}" && ((SECONDS < end))
 }
 not_failed() { ! on "$1" systemctl is-failed qarbd; }
-# suggested ARGUMENT...: the command with which qarbctl on node1 proposes to empty an arbiter.
-suggested() { told on node1 qarbctl "$@" | grep -o "'qarbctl disk init [^']*'" | tr -d "'" | grep .; }
+# Prints the command with which the previous step has proposed to empty an arbiter.
+suggested() { grep -o "'qarbctl disk init [^']*'" "${lab:?}/output" | tail -n 1 | tr -d "'"; }
 
 make_qdevice_nodes 4 lms
 step "setup takes the witness" change setup $old
@@ -42,12 +42,13 @@ watch_quorum node{1..4}
 step "the new witness loses power" power_off arbiter2
 step "remove is quick, and names the witness that it could not empty" \
 	takes_less 90 answers 0 "$new/lab could not be emptied" node1 remove --yes
+command=$(suggested)
 step "no unit has failed" all not_failed
 step "corosync-qdevice votes" all qnetd_votes
 step "the witness boots" power_on arbiter2
-step "undo refuses it, and suggests a command" within 60 suggested undo --dry-run
-command=$(tail -n 1 "${lab:?}/output")
-step "that command works as it is printed" told on node1 sh -c "$command"
-step "now undo works" change undo
+step "undo knows it as this cluster's own" within 60 on node1 qarbctl undo --dry-run
+step "undo works" change undo
 step "all nodes use the witness" within 15 all uses arbiter2.example.org
 no_loss node{1..4}
+step "qarb is removed again" change remove
+step "the suggested command works as it is printed" told on node1 sh -c "${command:?}"
