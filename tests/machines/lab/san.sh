@@ -38,9 +38,15 @@ array() {
 	ip rule $verb from "10.77.1.20$1" blackhole && ip rule $verb from "10.77.2.20$1" blackhole
 }
 
-# active_network NODE A: that of the path which multipath uses now.
-active_network() {
+# path_writes NODE A: for each path, the number of its writes and its address.
+path_writes() {
 	on "$1" sh -c "cd /sys/block/\$(basename \$(realpath $(lun "$2")))/slaves && for path in *; do
 		echo \$(awk '{ print \$5 }' \$path/stat) \$(cat \$path/device/../../connection*/iscsi_connection/*/address)
-	done" | sort -n | tail -n 1 | cut -d . -f 3
+	done"
+}
+
+# active_network NODE A: that of the path which multipath uses now. Another path may have more writes from earlier.
+active_network() {
+	{ path_writes "$@" && sleep 3 && path_writes "$@"; } |
+		awk '$2 in before { print $1 - before[$2], $2 } { before[$2] = $1 }' | sort -n | tail -n 1 | cut -d . -f 3
 }
