@@ -464,6 +464,20 @@ static int alone_begin(const struct change_options *o, const struct ipc_status *
 	return alone_run(o, TAKE_VOTES, *members);
 }
 
+/* This is no error, so that a script can run the command on every node. */
+static int alone_undo_nothing(uint32_t self)
+{
+	uint32_t taker = 0;
+
+	if (CHANGE_ASK(VOTES_LIST_COMMAND))
+		taker = votes_parse_taker(change_output, &config, self);
+	(void)puts("Nothing to do: this node has its usual votes.");
+	if (taker != 0)
+		(void)printf("note: node %u has taken over votes: run this command there.\n",
+			     taker);
+	return COMMAND_DONE;
+}
+
 int alone_main(int argc, char **argv)
 {
 	struct change_options o = { 0 };
@@ -488,7 +502,7 @@ int alone_main(int argc, char **argv)
 	if (off)
 		return alone_begin(&o, s, saved);
 	if (!saved)
-		return puts("Nothing to do: this node has its usual votes.") < 0;
+		return alone_undo_nothing(s->arb.node_id);
 	alone_require_other_votes(s);
 	return alone_run(&o, UNDO, s->arb.view.members);
 }

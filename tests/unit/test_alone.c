@@ -120,6 +120,18 @@ static void give_the_vote(void)
 	arb->publication = (struct publication){ .answer = ANSWER_YES, .until_ms = 1 };
 }
 
+static void an_undo_on_another_member_names_the_right_one(void **state)
+{
+	(void)state;
+	set_members(2);
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_string_equal(out, "Nothing to do: this node has its usual votes.\n");
+	node.other_taker = true;
+	assert_int_equal(alone("--undo"), COMMAND_DONE);
+	assert_non_null(strstr(out, "node 5 has taken over votes: run this command there"));
+	assert_int_equal(node.changes, 0);
+}
+
 static void one_member_of_a_partition_takes_the_votes_that_it_lacks(void **state)
 {
 	(void)state;
@@ -488,6 +500,7 @@ int main(void)
 		cmocka_unit_test_setup(the_way_back_keeps_what_was_changed_meanwhile, start),
 		cmocka_unit_test_setup(the_file_of_a_qnetd_comes_back_unchanged, start),
 		cmocka_unit_test_setup(a_reload_waits_for_the_end_of_a_synchronisation, start),
+		cmocka_unit_test_setup(an_undo_on_another_member_names_the_right_one, start),
 		cmocka_unit_test_setup(one_member_of_a_partition_takes_the_votes_that_it_lacks,
 				       start),
 		cmocka_unit_test_setup(the_way_back_counts_votes_and_not_members, start),
