@@ -121,6 +121,8 @@ static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
 		(void)close(fd);
 }
 
+enum { LOWEST_PRIORITY = 1, COROSYNC_PRIORITY = 99 };
+
 static bool proc_has_one_processor(void)
 {
 	cpu_set_t usable;
@@ -130,8 +132,6 @@ static bool proc_has_one_processor(void)
 
 uint32_t proc_priority(const struct config *c)
 {
-	enum { LOWEST_PRIORITY = 1, COROSYNC_PRIORITY = 99 };
-
 	if (c->priority != 0)
 		return c->priority;
 	/* Corosync can spin while it waits for the vote (doc/corosync.md). On its processor, a
@@ -141,19 +141,31 @@ uint32_t proc_priority(const struct config *c)
 	return LOWEST_PRIORITY;
 }
 
+static bool proc_set_scheduler(int policy, uint32_t priority)
+{
+	struct sched_param p = { .sched_priority = policy == SCHED_OTHER ? 0 : (int)priority };
+
+	return sched_setscheduler(0, policy, &p) == 0;
+}
+
 void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 {
-	struct sched_param p = { .sched_priority = (int)proc_priority(c) };
 	int policy = c->scheduler == SCHEDULER_FIFO ? SCHED_FIFO : SCHED_RR;
+	uint32_t priority = proc_priority(c);
+	const char *instead;
+	int error;
 
-	if (c->scheduler == SCHEDULER_OTHER) {
+	if (c->scheduler == SCHEDULER_OTHER)
 		policy = SCHED_OTHER;
-		p.sched_priority = 0;
-	}
-	if (sched_setscheduler(0, policy, &p) != 0 && proc_first_warning(warned, 2))
-		log_warning("scheduler %s, priority %u not permitted (%s): continuing without it",
-			    config_key_word(KEY_scheduler, c->scheduler), proc_priority(c),
-			    strerror(errno));
+	if (proc_set_scheduler(policy, priority))
+		return;
+	error = errno;
+	/* RLIMIT_RTPRIO may allow less, and any real-time priority ranks above ordinary load. */
+	instead = proc_set_scheduler(policy, LOWEST_PRIORITY) ? "with priority 1" : "without it";
+	if (proc_first_warning(warned, 2))
+		log_warning("scheduler %s, priority %u not permitted (%s): continuing %s",
+			    config_key_word(KEY_scheduler, c->scheduler), priority, strerror(error),
+			    instead);
 }
 
 /* Libraries that are not locked. Any other is, so an unknown one cannot make a process wait.

@@ -163,6 +163,41 @@ static void a_single_processor_changes_only_the_default_priority(void **state)
 	assert_int_equal(sched_setaffinity(0, sizeof(all), &all), 0);
 }
 
+static int highest_allowed, priority_in_force;
+
+int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p);
+
+int __wrap_sched_setscheduler(pid_t pid, int policy, const struct sched_param *p)
+{
+	(void)pid, (void)policy;
+	if (p->sched_priority > highest_allowed) {
+		errno = EPERM;
+		return -1;
+	}
+	priority_in_force = p->sched_priority;
+	return 0;
+}
+
+static void a_refused_priority_gives_way_to_the_lowest(void **state)
+{
+	static const struct {
+		int allowed, in_force;
+		bool warns;
+	} cases[] = { { 99, 99, false }, { 50, 1, true }, { 0, 0, true } };
+	static const struct config config = { .scheduler = SCHEDULER_RR, .priority = 99 };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		_Atomic uint32_t warned = 0;
+
+		highest_allowed = cases[i].allowed;
+		priority_in_force = 0;
+		proc_schedule(&config, &warned);
+		assert_int_equal(priority_in_force, cases[i].in_force);
+		assert_int_equal(warned != 0, cases[i].warns);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -170,6 +205,7 @@ int main(void)
 		cmocka_unit_test(only_the_libraries_that_are_called_are_locked),
 		cmocka_unit_test(a_hangup_that_nohup_has_ignored_stays_so),
 		cmocka_unit_test(a_single_processor_changes_only_the_default_priority),
+		cmocka_unit_test(a_refused_priority_gives_way_to_the_lowest),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
