@@ -82,13 +82,20 @@ static const char *list_slots(const struct scope *w, uint64_t set)
 }
 
 /* The nodes of the node list that are not members. */
-static const char *list_missing(const struct ipc_status *s)
+static struct members missing_nodes(const struct ipc_status *s)
 {
 	struct members nodes = { 0 };
 
 	for (uint32_t i = 0; i < s->node_count; i++)
 		if (!members_contain(&s->arb.view.members, s->node[i].node_id))
 			nodes.node_id[nodes.count++] = s->node[i].node_id;
+	return nodes;
+}
+
+static const char *list_missing(const struct ipc_status *s)
+{
+	struct members nodes = missing_nodes(s);
+
 	return nodes.count != 0 ? list_nodes(s, &nodes) : "none";
 }
 
@@ -108,8 +115,10 @@ static void check_corosync(const struct scope *w)
 		ADD(w, NOT_REGISTERED, 0);
 	if (s->expected_votes != 0 && s->quorum_votes <= s->expected_votes / 2)
 		ADD(w, QUORUM_TOO_LOW, 0, s->quorum_votes, s->expected_votes);
-	if (s->wait_for_all == IPC_WFA_WAITING)
+	if (s->wait_for_all == IPC_WFA_WAITING && missing_nodes(s).count != 0)
 		ADD(w, WAIT_FOR_ALL, 0, list_missing(s));
+	else if (s->wait_for_all == IPC_WFA_WAITING)
+		ADD(w, WAIT_FOR_DEVICE, 0);
 	if (s->gathers_since_ms != 0 && s->gathers_since_ms <= s->arb.now_ms)
 		ADD(w, STANDS_STILL, 0, s->arb.now_ms - s->gathers_since_ms);
 	if (s->lacks_force_gather)
