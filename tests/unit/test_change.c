@@ -560,7 +560,6 @@ int main(int argc, char **argv)
 {
 	const struct CMUnitTest all[] = {
 		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
-		cmocka_unit_test(the_plan_names_what_a_dropout_would_cost),
 	};
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(without_routers_the_cables_of_the_services_are_checked),
@@ -592,6 +591,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_second_run_also_goes_back_when_a_node_is_lost),
 		cmocka_unit_test(without_ssh_the_sides_of_a_split_never_go_opposite_ways),
 		cmocka_unit_test(a_key_does_not_inherit_the_mode_of_a_readable_file),
+		cmocka_unit_test(the_plan_names_what_a_dropout_would_cost),
 	};
 
 	/* All combinations take too long for every run. */
