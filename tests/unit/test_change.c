@@ -2,72 +2,8 @@
 /* `qarbctl setup` and its engine, on a mock cluster, with a fault before each change. */
 #include <sys/stat.h>
 
-#include "fixture_change.h"
-#include "fixture_demand.h"
+#include "fixture_change_setup.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/node/unfinished.h"
-
-#define NODES                                                                                      \
-	"nodelist {\n node {\n  ring0_addr: 10.0.0.1\n  nodeid: 1\n }\n"                           \
-	" node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n }\n}\n"
-#define FILE_WITH(quorum)                                                                          \
-	"# it's $(text) `only`; \"here\"\ntotem {\n cluster_name: lab\n config_version: "          \
-	"7\n}\n" NODES "quorum {\n provider: corosync_votequorum\n" quorum "}\n"
-#define QARB_WITH(arbiters)                                                                        \
-	FILE_WITH(" device {\n  model: qarb\n  timeout: 1125\n  sync_timeout: 2250\n"              \
-		  "  qarb {\n" arbiters "  }\n }\n")
-
-#define setup(...) mock_run(setup_main, (const char *const[]){ "setup", __VA_ARGS__, NULL })
-
-static const char two_node[] = FILE_WITH(" two_node: 1\n");
-static const char qdevice[] = FILE_WITH(
-	" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n }\n");
-static const char one_witness[] = QARB_WITH("   witness: w1\n");
-
-static void put_everywhere(const char *path, const char *text)
-{
-	mock_put(0, path, text);
-	mock_put(1, path, text);
-}
-
-static bool is_as_before(const char *text)
-{
-	bool good = !mock->maintenance && !mock->mark;
-
-	for (int i = 0; i < 2; i++) {
-		const struct mock_node *n = &mock->node[i];
-
-		good = good && strcmp(mock_text(i, CTL_CONFIG), text) == 0 &&
-		       strcmp(n->loaded, text) == 0 && !n->masked &&
-		       n->qarbd == (text == one_witness) && n->enabled == n->qarbd &&
-		       n->qdevice == (text == qdevice) &&
-		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
-		       mock_text(i, CREDENTIALS_DIR "/w3.psk") == NULL;
-	}
-	return good;
-}
-
-static bool is_done(void)
-{
-	bool good = !mock->mark;
-
-	for (int i = 0; i < 2; i++) {
-		const struct mock_node *n = &mock->node[i];
-
-		good = good && mock_votes(i) && strstr(n->loaded, "w3") != NULL && n->enabled &&
-		       strcmp(mock_text(i, CTL_CONFIG), mock->node[0].loaded) == 0 && !n->qdevice &&
-		       mock_text(i, NODE_SAVED "/old.conf") == NULL &&
-		       mock_text(i, CREDENTIALS_DIR "/w3.psk") != NULL;
-	}
-	return good;
-}
-
-static void begin(const char *text)
-{
-	mock_reset(text);
-	mock->agents = text == one_witness;
-	put_everywhere(CREDENTIALS_DIR "/w1.psk", "key");
-}
 
 /* in: stride, 1 for a fault at every change, 3 for one at every third. */
 static void try_each_change(const char *text, enum mock_fault fault, int stride)
@@ -99,68 +35,6 @@ static void try_each_change(const char *text, enum mock_fault fault, int stride)
 		demand(!mock->maintenance);
 	}
 	assert_true(undone > 0 || fault == FAULT_KILL || fault == FAULT_NODE_LOST);
-}
-
-static bool has_gateway(void)
-{
-	return strstr(mock->node[1].loaded, "gateway: auto") != NULL;
-}
-
-static void set_routers(bool on_node1, bool on_node2)
-{
-	mock->node[0].router_answers = on_node1;
-	mock->node[1].router_answers = on_node2;
-}
-
-static void the_gateway_is_written_if_the_routers_answer_on_all_nodes(void **state)
-{
-	(void)state;
-	begin(two_node);
-	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && is_done());
-	demand(has_gateway() && said("note: gateway: auto is chosen"));
-	begin(two_node);
-	set_routers(true, false);
-	demand(setup("--yes", "witness:w3") == 0 && is_done() && !has_gateway());
-	demand(said("note: node2: gateway: auto would fail here: 0 of 1 answer\n"));
-	demand(said("note: gateway: auto is not chosen") && !said("auto is chosen: the default"));
-	demand(strstr(strstr(mock_output, "Fetching") + 1, "Fetching") == NULL);
-	for (int answers = 0; answers < 2; answers++) {
-		begin(two_node);
-		set_routers(answers, answers);
-		demand(setup("--yes", "--no-ssh", "witness:w3") == 0 && has_gateway() == answers);
-	}
-}
-
-static void the_gateway_is_not_added_to_settings_of_the_administrator(void **state)
-{
-	(void)state;
-	begin(one_witness);
-	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && !has_gateway());
-	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
-			"  heuristics {\n   mode: on\n   exec_a: /bin/true\n  }\n }\n"));
-	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && !has_gateway() && said("its own heuristics"));
-	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
-			"  qarb {\n   gateway: auto\n  }\n }\n"));
-	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && has_gateway() && !said("is not added"));
-}
-
-static void an_unfinished_setup_keeps_its_choice_of_the_gateway(void **state)
-{
-	(void)state;
-	for (int answers = 0; answers < 2; answers++) {
-		begin(two_node);
-		set_routers(answers, answers);
-		mock->fault = FAULT_KILL;
-		mock->fault_at = 14;
-		demand(setup("--yes", "witness:w3") != 0);
-		demand(mock_text(0, NODE_SAVED "/new.conf") != NULL);
-		set_routers(!answers, !answers);
-		demand(setup("--yes", "witness:w3") == 0 && is_done() && has_gateway() == answers);
-	}
 }
 
 static void a_failed_step_is_undone(void **state)
@@ -342,69 +216,6 @@ static void a_file_with_two_node_and_qarb_is_never_reloaded(void **state)
 	demand(setup("--yes", "witness:w1") == 0);
 }
 
-static int change_times(int argc, char **argv)
-{
-	static struct conf f;
-
-	(void)argc, (void)argv;
-	change_begin(&f);
-	conf_set(&f, "quorum.device.timeout", "1000");
-	return change_apply(&(struct change_options){ .yes = true }, &f);
-}
-
-static void new_times_need_only_a_reload(void **state)
-{
-	(void)state;
-	begin(one_witness);
-	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 0);
-	demand(strstr(mock->node[1].loaded, "timeout: 1000") != NULL);
-	demand(strstr(mock->log, "systemctl") == NULL && strstr(mock->log, "witness") == NULL);
-}
-
-#define apply(profile)                                                                             \
-	mock_run(timing_main, (const char *const[]){ "timing", "--apply", "--yes", profile, NULL })
-
-static void a_profile_replaces_the_keys_of_the_one_before(void **state)
-{
-	const char *loaded;
-
-	(void)state;
-	begin(two_node);
-	loaded = mock->node[1].loaded;
-	demand(setup("--yes", "--profile=fast-patient", "witness:w1") == 0 && said("link cut"));
-	demand(said("cost: a lasting split") && said("known fault: a short pause"));
-	demand(strstr(loaded, "token: 1000\n") && strstr(loaded, "consensus: 20000\n"));
-	demand(strstr(loaded, "end_consensus: on\n") && strstr(loaded, "dead_ms: 1500\n"));
-	demand(said("--name transition-delay") && !strstr(mock->log, "transition-delay"));
-	demand(apply("--profile=fast-patient") == 0 && said("Nothing to do"));
-	demand(apply(NULL) == 0 && said("Nothing to do"));
-	mock->log[0] = 0;
-	demand(apply("--profile=default") == 0 && !strstr(mock->log, "systemctl"));
-	demand(strstr(loaded, "token: 3000\n") && strstr(loaded, "dead_ms: 2250\n"));
-	demand(!strstr(loaded, "consensus"));
-}
-
-static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **state)
-{
-	(void)state;
-	begin(one_witness);
-	mock->fences_by_timeout = true;
-	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
-	mock->pacemaker_stopped = true;
-	demand(apply("--profile=fast-patient") != 0 && said("stonith-watchdog-timeout"));
-	demand(is_as_before(one_witness) && apply("--profile=fast") == 0);
-	mock->fences_by_timeout = false;
-	demand(apply("--profile=fast-patient") == 0);
-}
-
-static void a_longer_timeout_of_the_watchdog_needs_a_restart(void **state)
-{
-	(void)state;
-	begin(QARB_WITH("   witness: w1\n   watchdog: /dev/watchdog7\n"));
-	demand(apply("--profile=fast") == 0 && !strstr(mock->log, "systemctl"));
-	demand(apply("--profile=cloud") == 0 && strstr(mock->log, "stop qarbd"));
-}
-
 /* Run a whole change. returns: the number of its first change that has this text. */
 static int find_change(const char *what)
 {
@@ -437,18 +248,6 @@ static void an_undo_stops_qarbd_only_in_maintenance_mode(void **state)
 	kill_at(at);
 	demand(!mock->maintenance);
 	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
-}
-
-/* A watchdog with nowayout would reset the node. */
-static void the_undo_of_new_times_keeps_qarbd_running(void **state)
-{
-	(void)state;
-	begin(one_witness);
-	mock->fault = FAULT_KILL;
-	mock->fault_at = 10;
-	demand(mock_run(change_times, (const char *const[]){ "timing", NULL }) == 128 + SIGKILL);
-	demand(setup("--yes", "--undo") == 0 && is_as_before(one_witness));
-	demand(said("undone") && strstr(mock->log, "systemctl") == NULL);
 }
 
 static void a_late_undo_brings_corosync_qdevice_back(void **state)
@@ -522,29 +321,6 @@ static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
 	assert_true(good);
 }
 
-#define RESOURCE(type, ip)                                                                         \
-	"<primitive type='" type "'><instance_attributes><nvpair name='ip' value='" ip             \
-	"'/></instance_attributes></primitive>"
-
-static void without_routers_the_cables_of_the_services_are_checked(void **state)
-{
-	(void)state;
-	for (int on_all = 0; on_all < 2; on_all++) {
-		begin(two_node);
-		mock->cib = "<resources>" RESOURCE("IPaddr2", "192.0.2.9")
-			RESOURCE("fence_ilo", "192.0.2.8")
-				RESOURCE("IPaddr2", "2001:db8::9") "</resources>";
-		mock->node[0].has_carrier = true;
-		mock->node[1].has_carrier = on_all;
-		demand(setup("--yes", "witness:w3") == 0 && is_done() && !said("no valid address"));
-		if (on_all)
-			demand(strstr(mock->node[1].loaded,
-				      "gateway: link:192.0.2.9,link:2001:db8::9\n") != NULL);
-		else
-			demand(strstr(mock->node[1].loaded, "gateway") == NULL);
-	}
-}
-
 static void the_plan_names_what_a_dropout_would_cost(void **state)
 {
 	(void)state;
@@ -562,10 +338,6 @@ int main(int argc, char **argv)
 		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
 	};
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(without_routers_the_cables_of_the_services_are_checked),
-		cmocka_unit_test(the_gateway_is_written_if_the_routers_answer_on_all_nodes),
-		cmocka_unit_test(the_gateway_is_not_added_to_settings_of_the_administrator),
-		cmocka_unit_test(an_unfinished_setup_keeps_its_choice_of_the_gateway),
 		cmocka_unit_test(a_failed_step_is_undone),
 		cmocka_unit_test(a_signal_undoes_the_change),
 		cmocka_unit_test(the_same_command_finishes_after_a_kill),
@@ -581,12 +353,7 @@ int main(int argc, char **argv)
 		cmocka_unit_test(a_change_is_unfinished_only_while_its_saved_files_fit),
 		cmocka_unit_test(there_is_no_way_back_to_an_arbiter_that_is_gone),
 		cmocka_unit_test(a_file_with_two_node_and_qarb_is_never_reloaded),
-		cmocka_unit_test(new_times_need_only_a_reload),
-		cmocka_unit_test(end_consensus_is_refused_if_a_timeout_stands_in_for_fencing),
-		cmocka_unit_test(a_longer_timeout_of_the_watchdog_needs_a_restart),
-		cmocka_unit_test(a_profile_replaces_the_keys_of_the_one_before),
 		cmocka_unit_test(an_undo_stops_qarbd_only_in_maintenance_mode),
-		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
 		cmocka_unit_test(a_late_undo_brings_corosync_qdevice_back),
 		cmocka_unit_test(a_second_run_also_goes_back_when_a_node_is_lost),
 		cmocka_unit_test(without_ssh_the_sides_of_a_split_never_go_opposite_ways),
