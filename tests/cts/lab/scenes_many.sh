@@ -17,6 +17,19 @@ scene_all_vote()
 	done
 }
 
+# COMMAND ends the arbiter, and node1 goes on by `qarbctl alone` while all other nodes are off: scene_alone COMMAND...
+scene_alone()
+{
+	local n
+	scene_all_vote
+	"$@"
+	for n in $(lab_node_names); do
+		[[ $n == node1 ]] || lab_power_off "$n"
+	done
+	lab_require 90 "node1 has no quorum" lab_not_quorate node1
+	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+}
+
 # The nodes of a group form their own ring, and each of them has the vote and is quorate.
 scene_group_serves()
 {

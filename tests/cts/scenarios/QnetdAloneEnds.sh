@@ -9,11 +9,7 @@ LAB_BRIDGE=no
 scenario()
 {
 	local since
-	scene_both_vote
-	lab_fault_signal qnetd TERM corosync-qnetd
-	lab_power_off node2
-	lab_require 90 "node1 has no quorum" lab_not_quorate node1
-	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+	scene_alone lab_fault_signal qnetd TERM corosync-qnetd
 	since=$(lab_now_ns)
 	lab_power_on node2
 	lab_cluster_start node2

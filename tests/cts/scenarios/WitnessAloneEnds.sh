@@ -10,11 +10,7 @@ needs_votes() { [[ $(lab_in "$1" corosync-quorumtool -s) =~ Quorum:\ +$2\  ]]; }
 
 scenario()
 {
-	scene_both_vote
-	lab_witness_end TERM
-	lab_power_off node2
-	lab_require 90 "node1 has no quorum" lab_not_quorate node1
-	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+	scene_alone lab_witness_end TERM
 	lab_power_on node2
 	lab_cluster_start node2
 	lab_witness_start

@@ -10,14 +10,7 @@ LAB_FENCING=no
 scenario()
 {
 	local n
-	for n in node1 node2 node3; do
-		lab_require 60 "$n has the vote" lab_votes "$n"
-	done
-	lab_witness_end TERM
-	lab_power_off node2
-	lab_power_off node3
-	lab_require 90 "node1 has no quorum" lab_not_quorate node1
-	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
+	scene_alone lab_witness_end TERM
 	for n in node2 node3; do
 		lab_power_on "$n"
 		lab_cluster_start "$n"
