@@ -172,6 +172,9 @@ const char *health_last_resort(const struct health *h)
 	/* With the vote, nothing else is missing, and the arbiter goes on deciding. */
 	if (health_has(h, PROBLEM_WAIT_FOR_ALL) && status_has_vote(h->s))
 		return "run 'corosync-cmapctl -s quorum.cancel_wait_for_all u8 1'";
+	/* The votes of `alone` outlast a reboot, but the end of this wait does not. */
+	if (health_has(h, PROBLEM_WAIT_FOR_ALL) && votes_are_taken())
+		return "run 'qarbctl alone --others-are-off'";
 	if (without_arbiter && lacks_votes(h))
 		return "run 'qarbctl alone --others-are-off'";
 	return NULL;

@@ -350,6 +350,16 @@ static void alone_print_risks(enum alone_task task, const struct members *member
 	votes_warn_if_outdated();
 }
 
+static void alone_print_about_reboots(void)
+{
+	const char *waits = config_find(&usual.items, "quorum.wait_for_all");
+
+	(void)puts("The votes outlast a reboot. If this node fails and others take over, keep it "
+		   "off until it can\nreach them.");
+	if (waits != NULL && strcmp(waits, "0") != 0)
+		(void)puts("Because of wait_for_all, run this command again after a reboot.");
+}
+
 static void alone_conclude(enum alone_task task, const struct members *members)
 {
 	static struct node_file file;
@@ -357,8 +367,7 @@ static void alone_conclude(enum alone_task task, const struct members *members)
 	(void)puts("If Pacemaker cannot fence a node, run 'stonith_admin --confirm NODE'.");
 	if (task == TAKE_VOTES) {
 		alone_open_way_back();
-		(void)puts("The votes outlast a reboot. If this node fails and others take over, "
-			   "keep it off until it can\nreach them.");
+		alone_print_about_reboots();
 	}
 	node_parse(&file, usual.text);
 	votes_print_keep_off(&file, members);
