@@ -72,20 +72,25 @@ static bool runs_alone(const struct health *h, const struct config *usual,
 	return has_shifted_votes(usual, members, n) || has_shifted_votes(usual, &itself, n);
 }
 
-static void check_other_nodes(struct health *h)
+/* A node that has died still has the hash in its slot, and will boot with those settings. */
+static uint64_t other_takers(const struct health *h)
 {
-	uint64_t differing = 0;
+	uint64_t differing = 0, takers = 0;
 
-	for (uint32_t i = 0; i < h->s->node_count; i++)
-		if (h->node[i].peer->live && h->node[i].peer->config_hash != h->s->arb.policy.hash)
+	for (uint32_t i = 0; i < h->s->node_count; i++) {
+		uint64_t hash = h->node[i].peer->config_hash;
+
+		if (hash != 0 && hash != h->s->arb.policy.hash)
 			differing |= slot_bit(i);
+	}
 	differing &= ~h->self;
 	if (differing == 0 || health_file()->config == NULL)
-		return;
+		return 0;
 	FOR_EACH_SLOT (i, differing) {
 		if (runs_alone(h, health_file()->config, &h->node[i]))
-			raise_alone(h, &h->node[i]);
+			takers |= slot_bit(i);
 	}
+	return takers;
 }
 
 static void check_alone(struct health *h)
@@ -99,12 +104,16 @@ static void check_alone(struct health *h)
 		raise_alone(h, h->this_node);
 	else if (holder != NULL)
 		PROBLEM_RAISE(h, DEVICE_WITHOUT_VOTES, .node = h->this_node);
-	check_other_nodes(h);
+	FOR_EACH_SLOT (i, h->takers) {
+		if (h->node[i].peer->live)
+			raise_alone(h, &h->node[i]);
+	}
 }
 
 void health_mark_change(struct health *h)
 {
 	h->change_unfinished = change_is_unfinished();
+	h->takers = other_takers(h);
 }
 
 void detect_change(struct health *h)

@@ -53,6 +53,7 @@ struct health {
 	bool maybe_outdated;	/* this node may have missed a change of the arbiters */
 	bool change_unfinished; /* on this node */
 	bool may_accept;	/* what the owner has accepted counts */
+	uint64_t takers;	/* other nodes whose slots show `qarbctl alone` */
 	uint32_t voids;		/* enum problem_voids, of all problems */
 };
 
@@ -97,7 +98,7 @@ uint64_t health_late_write_ms(const struct health *h, uint32_t k);
 const char *health_foresee(const struct health *h);
 /* Before the detectors: mark the nodes that have missed a change of the arbiters, or may have. */
 void health_mark_outdated(struct health *h);
-/* Before the detectors, too: set h->change_unfinished. */
+/* Before the detectors, too: set h->change_unfinished and h->takers. */
 void health_mark_change(struct health *h);
 /* Whether `qarbctl alone --undo` would leave the members their quorum. */
 bool health_has_usual_quorum(const struct health *h);

@@ -101,7 +101,7 @@ static const char *caution_before_a_start(const struct health *h)
 	if (has_seen_a_loop(h))
 		return "first repair any fault of the cluster network, because corosync kept "
 		       "forming rings; then ";
-	if (votes_are_taken() || health_has(h, PROBLEM_ALONE))
+	if (votes_are_taken() || h->takers != 0 || health_has(h, PROBLEM_ALONE))
 		return "first repair any fault of the cluster network, because both sides of a cut "
 		       "could have quorum; then ";
 	if (!h->s->pacemaker.quorum_ignored)

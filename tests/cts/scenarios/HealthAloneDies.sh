@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="A node dies under qarbctl alone: on its peer, health warns of two quorums before it advises the boot"
+LAB_DEVICE=qarb
+LAB_DISK=witness
+LAB_PACEMAKER=no
+LAB_FENCING=no
+
+scenario()
+{
+	scene_alone_rejoined
+	lab_power_off node1
+	lab_require 40 "node2 is alone and has the vote" scene_alone_with_vote node2
+	lab_demand 10 reported "health warns" lab_health_says node2 "both sides of a cut could have quorum; then boot node1"
+	lab_expect voting node2
+}
