@@ -26,24 +26,38 @@ static void check_wait_for_all(struct health *h, const struct quorumstate *state
 		PROBLEM_RAISE(h, KEPT_WAIT_FOR_ALL, 0);
 }
 
-/* It is safe to lower the expected votes to the present ones only if no vote is missing. */
-static void check_quorum(struct health *h, const struct quorumstate *state)
+/* It is safe to lower the expected votes only if no node is missing. A higher quorum under `alone`
+ * ends with that command. */
+static bool is_too_high(const struct health *h, uint32_t quorum)
 {
-	if (h->missing != 0 || !state->device_votes)
-		return;
-	if (state->quorum > state->total_votes / 2 + 1)
-		PROBLEM_RAISE(h, QUORUM_TOO_HIGH, .what = status_text("%u", state->quorum),
-			      .value = status_text("%u", state->total_votes));
+	if (health_has(h, PROBLEM_ALONE) || health_has(h, PROBLEM_DEVICE_WITHOUT_VOTES))
+		return false;
+	return h->missing == 0 && quorum > health_count_votes(h->s).majority;
 }
 
-/* The question can take seconds while the membership changes, so it needs a healthy cluster. */
+static void check_quorum(struct health *h, const struct quorumstate *state)
+{
+	const struct health_votes all = health_count_votes(h->s);
+
+	/* A member with other votes than in this node's file explains another quorum. */
+	if (state->total_votes != all.nodes + (state->device_votes ? all.device : 0))
+		return;
+	if (is_too_high(h, state->quorum))
+		PROBLEM_RAISE(h, QUORUM_TOO_HIGH, .what = status_text("%u", state->quorum),
+			      .value = status_text("%u", all.nodes + all.device));
+}
+
+/* The question can take seconds while the membership changes. So it needs a healthy cluster, or a
+ * hint from qarbd, whose figure can be some seconds old. */
 void detect_votequorum(struct health *h)
 {
+	bool healthy = h->verdict == HEALTH_HEALTHY;
 	struct quorumstate state;
 
-	if (h->verdict != HEALTH_HEALTHY)
+	if (!healthy && !is_too_high(h, h->s->quorum_votes))
 		return;
 	state = quorumstate_ask();
-	check_wait_for_all(h, &state);
+	if (healthy)
+		check_wait_for_all(h, &state);
 	check_quorum(h, &state);
 }

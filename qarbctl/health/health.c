@@ -105,12 +105,29 @@ static void survey_node(struct health_node *n, uint32_t i)
 		h->voters |= slot_bit(i);
 }
 
+struct health_votes health_count_votes(const struct ipc_status *s)
+{
+	struct health_votes v = { .device = s->device_votes };
+	uint32_t most = 0;
+
+	for (uint32_t i = 0; i < s->node_count; i++) {
+		v.nodes += s->node[i].votes;
+		most = max_u32(most, s->node[i].votes);
+	}
+	/* After `qarbctl alone` one node has most of the votes, and the device really has none. */
+	if (v.device == 0 && 2 * most <= v.nodes)
+		v.device = s->arb.policy.algorithm == ALGORITHM_LMS ? max_u32(v.nodes, 2) - 1 : 1;
+	v.majority = (v.nodes + v.device) / 2 + 1;
+	return v;
+}
+
 /* Would a partition of these nodes serve, if these arbiters failed too? A node counts the votes of
  * the device only if it has them itself, and any node may be Pacemaker's DC. So all need them. */
 static bool would_serve(uint64_t nodes, uint32_t failed)
 {
 	const struct ipc_status *s = h->s;
-	uint32_t total = 0, votes = 0, most = 0, device = s->device_votes;
+	const struct health_votes all = health_count_votes(s);
+	uint32_t votes = 0;
 	bool all_vote = true;
 
 	if (s->arb.tenure && s->arb.registered && nodes == h->self)
@@ -121,8 +138,6 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 		bool loses = voter && !arbiters_are_majority(h->node[i].reached & ~failed,
 							     s->arb.arbiter_count);
 
-		total += s->node[i].votes;
-		most = max_u32(most, s->node[i].votes);
 		if (loses &&
 		    (s->arb.policy.on_loss != SELF_NOTHING || h->node[i].peer->watchdog_armed))
 			nodes &= ~slot_bit(i);
@@ -131,12 +146,8 @@ static bool would_serve(uint64_t nodes, uint32_t failed)
 		votes += s->node[i].votes;
 		all_vote = all_vote && voter && !loses;
 	}
-	/* After `qarbctl alone` one node has most of the votes, and the device really has none. */
-	if (device == 0 && 2 * most <= total)
-		device = s->arb.policy.algorithm == ALGORITHM_LMS ? max_u32(total, 2) - 1 : 1;
-	votes += all_vote ? device : 0;
-	return (nodes & h->able) != 0 &&
-	       votes >= max_u32(s->quorum_votes, (total + device) / 2 + 1);
+	votes += all_vote ? all.device : 0;
+	return (nodes & h->able) != 0 && votes >= max_u32(s->quorum_votes, all.majority);
 }
 
 /* With lms any side can win. With ffsplit one side has half of all votes if no node is missing. */

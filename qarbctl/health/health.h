@@ -100,6 +100,11 @@ const char *health_foresee(const struct health *h);
 void health_mark_outdated(struct health *h);
 /* Before the detectors, too: set h->change_unfinished and h->takers. */
 void health_mark_change(struct health *h);
+/* The votes in this node's configuration. */
+struct health_votes {
+	uint32_t nodes, device, majority;
+};
+struct health_votes health_count_votes(const struct ipc_status *s);
 /* Whether `qarbctl alone --undo` would leave the members their quorum. */
 bool health_has_usual_quorum(const struct health *h);
 /* returns: the command that helps if the missing nodes are off, and would be accepted; or NULL. */

@@ -8,7 +8,11 @@ LAB_FENCING=no
 
 scenario()
 {
+	local n
 	scene_alone_rejoined
+	for n in node1 node2; do
+		lab_answers "$n" 0 "problem: 'qarbctl alone' is in force" "$LAB_QARBCTL" health
+	done
 	lab_power_off node1
 	lab_require 40 "node2 is alone and has the vote" scene_alone_with_vote node2
 	lab_demand 10 reported "health warns" lab_health_says node2 "both sides of a cut could have quorum; then boot node1"
