@@ -30,12 +30,10 @@ static void raise_alone(struct health *h, const struct health_node *taker)
 static const struct health_node *holder_of_votes(const struct health *h)
 {
 	const struct ipc_status *s = h->s;
-	uint32_t total = 0;
+	uint32_t total = health_count_votes(s).nodes;
 
 	if (s->device_votes != 0 || s->node_count < 2)
 		return NULL;
-	for (uint32_t i = 0; i < s->node_count; i++)
-		total += s->node[i].votes;
 	for (uint32_t i = 0; i < s->node_count; i++)
 		if (2 * s->node[i].votes > total)
 			return &h->node[i];
