@@ -7,8 +7,6 @@ LAB_WAIT_FOR_ALL=1
 LAB_PACEMAKER=no
 LAB_FENCING=no
 
-sees_both() { [[ $(lab_in "$1" corosync-quorumtool -s) =~ Nodes:\ +2 ]]; }
-
 scenario()
 {
 	local n cure=(corosync-cmapctl -s quorum.cancel_wait_for_all u8 1)
@@ -20,7 +18,7 @@ scenario()
 		lab_power_on "$n"
 		lab_cluster_start "$n"
 	done
-	lab_require 60 "the nodes have met" sees_both node1
+	lab_require 60 "the nodes have met" lab_members_are node1 1,2
 	sleep 5
 	lab_require 5 "node1 has no quorum" lab_not_quorate node1
 	lab_answers node1 0 "wait-for-device.*${cure[*]}" "$LAB_QARBCTL" health --output-as=json
