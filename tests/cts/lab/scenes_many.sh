@@ -35,6 +35,7 @@ scene_needs_votes() { [[ $(lab_in "$1" corosync-quorumtool -s) =~ Quorum:\ +$2\ 
 # A pair and its witness are whole again, but `qarbctl alone` is still in force on node1.
 scene_alone_rejoined()
 {
+	scene_both_vote
 	scene_alone lab_witness_end TERM
 	lab_power_on node2
 	lab_cluster_start node2

@@ -9,6 +9,7 @@ LAB_BRIDGE=no
 scenario()
 {
 	local since
+	scene_both_vote
 	scene_alone lab_fault_signal qnetd TERM corosync-qnetd
 	since=$(lab_now_ns)
 	lab_power_on node2
