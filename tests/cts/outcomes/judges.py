@@ -14,7 +14,7 @@ from story import SERVER_FAULTS, Story, names
 from tags import detection_seconds, paused_beyond, tags_of
 
 HERE = Path(__file__).resolve().parent
-MOST_STEPS = 3
+USUAL_STEPS = 3
 REFUSED = 4  # the exit code of qarbctl
 # A wait counts as a stop of the service from this length on. Shorter ones also come from a busy machine.
 STOP_SECONDS = 4
@@ -88,12 +88,18 @@ def judge_promise(story: Story, run: Outcome) -> Iterator[Finding]:
         yield Finding("health/winner", f"health said that node{winner} wins a split, but node{winner} was fenced")
 
 
-def judge_advice(run: Outcome) -> Iterator[Finding]:
+def allowed_steps(story: Story) -> int:
+    """Each cause may take a step, and one more starts the nodes that are down."""
+    flaws = (story.broken, story.standby, story.banned, story.failed, story.setting)
+    return max(USUAL_STEPS, len(story.faults()) + sum(map(bool, flaws)) + 1)
+
+
+def judge_advice(story: Story, run: Outcome) -> Iterator[Finding]:
     """The same advice for several nodes is one step."""
     if run.dead_end:
         code, _, text = run.dead_end.partition(": ")
         yield Finding(f"health/{code}", text)
-    elif len({re.sub(r"node\d", "", step) for step in run.steps}) > MOST_STEPS:
+    elif len({re.sub(r"node\d", "", step) for step in run.steps}) > allowed_steps(story):
         yield Finding("health/steps", f"the cluster is HEALTHY only after {len(run.steps)} steps")
     if not run.serves_when_healthy:
         yield Finding("health/no-service", "health says HEALTHY after the repair, but the service stays down")
@@ -113,7 +119,7 @@ def was_warned(story: Story, run: Outcome) -> bool:
 
 
 def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Finding]:
-    findings = [*judge_promise(story, run), *judge_advice(run), *judge_commands(story, run)]
+    findings = [*judge_promise(story, run), *judge_advice(story, run), *judge_commands(story, run)]
     if was_warned(story, run):
         return findings
     return [*judge_safety(story, run), *(judge_against_control(story, run, control) if control else []), *findings]

@@ -3,7 +3,7 @@
 # shellcheck source=DiskSlowDc.sh
 . "$LAB_TOP/tests/cts/scenarios/DiskSlowDc.sh"
 SCENARIO_TEXT="3 nodes, the DC's disk is too slow for any lease and an idle node dies: the service goes on"
-SCENARIO_KNOWN_FAULT="slow-dc service"
+SCENARIO_KNOWN_FAULT="impaired-member service"
 
 scenario()
 {

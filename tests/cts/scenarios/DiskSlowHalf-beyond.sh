@@ -3,7 +3,7 @@
 # shellcheck source=DiskSlowHalf.sh
 . "$LAB_TOP/tests/cts/scenarios/DiskSlowHalf.sh"
 SCENARIO_TEXT="4 nodes with ffsplit, a node's disk is too slow for any lease: its partner, the DC, serves on after a split"
-SCENARIO_KNOWN_FAULT="slow-half-loses fenced"
+SCENARIO_KNOWN_FAULT="impaired-member fenced"
 LAB_DC=node1
 LAB_SERVICE_NEXT=node3
 

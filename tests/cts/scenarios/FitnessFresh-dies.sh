@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="Without fencing, a node loses power while a split waits for the checks: its peer keeps quorum"
-SCENARIO_KNOWN_FAULT="death-in-checks steady"
+SCENARIO_KNOWN_FAULT="during-a-decision steady"
 lab_checked_pair witness "/bin/sleep 600" 15000
 
 scenario()

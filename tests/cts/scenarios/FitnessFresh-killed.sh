@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="With a qnetd and a heuristic but no fencing, a node's qarbd is killed in a split: that node soon loses its old quorum"
-SCENARIO_KNOWN_FAULT="quorum-in-checks waiting"
+SCENARIO_KNOWN_FAULT="during-a-decision waiting"
 lab_checked_pair qnetd /bin/true
 
 scenario()

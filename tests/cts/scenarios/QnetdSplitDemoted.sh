@@ -3,7 +3,7 @@
 # shellcheck source=QnetdSplitDiskless-early.sh
 . "$LAB_TOP/tests/cts/scenarios/QnetdSplitDiskless-early.sh"
 SCENARIO_TEXT="DRBD is promoted nowhere, and another service runs beside the outdated copy: the node with the data wins a split"
-SCENARIO_KNOWN_FAULT="demoted-copy fenced"
+SCENARIO_KNOWN_FAULT="pacemaker-knows fenced"
 
 scenario()
 {

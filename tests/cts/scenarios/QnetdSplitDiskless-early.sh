@@ -3,7 +3,7 @@
 # shellcheck source=QnetdSplitDiskless.sh
 . "$LAB_TOP/tests/cts/scenarios/QnetdSplitDiskless.sh"
 SCENARIO_TEXT="A DRBD primary has lost its disk, and the cable is cut before its next monitor: the node with the data wins"
-SCENARIO_KNOWN_FAULT="diskless-primary fenced"
+SCENARIO_KNOWN_FAULT="pacemaker-knows fenced"
 
 one_is_fenced() { lab_was_fenced node1 || lab_was_fenced node2; }
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="Two of three nodes need the vote, and the witness restarts without its state: they keep quorum beyond their lease"
-SCENARIO_KNOWN_FAULT="holder-loses-state steady"
+SCENARIO_KNOWN_FAULT="witness-state steady"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_DISK=witness
