@@ -25,7 +25,7 @@ change() {
 	for machine in "${@:2}"; do
 		step "$machine gets $1" set_up "$machine" "$1"
 		step "$machine runs it" runs "$machine" "$1"
-		[[ $machine == arbiter || $1 == previous ]] || step "the script for the tool is gone" within 10 has_own_tool "$machine"
+		[[ $machine == arbiter || $1 == previous ]] || step "corosync-qdevice-tool works" within 10 has_own_tool "$machine"
 		recovers
 		[ "$machine" = arbiter ] || step "both nodes keep the vote" throughout 25 both votes
 		undisturbed
