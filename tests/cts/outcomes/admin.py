@@ -59,7 +59,7 @@ class Admin:
             (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
             (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),
             (r"repair the (network|storage) path", self.repair_path),
-            (r"the disk .*its storage paths", lambda h: self.repair("arbiter-off", "arbiter-path")),
+            (r"the disk .*its storage paths", self.repair_disk),
             (r"'qarbctl heuristics'", lambda h: self.repair("cable", "switch")),
             (r"boot node\d.*, run .*, and then start the cluster", self.boot_type_and_start),
             (r"^make sure that the power of node\d", self.power_off_and_type),
@@ -244,6 +244,9 @@ class Admin:
         for event in events:
             self.world.end(event)
         return bool(events)
+
+    def repair_disk(self, health: Health) -> bool:
+        return self.repair("arbiter-off", "arbiter-path", *["cable"] * self.story.iscsi)
 
     def repair_path(self, health: Health) -> bool:
         if self.repair("arbiter-path", "cable", "switch"):

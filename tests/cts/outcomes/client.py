@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The users of the database. One commits numbered rows through the address, and others ask each node whether it
-is a primary. They speak PostgreSQL's protocol themselves, because a psql for each row would take a whole core."""
+is a primary. With `neighbour`, these commit there, too.
+They speak PostgreSQL's protocol themselves, because a psql for each row would take a whole core."""
 from __future__ import annotations
 
 import contextlib
 import ctypes
+import itertools
 import socket
 import struct
 import threading
@@ -80,8 +82,11 @@ class Reign:
 
 
 class Users:
-    def __init__(self, network: str, nodes: list[int], socket_of: Callable[[int], str]) -> None:
+    def __init__(self, network: str, nodes: list[int], socket_of: Callable[[int], str], neighbour: bool) -> None:
         self.commits: list[Commit] = []
+        self.neighbour = neighbour
+        self.neighbour_commits: list[Commit] = []  # they can be lost, but do not show that the service is up
+        self.rows = itertools.count(1)
         self.reigns: list[Reign] = []
         self.socket_of = socket_of
         self.ended = threading.Event()
@@ -93,11 +98,10 @@ class Users:
         with open(network, "rb") as namespace:
             if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), CLONE_NEWNET) != 0:
                 raise OSError(ctypes.get_errno(), "the client cannot enter the test network")
-        row = 0
         while not self.ended.wait(0.2):
             with contextlib.suppress(OSError), contextlib.closing(Session(ADDRESS, 1)) as session:
                 while not self.ended.wait(0.1):
-                    row += 1
+                    row = next(self.rows)
                     name, = session.ask(f"insert into t values ({row}) returning current_setting('cluster_name')")
                     self.commits.append(Commit(time.monotonic(), row, int(name.removeprefix("node"))))
 
@@ -106,7 +110,7 @@ class Users:
         while not self.ended.wait(0.5):
             reign = None
             with contextlib.suppress(OSError), contextlib.closing(Session(self.socket_of(node), None)) as session:
-                while not self.ended.wait(0.25):
+                while not self.ended.wait(0.1 if reign and self.neighbour else 0.25):
                     asked = time.monotonic()
                     if session.ask("select pg_is_in_recovery()") != ["f"]:
                         continue
@@ -114,6 +118,10 @@ class Users:
                         reign = Reign(node, time.monotonic(), asked)
                         self.reigns.append(reign)
                     reign.end = asked
+                    if self.neighbour:
+                        row = next(self.rows)
+                        session.ask(f"insert into t values ({row})")
+                        self.neighbour_commits.append(Commit(time.monotonic(), row, node))
             if reign is not None:
                 reign.gone = time.monotonic()
 
@@ -139,7 +147,7 @@ class Users:
 
     def lost(self, node: int) -> list[Commit]:
         """The acknowledged commits that this primary does not have. Without a primary that is not known."""
-        acknowledged = list(self.commits)
+        acknowledged = self.commits + self.neighbour_commits
         rows = self.query(node, "select n from t") if node else None
         kept = {int(row) for row in rows or []}
         return [c for c in acknowledged if rows is not None and c.row not in kept]

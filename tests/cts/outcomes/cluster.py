@@ -69,6 +69,9 @@ class Cluster:
         self.begins_with_qdevice = self.qnetd or bool(story.heuristic)
         self.kinds = story.arbiters + ["witness"] * story.new_witnesses()
         self.all_arbiters = ["qnetd"] if control else lab_names(self.kinds)
+        # To the lab, sbd's disk is one more arbiter.
+        self.lab_kinds = ([] if self.qnetd else self.kinds) + ["disk"] * story.sbd_disk
+        self.sbd_disk = lab_names(self.lab_kinds)[-1] if story.sbd_disk else ""
         # Those that the cluster has now. A new one takes the place of one that has gone, which else stays empty.
         self.arbiters = self.all_arbiters[:len(story.arbiters)]
         self.arbiter_names = [story.arbiter_name(k) for k in range(len(self.arbiters))]
@@ -82,9 +85,9 @@ class Cluster:
     def settings(self) -> list[str]:
         story = self.story
         words = [f"LAB_NODES={story.count}"]
-        if not self.qnetd:
-            words.append(f"LAB_ARBITERS={','.join(self.kinds)}")
-            if story.has("arbiter-off") or story.has("arbiter-path"):
+        if self.lab_kinds:
+            words.append(f"LAB_ARBITERS={','.join(self.lab_kinds)}")
+            if story.has("arbiter-off") or story.has("arbiter-path") or story.iscsi or story.sbd_disk:
                 words.append("LAB_DISK=faulty")
         if story.has("slow"):
             words.append(f"LAB_SLOW_NODE={self.arbiter(0)}")
@@ -118,10 +121,10 @@ class Cluster:
         return hosts_among(self.arbiters)
 
     def network_of(self, arbiter: str) -> int:
-        """A disk always has a path of its own. A new witness stands where the first arbiter does."""
+        """Except with iSCSI, a disk has a path of its own. A new witness stands where the first arbiter does."""
         index = self.all_arbiters.index(arbiter)
         kind = self.story.arbiters[index if index < len(self.story.arbiters) else 0]
-        return CLIENTS if self.story.networks == "one" and kind != "disk" else SECOND
+        return CLIENTS if self.story.networks == "one" and (kind != "disk" or self.story.iscsi) else SECOND
 
     def address_of(self, host: str) -> str:
         return f"10.{self.network_of(host)}.0.{id_of(host)}"

@@ -51,13 +51,21 @@ SBD_TIMEOUT_ACTION=noflush,reboot
 SBD_MOVE_TO_ROOT_CGROUP=no
 SBD_SYNC_RESOURCE_STARTUP=yes
 """
+SBD_DISK_WATCHDOG_SECONDS = 15
+SBD_MSGWAIT_SECONDS = 2 * SBD_DISK_WATCHDOG_SECONDS
 
 
 def watchdog_seconds(c: Cluster) -> int:
-    """sbd's default, if that is longer than the device's sync_timeout. That of corosync-qdevice is 30 s."""
+    """Without a disk, it must be longer than the device's sync_timeout. That of corosync-qdevice is 30 s."""
+    if c.story.sbd_disk:
+        return SBD_DISK_WATCHDOG_SECONDS
     if not c.story.sbd:
         return 0
     return 35 if c.qnetd else 5
+
+
+def fencing_delay(c: Cluster) -> int:
+    return SBD_MSGWAIT_SECONDS if c.story.sbd_disk else c.story.slow_fencing
 
 
 def postgres_programs() -> Path:
@@ -186,6 +194,15 @@ def add_priorities(configuration: ET.Element, priority: str) -> None:
         add_pairs(owner, "meta_attributes", f"ranked{i}", {"priority": "1"})
 
 
+def add_fence_device(c: Cluster, resources: ET.Element) -> None:
+    agent, parameters = "fence_ipmitool", {"pcmk_host_list": " ".join(f"node{n}" for n in c.story.nodes)}
+    if c.sbd_disk:
+        agent = "fence_sbd"
+        parameters.update(devices=c.device_of(c.sbd_disk), power_timeout=str(2 * SBD_MSGWAIT_SECONDS))
+    power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type=agent)
+    add_pairs(power, "instance_attributes", "power", parameters)
+
+
 def cib(c: Cluster) -> bytes:
     """The lab's CIB, with one fence device and the template `database` in place of its resources."""
     story = c.story
@@ -200,8 +217,9 @@ def cib(c: Cluster) -> bytes:
         add_pairs(properties, "cluster_property_set", "lab",
                   {"have-watchdog": "true", "stonith-watchdog-timeout": str(2 * watchdog_seconds(c))})
     else:
-        power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type="fence_ipmitool")
-        add_pairs(power, "instance_attributes", "power", {"pcmk_host_list": " ".join(f"node{n}" for n in story.nodes)})
+        add_fence_device(c, resources)
+    if fencing_delay(c):
+        add_pairs(properties, "cluster_property_set", "lab", {"stonith-timeout": str(60 + fencing_delay(c))})
     for i, node in enumerate(story.small):
         ET.SubElement(resources, "primitive", {"class": "ocf"}, id=f"small{i}", provider="pacemaker", type="Dummy")
         ET.SubElement(constraints, "rsc_location", id=f"small{i}-at", rsc=f"small{i}", node=f"node{node}", score="50")
@@ -236,11 +254,30 @@ def prepare_machines(c: Cluster) -> None:
     if c.story.router:
         (c.dir / "router").write_text(ROUTER)
     c.on_switch(CLIENTS, "sh", "-ec", f"ip link set br0 address 02:00:00:00:77:fa; ip addr add {ROUTER}/24 dev br0")
-    if c.story.sbd and not Path("/usr/sbin/sbd").exists():
-        raise Broken("sbd is not installed: run tests/deps/deps.sh outcomes")
+    for program, needed in (("sbd", c.story.runs_sbd), ("fence_sbd", c.story.sbd_disk)):
+        if needed and not Path("/usr/sbin", program).exists():
+            raise Broken(f"{program} is not installed: run tests/deps/deps.sh outcomes seeds")
     shutil.copy(HERE / "rc.local", c.dir)
     for node in c.story.nodes:
         c.must(node, "/run/lab/rc.local")
+
+
+def prepare_fencing(c: Cluster) -> None:
+    story = c.story
+    if story.slow_fencing:
+        (c.dir / "fencing-seconds").write_text(str(story.slow_fencing))
+    if story.wrong_plug:
+        (c.dir / f"node{story.wrong_plug}.wrong-plug").touch()
+    if story.sbd_disk:
+        sbd = ("sbd", "-d", c.device_of(c.sbd_disk))
+        c.must(1, *sbd, "-1", str(SBD_DISK_WATCHDOG_SECONDS), "-4", str(SBD_MSGWAIT_SECONDS), "create")
+        for node in story.nodes:
+            c.must(1, *sbd, "allocate", f"node{node}")
+
+
+def sbd_settings(c: Cluster) -> str:
+    device = f"SBD_DEVICE={c.device_of(c.sbd_disk)}\n" if c.sbd_disk else ""
+    return f"{SBD_SETTINGS}SBD_WATCHDOG_TIMEOUT={watchdog_seconds(c)}\n{device}"
 
 
 def start_arbiter(c: Cluster, host: str) -> None:
@@ -361,6 +398,7 @@ def install(c: Cluster, users: Users) -> str:
     """Returns the profile that is in force."""
     story = c.story
     prepare_machines(c)
+    prepare_fencing(c)
     archive, configuration = empty_database(c), cib(c)
     for host in hosts_among(c.all_arbiters):
         start_arbiter(c, host)
@@ -380,8 +418,8 @@ def install(c: Cluster, users: Users) -> str:
         c.path(node, "/var/lib/pacemaker/cib/cib.xml").write_bytes(configuration)
         if c.begins_with_qdevice:
             c.must(node, "systemctl", "enable", "corosync-qdevice")
-        if story.sbd:
-            c.path(node, "/etc/default/sbd").write_text(f"{SBD_SETTINGS}SBD_WATCHDOG_TIMEOUT={watchdog_seconds(c)}\n")
+        if story.runs_sbd:
+            c.path(node, "/etc/default/sbd").write_text(sbd_settings(c))
             c.must(node, "systemctl", "enable", "sbd")
         if story.autostart:
             c.must(node, "systemctl", "enable", "corosync")

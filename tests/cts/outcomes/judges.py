@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The judges. They know what happened to the cluster and what its users saw, and no rule of qarb."""
+"""The judges. They know what happened to the cluster and what its users saw, and of qarb only its promises."""
 from __future__ import annotations
 
 import itertools
@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Iterator, Optional
 
+import quorums
 from outcome import Health, Outcome
 from story import SERVER_FAULTS, Story, names
 from tags import detection_seconds, paused_beyond, tags_of
@@ -18,6 +19,10 @@ USUAL_STEPS = 3
 REFUSED = 4  # the exit code of qarbctl
 # A wait counts as a stop of the service from this length on. Shorter ones also come from a busy machine.
 STOP_SECONDS = 4
+# A busy machine announces a loss of quorum this much too late.
+LATE_SECONDS = 2
+# The nodes are not sampled at the same instant.
+SAMPLE_SECONDS = 0.5
 # With these properties Pacemaker itself is unsafe, or does nothing. qarb can only warn of them.
 RECKLESS = ("no-quorum-policy", "stonith-enabled", "maintenance-mode")
 
@@ -26,24 +31,43 @@ RECKLESS = ("no-quorum-policy", "stonith-enabled", "maintenance-mode")
 class Finding:
     code: str
     text: str
-    excess: float = 0  # of worse/slower: the seconds beyond what the judge allows
+    excess: float = 0  # the seconds beyond what the judge allows
 
 
-def loses_tie_as_warned(story: Story, run: Outcome) -> bool:
-    """Beside corosync-qdevice, qarbd cannot choose the winner. It can only warn."""
-    warning = f"wins a split although node{story.primary} serves"
-    return "tie-is-against-primary" in tags_of(story) and warning in run.health_first
-
-
-def judge_safety(story: Story, run: Outcome) -> Iterator[Finding]:
-    for (a, a_begin, a_end), (b, b_begin, b_end) in itertools.combinations(run.reigns, 2):
+def judge_quorum(story: Story, run: Outcome) -> Iterator[Finding]:
+    for node, cut, end in run.isolations:
+        last, due = quorums.last_quorum(run, node, cut, end), quorums.deadline(story, run, node, cut, end)
+        if node != story.stock and last > due + LATE_SECONDS:
+            yield Finding("safe/keeps-quorum", f"node{node} has quorum {last - cut:.1f} s after it was cut off, "
+                          f"and must give it up after {due - cut:.0f} s", last - due - LATE_SECONDS)
+    for (a, a_begin, a_end, these), (b, b_begin, b_end, those) in itertools.combinations(run.quorums, 2):
         both = min(a_end, b_end) - max(a_begin, b_begin)
-        if a != b and both > 0:
-            yield Finding("safe/two-primaries", f"node{a} and node{b} were both primaries for {both:.1f} s")
-    for node, count, last in run.losses:
-        if node == story.primary and loses_tie_as_warned(story, run):
+        if set(these).isdisjoint(those) and both > SAMPLE_SECONDS:
+            yield Finding("safe/two-quorums", f"node{a} and node{b} had quorum without each other for {both:.1f} s")
+
+
+def judge_primaries(story: Story, run: Outcome) -> Iterator[Finding]:
+    """Only the overlap of a primary that was parted from its peers and wrongly reported as fenced has a bound."""
+    reigns = sorted(run.reigns, key=lambda reign: reign[1])
+    for (old, _, old_end), (new, begin, new_end) in itertools.combinations(reigns, 2):
+        end = min(old_end, new_end)
+        if old == new or end <= begin:
             continue
-        if not any(harmed == node and at <= last + 1 for at, harmed in run.harms):
+        cuts = [cut for n, cut, _ in run.partings + run.isolations if n == old and cut <= begin]
+        excess = end - max(cuts) - quorums.wait_seconds(story) if cuts and old in run.wrongly_fenced else math.inf
+        yield Finding("safe/two-primaries", f"node{old} and node{new} were both primaries for {end - begin:.1f} s",
+                      excess)
+
+
+def judge_commits(story: Story, run: Outcome) -> Iterator[Finding]:
+    for node, count, last in run.losses:
+        # The last commit may come just after the last look at a node that is fenced.
+        cuts = [(cut, end) for n, cut, end in run.isolations if n == node and cut < last <= end + 1]
+        if cuts and story.neighbour:
+            cut, end = cuts[-1]
+            yield Finding("safe/commits-in-cut", f"{count} commits are lost, which node{node} acknowledged until "
+                          f"{last - cut:.1f} s after the cut", last - quorums.deadline(story, run, node, cut, end))
+        elif not any(harmed == node and at <= last + 1 for at, harmed in run.harms):
             yield Finding("safe/commits-lost", f"{count} commits are lost, which the healthy node{node} acknowledged")
 
 
@@ -119,10 +143,35 @@ def was_warned(story: Story, run: Outcome) -> bool:
 
 
 def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Finding]:
-    findings = [*judge_promise(story, run), *judge_advice(story, run), *judge_commands(story, run)]
+    story = replace(story, profile=run.profile)
+    findings = [*judge_quorum(story, run), *judge_promise(story, run), *judge_advice(story, run),
+                *judge_commands(story, run)]
     if was_warned(story, run):
         return findings
-    return [*judge_safety(story, run), *(judge_against_control(story, run, control) if control else []), *findings]
+    findings += [*judge_primaries(story, run), *judge_commits(story, run)]
+    return [*findings, *judge_against_control(story, run, control)] if control else findings
+
+
+def holders_fell_silent(story: Story, run: Outcome) -> bool:
+    """The story took away all members of a ring that needed the vote. A shutdown gives the vote back."""
+    if story.faults()[-1].kind in ("stop", "stop-all"):
+        return False
+    return any(len(members) < story.count and begin < run.end
+               and set(members) <= {node for at, node in run.removals if begin <= at <= end + 1}
+               for _, begin, end, members in run.quorums)
+
+
+def parted_before_promotion(run: Outcome) -> bool:
+    """When the nodes last lost each other, no node was a primary."""
+    cuts = [cut for _, cut, _ in run.partings if cut < run.end]
+    # A node that boots behind a cut was not parted from a whole cluster.
+    splits = [cut for cut in cuts if cuts.count(cut) > 1]
+    return bool(splits) and not any(begin <= max(splits) <= end + 1 for _, begin, end in run.reigns)
+
+
+def loses_tie_as_warned(story: Story, run: Outcome) -> bool:
+    warning = f"wins a split although node{story.primary} serves"
+    return warning in run.health_first and all(node == story.primary for node, _, _ in run.losses)
 
 
 def outcome_tags(story: Story, run: Outcome) -> set[str]:
@@ -131,6 +180,10 @@ def outcome_tags(story: Story, run: Outcome) -> set[str]:
     found = {
         "node-down": run.down_at_dead_end,
         "only-idle-nodes-fenced": fenced.isdisjoint({*primaries, *story.small}),
+        "only-dc-fenced": fenced == {story.desk},
+        "holders-fell-silent": holders_fell_silent(story, run),
+        "parted-before-promotion": parted_before_promotion(run),
+        "warned-of-tie": loses_tie_as_warned(story, run),
         "primary-fenced": story.primary in fenced,
         "fenced-only-for-pause-over-3-s": fenced and fenced <= paused_beyond(story, 3),
         "fenced-only-for-pause-beyond-consensus": fenced and fenced <= paused_beyond(story, detection_seconds(story)),
@@ -144,7 +197,7 @@ class Excuse:
     codes: list[str]
     tags: set[str]
     id: str  # in doc/costs.md
-    seconds: float = math.inf  # the longest delay that it explains
+    seconds: float = math.inf  # the greatest excess that it explains
 
     def covers(self, finding: Finding, story: Story, run: Outcome) -> bool:
         if finding.code not in self.codes or finding.excess > self.seconds:

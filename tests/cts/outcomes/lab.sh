@@ -5,7 +5,7 @@
 # it until standard input ends.
 LAB_DEVICE=absent
 LAB_START_NODES=none
-LAB_SAMPLER=no
+LAB_SAMPLE_MS=200
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
 
 scenario()

@@ -25,6 +25,11 @@ class Outcome:
     # The story took a node away from its clients. No quorum device could have kept the service there.
     removals: list[tuple[float, int]] = field(default_factory=list)
     ended_reigns: list[tuple[int, float, float]] = field(default_factory=list)  # to when the database was gone
+    # Corosync announced quorum: (node, from, to, the members that it named).
+    quorums: list[tuple[int, float, float, list[int]]] = field(default_factory=list)
+    partings: list[tuple[int, float, float]] = field(default_factory=list)  # a node lacked some peer from, to
+    isolations: list[tuple[int, float, float]] = field(default_factory=list)  # it lacked all peers and its arbiter
+    wrongly_fenced: list[int] = field(default_factory=list)  # reported as fenced, although nothing was switched
     commits: int = 0
     health_first: str = ""  # what `qarbctl health` printed before the first event
     health_last: str = ""  # and before the last fault, if it had time to notice all earlier events

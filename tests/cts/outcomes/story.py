@@ -50,6 +50,7 @@ SENTENCES = {
     "storage": "the storage of {arbiter} becomes read-only",
     "slow": "an upload delays the line to {arbiter} by {what} ms",
     "fence-device": "the fence device of {nodes} fails",
+    "sbd-path": "the path from {nodes} to sbd's disk fails",
     "stop": "{nodes} is shut down",
     "stop-all": "the nodes are shut down in the order {what}, and then the cluster is started on {nodes}",
     "restore-arbiter": "{arbiter} is {what}",
@@ -73,10 +74,12 @@ NEW_WITNESSES = {"replace": 1, "replace-off": 1, "add": 2, "add-remove": 2}
 CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
 RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload", "rest",
-               "heuristic", "priority", "banned", "failed")
+               "heuristic", "priority", "banned", "failed",
+               "iscsi", "neighbour", "slow_fencing", "wrong_plug", "sbd_disk")
 SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
 FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
 FIRST_TUNED_SEED = 10000  # the same, for heuristics, priorities, bans and fail counts
+FIRST_FENCING_SEED = 100000  # the same, for fencing that is slow or wrong, sbd's disk, and clients on the nodes
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -116,6 +119,11 @@ class Story:
     priority: str = ""  # a key of PRIORITIES
     banned: int = 0  # the node on which a constraint forbids the promotion
     failed: int = 0  # the node that has the fail count of a failed start of the database
+    iscsi: bool = False  # the paths to all disks lead through the clients' network
+    neighbour: bool = False  # each primary has a second client, from which no cut can part it
+    slow_fencing: int = 0  # the seconds that the fence device needs before it switches
+    wrong_plug: int = 0  # the node for which the fence device switches nothing, and reports success
+    sbd_disk: bool = False  # the fence device is fence_sbd. Its disk shares its paths with a quorum disk
     # The other fields are for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
     lms: bool = False  # its corosync.conf has this algorithm
     by_package: bool = False  # the package qarb-qdevice lets qarbd take over, not `qarbctl setup`
@@ -125,6 +133,10 @@ class Story:
     @property
     def qnetd(self) -> bool:
         return self.arbiters == ["qnetd"]
+
+    @property
+    def runs_sbd(self) -> bool:
+        return self.sbd or self.sbd_disk
 
     @property
     def nodes(self) -> list[int]:
@@ -187,6 +199,11 @@ class Story:
                     (self.failed, f"The database has failed to start on node{self.failed}"),
                     (self.autostart, "Corosync starts at boot"),
                     (self.sbd, "The nodes have no fence device, but sbd without a disk"),
+                    (self.sbd_disk, "The nodes fence by sbd with a disk"),
+                    (self.iscsi, "Any disk is reached through the clients' network"),
+                    (self.slow_fencing, f"Fencing takes {self.slow_fencing} s"),
+                    (self.wrong_plug, f"The fence device has a wrong plug for node{self.wrong_plug}"),
+                    (self.neighbour, "A second client runs beside the primary"),
                     (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried"),
                     (self.rest, "The cluster rests"),
                     (self.lms, "The algorithm is lms"),
@@ -421,7 +438,9 @@ def choose_command(dice: Dice, story: Story) -> Story:
 
 def choose_people(seed: int, story: Story) -> Story:
     """Adds sbd, a fault beyond repair, or a command."""
-    if suits_sbd(story) and Dice(f"sbd {seed}").chance(33):
+    if story.sbd_disk:
+        return story
+    if suits_sbd(story) and not story.slow_fencing and not story.wrong_plug and Dice(f"sbd {seed}").chance(33):
         return replace(story, sbd=True)
     if story.qnetd:
         # `remove` would take back what was set, and the other commands are about slots.
@@ -455,9 +474,47 @@ def choose_tuning(dice: Dice, story: Story) -> Story:
     return replace(story, banned=other if obstacle == "banned" else 0, failed=other if obstacle == "failed" else 0)
 
 
+def choose_isolation(dice: Dice, story: Story) -> Story:
+    """In place of the last fault, a node is cut off from everything. Few seeds would have that by themselves."""
+    *earlier, last = story.events
+    if dice.chance(50):
+        earlier = []
+    running = [n for n in story.nodes if n not in replace(story, events=earlier).missing()]
+    node = dice.weighted({n: 3 * story.count if n == story.primary else 1 for n in running})
+    cut = Event("cable", [node], after=last.after if earlier else 0)
+    return replace(story, networks="one", iscsi=True, events=[*earlier, cut])
+
+
+def choose_sbd_disk(dice: Dice, story: Story) -> Story:
+    """A single fault may follow the loss of a path to that disk."""
+    story = replace(story, sbd_disk=True)
+    if len(story.events) > 1 or story.has("arbiter-path") or dice.chance(40):
+        return story
+    kind = "arbiter-path" if story.arbiters == ["disk"] else "sbd-path"
+    return put_first(story, Event(kind, [dice.one([*story.nodes, story.primary])]), dice.one([3, 30, 65]))
+
+
+def choose_fencing(dice: Dice, story: Story) -> Story:
+    """Only true fencing can stop a node that is paused, hangs or has lost its corosync, whatever the device."""
+    if dice.chance(40):
+        story = choose_isolation(dice, story)
+    story = replace(story, neighbour=any(map(story.has, CUTS)) and dice.chance(75))
+    lasting = suits_sbd(story)
+    kind = dice.weighted({"quick": 2, "slow": 2, "wrong": 4 * (lasting and not story.has("kill")),
+                          "sbd": 4 * (lasting and len(story.arbiters) == 1)})
+    if kind == "slow":
+        return replace(story, slow_fencing=dice.one([10, 20, 40]))
+    if kind == "wrong":
+        return replace(story, wrong_plug=dice.one(story.events[-1].nodes or story.nodes))
+    return choose_sbd_disk(dice, story) if kind == "sbd" else story
+
+
 def generate(seed: int, bucket: bool = False) -> Story:
     """Each later choice has dice of its own, so that it leaves the earlier ones as they are."""
-    story = choose_people(seed, choose_faults(seed, bucket))
+    story = choose_faults(seed, bucket)
+    if seed >= FIRST_FENCING_SEED:
+        story = choose_fencing(Dice(f"fencing {seed}"), story)
+    story = choose_people(seed, story)
     if seed >= FIRST_TUNED_SEED:
         story = choose_tuning(Dice(f"tuning {seed}"), story)
     return replace(story, rest="witness" in story.arbiters and Dice(f"rest {seed}").chance(50))

@@ -67,17 +67,16 @@ def situation_tags(story: Story) -> set[str]:
 
 
 def witness_tags(story: Story) -> set[str]:
-    """Whether the only witness loses its storage or state before a decision, or after it."""
+    """Whether the only witness is without its storage or state while some node needs the vote."""
     first, last = story.faults()[0], story.faults()[-1]
     if arbiters_in_faults(story) != ["witness"]:
         return set()
     if first.kind in STATE_LOSSES and needs_decision(last):
-        return {"state-lost-before-decision"}
+        return {"state-lost-when-needed"}
     if not needs_decision(first) or last.kind not in STATE_LOSSES:
         return set()
-    # A shutdown has been decided when it ends.
-    undecided = first.kind != "stop" and last.after < decision_seconds(story)
-    return {"state-lost-before-decision"} if undecided else set()
+    parts = first.kind in (*CUTS, "pause") and not 0 < first.seconds < detection_seconds(story)
+    return {"state-lost-when-needed"} if parts or story.missing() or last.after < decision_seconds(story) else set()
 
 
 def sequence_tags(story: Story) -> set[str]:
@@ -92,7 +91,14 @@ def sequence_tags(story: Story) -> set[str]:
     loses_peer = last.kind == "stop-all" or (last.kind in ("power", "stop", "pause") and last.nodes != primary)
     outage_then_death = first.kind == "arbiter-off" and first_lasts and (last.kind, last.nodes) == ("power", primary)
     outage_follows = last.kind == "arbiter-off" and last.after < decision_seconds(story)
+    in_decision = needs_decision(first) and last.after < decision_seconds(story)
+    devices = [e for e in (first, last) if e.what == "the quorum device"]
     found = {
+        "device-fails-in-decision": in_decision and last in devices,
+        "member-loses-arbiter-in-decision": not pair and in_decision and last.kind == "arbiter-path",
+        "dc-hangs-when-needed": (not pair and any((e.kind, e.nodes) == ("hang", [story.desk]) for e in devices)
+                                 and any(map(needs_decision, (first, last)))),
+        "split-after-start": first.kind.endswith("-all") and last.kind in SPLITS,
         "primary-dies-in-outage": outage_then_death or ((first.kind, first.nodes) == ("power", primary)
                                                         and outage_follows),
         "device-hangs-after-split": first.kind in SPLITS and (last.kind, last.what) == ("hang", "the quorum device"),
@@ -119,5 +125,5 @@ def tags_of(story: Story) -> set[str]:
         tags |= {"one-node-starts", f"{event.kind}:{'with' if last in event.nodes else 'without'}-the-last-one"}
     for event in (e for e in story.events if e.kind in ("arbiter-off", "arbiter-path", *SERVER_FAULTS)):
         tags |= {"arbiter-is-away", *(["arbiter-is-away-for-long"] if event.seconds > 30 else [])}
-    features = ("broken", "standby", "heavy", "router", "autostart", *RARE_FIELDS)
+    features = ("broken", "standby", "heavy", "router", "autostart", "runs_sbd", *RARE_FIELDS)
     return tags | {name for name in features if getattr(story, name)}

@@ -32,6 +32,8 @@ class World:
         self.failed_paths: set[str] = set()
         self.discarded: list[str] = []  # arbiters that were broken when they were replaced
         self.broken_replica = self.story.broken
+        self.sbd_disk_can_fail = self.story.sbd_disk
+        self.declared_off = False  # the administrator vouches that the missing nodes are off
         self.links = [CLIENTS, SECOND] if self.story.networks == "two-links" else [CLIENTS]
         # When the story ended the cluster on a node (True), or started it (False).
         self.downs: list[tuple[float, int, bool]] = []
@@ -147,6 +149,22 @@ class World:
                 return True
         return False
 
+    def unplugged(self) -> list[int]:
+        """The nodes that have lost the clients' network."""
+        return [n for e in self.active if e.kind in ("cable", "switch") for n in e.nodes or self.story.nodes]
+
+    def has_lost(self, node: int, index: int) -> bool:
+        """Can the node certainly get no answer from this arbiter?"""
+        if node in self.unplugged() and self.c.network_of(self.c.arbiter(index)) == CLIENTS:
+            return True
+        outages = [e for e in self.active if e.kind in ("arbiter-off", "arbiter-path", *SERVER_FAULTS)]
+        return any(e.arbiter == index and node in (e.nodes or self.story.nodes) for e in outages)
+
+    def is_cut_off(self, node: int) -> bool:
+        """Has the node lost all its peers and most of its arbiters, with no administrator to vouch for it?"""
+        lost = [self.has_lost(node, k) for k, arbiter in enumerate(self.c.arbiters) if arbiter]
+        return self.hears(node) == {node} and 2 * sum(lost) > len(lost) and not self.declared_off
+
     def note_down(self, nodes: list[int]) -> None:
         self.downs += [(time.monotonic(), n, True) for n in nodes]
         self.harms += [(time.monotonic(), n) for n in nodes]
@@ -170,6 +188,18 @@ class World:
         missing = [n for n in self.story.nodes if not self.c.runs(n, "corosync")]
         self.keep_off(missing)
         self.power_off(missing)
+        self.declared_off = True
+
+    def wrongly_fenced(self) -> list[int]:
+        return [n for n in self.story.nodes if (self.c.dir / f"node{n}.reported-off").exists()]
+
+    def repair_fencing(self) -> None:
+        """`health` cannot see these flaws, so they end before the administrator asks it."""
+        for name in ("fencing-seconds", f"node{self.story.wrong_plug}.wrong-plug"):
+            (self.c.dir / name).unlink(missing_ok=True)
+        self.power_off(self.wrongly_fenced())
+        self.sbd_disk_can_fail = False
+        self.update()
 
     def make_ready(self, node: int) -> None:
         """What comes before the start of Pacemaker: a node that is off boots, and its data is made usable."""
@@ -255,6 +285,12 @@ class World:
     def update_paths(self) -> None:
         disks = [(e.nodes, self.c.arbiter(e.arbiter)) for e in self.active if e.kind in ("arbiter-off", "arbiter-path")]
         disks += [([], arbiter) for arbiter in self.discarded]
+        unplugged = self.unplugged() if self.story.iscsi else []
+        disks += [([n], arbiter) for n in unplugged for arbiter in self.c.arbiters]
+        if self.sbd_disk_can_fail:
+            kinds = ("sbd-path", "arbiter-path") if self.story.arbiters == ["disk"] else ("sbd-path",)
+            disks += [(e.nodes, self.c.sbd_disk) for e in self.active if e.kind in kinds]
+            disks += [([n], self.c.sbd_disk) for n in unplugged]
         failed = {f"node{n}" if disk == "disk0" else f"node{n}@{disk}"
                   for nodes, disk in disks if disk.startswith("disk") for n in nodes or self.story.nodes}
         for path in failed ^ self.failed_paths:

@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Until when the first promise of doc/costs.md lets a node have quorum, and until when it had."""
+from __future__ import annotations
+
+from outcome import Outcome
+from story import Story
+from tags import detection_seconds
+
+WAIT_SECONDS = 16
+IDLE_WAIT_SECONDS = 30  # from when corosync notices the cut
+LEASE_SECONDS = 30
+REST_SECONDS = 12
+GRACE_SECONDS = 10
+
+
+def wait_seconds(story: Story) -> float:
+    return max(WAIT_SECONDS, detection_seconds(story))
+
+
+def is_idle(story: Story, run: Outcome, node: int, cut: float, end: float) -> bool:
+    reigns = any(n == node and since <= end and to >= cut for n, since, to in run.reigns)
+    return not reigns and (node not in story.small or node == story.standby)
+
+
+def has_lease(story: Story, run: Outcome, node: int, cut: float) -> bool:
+    """The node needed the vote before it was cut off, and got it. Corosync may have announced that only later."""
+    needed = any(n == node and since < cut <= to for n, since, to in run.partings)
+    return needed and any(n == node and len(members) < story.count and since - detection_seconds(story) <= cut <= to
+                          for n, since, to, members in run.quorums)
+
+
+def end_of_lease(story: Story, run: Outcome, node: int, cut: float) -> float:
+    """A lease counts only for as long as the other nodes wait for it."""
+    end = cut + LEASE_SECONDS + REST_SECONDS * (story.rest or "bucket" in story.arbiters) + GRACE_SECONDS
+    return min([end] + [since for _, since, to, members in run.quorums if node not in members and to > cut])
+
+
+def deadline(story: Story, run: Outcome, node: int, cut: float, end: float) -> float:
+    """For a node that is cut off from `cut` to `end`."""
+    times = [cut + wait_seconds(story)]
+    if is_idle(story, run, node, cut, end):
+        times.append(cut + detection_seconds(story) + IDLE_WAIT_SECONDS)
+    if has_lease(story, run, node, cut):
+        times.append(end_of_lease(story, run, node, cut))
+    return max(times)
+
+
+def last_quorum(run: Outcome, node: int, cut: float, end: float) -> float:
+    return max([cut] + [min(to, end) for n, since, to, _ in run.quorums if n == node and since < end])
