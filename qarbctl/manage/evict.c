@@ -5,8 +5,9 @@
 
 static const char evict_help[] =
 	"Usage: qarbctl evict NODE\n"
-	"Fence a node, given by name or ID, through Pacemaker. The conditions are the same as\n"
-	"for an automatic eviction. If one is not met, it is printed and the exit status is 4.\n"
+	"Fence a node, given by name or ID, through Pacemaker. Unlike an automatic eviction,\n"
+	"this does not check whether the other nodes can take over, or keep quorum.\n"
+	"If a condition of qarbctl(8) is not met, it is printed and the exit status is 4.\n"
 	"'qarbctl status' shows the progress.\n";
 
 static const char poison_help[] =
