@@ -130,6 +130,7 @@ lab_cib()
 		  </nodes>
 		  <resources>
 	END
+	lab_sbd_resource
 	[[ $LAB_FENCING == no || $LAB_AGENT == ipmi ]] || cat <<-END
 		   <primitive id="poison" class="stonith" type="fence_qarb">
 		    <instance_attributes id="poison-p">
@@ -317,7 +318,7 @@ lab_pacemaker_start()
 {
 	local settings=()
 	[[ $LAB_PACEMAKER == yes ]] || return 0
-	if [[ $LAB_SBD == yes ]]; then
+	if [[ $LAB_SBD != no ]]; then
 		lab_sbd_start "$1"
 		mapfile -t settings < <(lab_sbd_settings)
 	fi

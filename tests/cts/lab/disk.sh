@@ -50,6 +50,7 @@ lab_disk_create()
 	for d in $(lab_disk_names); do
 		lab_disk_make "$d"
 	done
+	[[ $LAB_SBD != disk ]] || LAB_DISK=faulty lab_disk_make sbd
 	[[ -z $(lab_witness_names) ]] || lab_witness_create
 	! lab_has_bucket || lab_bucket_create
 }
@@ -124,6 +125,7 @@ lab_disks_attach()
 	for path in $(lab_paths_of "$1"); do
 		lab_disk_attach "$path"
 	done
+	[[ $LAB_SBD != disk ]] || lab_disk_attach "$1@sbd"
 }
 
 lab_disk_attach()
