@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "cib/cibfence.h"
 #include "cib/cibusage.h"
 
 /* The entry "ID_last_0" has the last operation that does not recur. */
@@ -75,8 +76,10 @@ static void devices_read_node(xmlHashTable *ids, const xmlNode *state, struct de
 
 void devices_read(const xmlNode *cib, struct devices *d)
 {
-	xmlHashTable *ids = cibxml_index(cibxml_child(cib, "configuration"));
+	const xmlNode *configuration = cibxml_child(cib, "configuration");
+	xmlHashTable *ids = cibxml_index(configuration);
 
+	d->leave_running = ids != NULL && cibfence_leaves_running(ids, configuration);
 	d->count = 0;
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state"))
 		devices_read_node(ids, state, d);

@@ -23,6 +23,7 @@ enum {
 
 /* The fence devices that are started, according to the CIB. */
 struct devices {
+	bool leave_running; /* see cibfence_leaves_running() */
 	uint32_t count;
 	struct started_device {
 		uint32_t node_id;

@@ -60,8 +60,8 @@ const char *ring_expel(const struct bridge *b, uint32_t node_id)
 	int code;
 
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (contact_is_lost(&b->contact[i]))
-			id[count++] = b->contact[i].node_id;
+		if (contact_is_lost(&b->contact[i]) || b->answer.node[i].node_id == node_id)
+			id[count++] = b->answer.node[i].node_id;
 	for (uint32_t i = 0; i < count; i++) {
 		(void)snprintf(text[i], sizeof(text[i]), "%u", id[i]);
 		argv[i] = text[i];

@@ -85,10 +85,9 @@ static const char *foresee_sparing(const struct health *h)
 static const char *foresee_blocked_eviction(const struct health *h)
 {
 	static const bool lasts[EVICT_GATE_COUNT] = {
-		[EVICT_GATE_NOT_SHARED] = true,
-		[EVICT_GATE_NOT_SEEN] = true,
-		[EVICT_GATE_OUTWEIGHED] = true,
-		[EVICT_GATE_NEEDED] = true,
+		[EVICT_GATE_NOT_SHARED] = true,	  [EVICT_GATE_NOT_SEEN] = true,
+		[EVICT_GATE_OUTWEIGHED] = true,	  [EVICT_GATE_NEEDED] = true,
+		[EVICT_GATE_LEFT_RUNNING] = true,
 	};
 	const struct evict_status *e = &h->s->arb.evict;
 

@@ -206,9 +206,29 @@ static void only_a_lost_target_that_stalls_the_fencer_is_expelled(void **state)
 	}
 }
 
+static void a_silent_target_of_sbd_is_expelled_although_its_controller_is_back(void **state)
+{
+	xmlNode *cib = parse("<cib><configuration><nodes><node id='1' uname='alpha'/>"
+			     "<node id='2' uname='beta'/></nodes><resources>"
+			     "<primitive id='sbd' class='stonith' type='fence_sbd'/>"
+			     "</resources></configuration></cib>");
+
+	(void)state;
+	devices_read(cib, &bridge.devices);
+	cibxml_free(cib);
+	answer.node[BETA].silent = true;
+	(void)watch(6, true, true);
+	assert_nothing();
+	order(2, LIFE);
+	pass(1);
+	assert_int_equal(asks("beta").expel_id, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(
+			a_silent_target_of_sbd_is_expelled_although_its_controller_is_back, setup),
 		cmocka_unit_test_setup(only_a_silent_member_with_a_controller_is_pinged, setup),
 		cmocka_unit_test_setup(a_missing_answer_counts_only_with_an_echo, setup),
 		cmocka_unit_test_setup(a_controller_that_has_answered_may_be_busy_for_longer,

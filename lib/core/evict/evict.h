@@ -62,6 +62,8 @@ void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
 /* The same, but only for the gates that depend on what the bridge reported about Pacemaker. */
 enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
+/* Might this member go on serving after a fencing that is reported as done? */
+bool gate_leaves_running(const struct arb *a, uint32_t node_id);
 /* What the fence bridge has reported about the node; NULL if nothing. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
