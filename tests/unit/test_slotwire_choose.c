@@ -4,12 +4,14 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
 #include "base/util.h"
 #include "fixture_slotwire.h"
 #include "tests/layout/slot.h"
+#include "wire/headwire.h"
 
 /* Copy 1 is written first, copy 0 when that is complete. */
 static void a_slot_whose_first_write_tears_is_blank_as_before(void **state)
@@ -157,6 +159,29 @@ static void fingerprint_shows_any_change_of_either_copy(void **state)
 	assert_true(first != again);
 }
 
+static void the_mark_that_release_0_5_0_wrote_is_read(void **state)
+{
+	FILE *disk = fopen("tests/golden/stored/0.5.0/marked-disk", "rb");
+	uint8_t head[HEADWIRE_SLOT_OFFSET], copies[SLOTWIRE_COPIES * SLOTWIRE_SIZE];
+	struct disk_header header;
+
+	(void)state;
+	assert_non_null(disk);
+	assert_int_equal(fread(head, sizeof(head), 1, disk), 1);
+	assert_int_equal(headwire_decode(head, 0, &header), RC_OK);
+	for (uint32_t i = 0; i < 2; i++) {
+		struct slot_read out;
+		uint64_t fingerprint;
+
+		assert_int_equal(fread(copies, sizeof(copies), 1, disk), 1);
+		assert_int_equal(slotwire_choose(copies, header.facts.uuid, i, &out, &fingerprint),
+				 RC_OK);
+		assert_int_equal(out.slot.node_id, i + 1);
+		assert_int_equal(slot_is_marked(&out.slot), out.slot.node_id == 1);
+	}
+	assert_int_equal(fclose(disk), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -167,6 +192,7 @@ int main(void)
 		cmocka_unit_test(copies_in_each_others_place_are_not_chosen),
 		cmocka_unit_test(the_newest_of_two_good_copies_is_chosen),
 		cmocka_unit_test(fingerprint_shows_any_change_of_either_copy),
+		cmocka_unit_test(the_mark_that_release_0_5_0_wrote_is_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
