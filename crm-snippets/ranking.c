@@ -100,8 +100,8 @@ static void simulate_placement(struct ranking *r)
 	if (constraints != NULL)
 		dom_add(constraints, "rsc_location", "id", "qarb-last", "rsc-pattern", ".*",
 			"score", "1", "node", r->node[place_last(r)]->name, NULL);
-	(void)trial_step(r->cfg, cib, runs ? 1 : TRIAL_ROUNDS, &step);
-	at[0] = simulate_places(r->cfg, dom_find(step.shown, "cluster_status"));
+	(void)trial_step(r->cfg, cib, &step);
+	at[0] = step.before;
 	at[1] = step.at;
 	for (DOM_EACH(rsc, r->cfg->resources, "primitive"))
 		add_resource(r, at, rsc);

@@ -6,10 +6,10 @@
 #include "cib/cibsim.h"
 #include "crm-snippets/crm.h"
 
-/* Simulate one transition. Exits on failure. in: from, the CIB's file; to, the file for the
- * resulting CIB, or NULL to only plan the transition and show the scores.
+/* Let the scheduler plan one transition. Exits on failure.
+ * in: cib, a file; graph, a file for the transition, or NULL to show the scores instead.
  * returns: the output of crm_simulate, which the caller frees. */
-xmlNode *simulate(const char *from, const char *to);
+xmlNode *simulate(const char *cib, const char *graph);
 
 /* Copy the CIB for a simulation. in: fresh, start with all nodes up, no resource running, and all
  * instances of promotable clones eligible for promotion. returns: the copy, which the caller
@@ -54,6 +54,29 @@ struct colocation {
 struct colocation *simulate_colocations(const struct cluster_config *cfg, const char *cib,
 					xmlNode *rsc);
 
+/* transition.c: reads the transition that the scheduler has planned, and writes its results into a
+ * copy of the CIB. */
+
+struct operation {
+	const char *task;     /* such as "start"; for a fencing, its action */
+	const char *resource; /* NULL for a fencing */
+	const char *node;
+	xmlNode *
+		primitive; /* NULL if the CIB lacks it, like the containers that a bundle creates */
+	const xmlNode *xml; /* valid as long as the graph */
+};
+
+/* returns: an array with the operations that can be run, in a valid order. */
+struct operation *transition_read(const struct cluster_config *cfg, const xmlNode *graph);
+/* Does it change where a resource runs, or in which role? A monitor does not, for example. */
+bool transition_changes(const struct operation *op);
+/* Does it take a resource or its promoted role from a node? */
+bool transition_interrupts(const struct operation *op);
+/* returns: a text such as "start web on node1". */
+const char *transition_text(const struct operation *op);
+/* Record the success of an operation for which transition_changes() is true. */
+void transition_record(xmlNode *cib, const struct operation *op);
+
 /* scores.c: the scores that location constraints give each resource on each node. crm_simulate
  * computes them, so rules, tags, sets, templates and opt-in clusters are all handled. */
 
@@ -72,14 +95,13 @@ int scores_on(const struct score *list, const char *node);
 void scores_add_ids(struct cluster_config *cfg, xmlNode *rsc, bool bans, struct findings *out);
 
 /* trial.c: a trial is a series of simulations: the cluster starts, each node is lost and returns,
- * and each promoted role is taken over by another node. It records where the services run after
+ * and its promoted roles are taken over by other nodes. It records where the services run after
  * each step. */
 
 enum {
-	/* Limits on the product of nodes and resources, and on resources alone. A larger trial
-	 * takes minutes, because crm_simulate searches the whole CIB for each action. */
-	TRIAL_SIZE_MAX = 2000,
-	TRIAL_RESOURCES_MAX = 200,
+	/* Limits on the product of nodes and resources, and on resources alone. */
+	TRIAL_SIZE_MAX = 4000,
+	TRIAL_RESOURCES_MAX = 1000,
 	TRIAL_REMEDY_MS = 3000, /* CPU time that a rule may spend on finding remedies */
 	TRIAL_ROUNDS = 5,	/* limit on transitions per step; some clusters never settle */
 };
@@ -89,18 +111,17 @@ enum trial_event { TRIAL_START = 0, TRIAL_LOST, TRIAL_RETURNS, TRIAL_TAKEN_OVER 
 struct trial_step {
 	enum trial_event event;
 	const char *node;
-	const char *promoted;  /* the primitive whose role was taken over */
-	size_t after;	       /* the index of the step that it follows */
-	struct place *at;      /* where the resources run afterwards */
-	xmlNode **interrupted; /* services that were stopped although their node stayed up */
-	xmlNode *shown;	       /* crm_simulate's output */
+	size_t after;		     /* the index of the step that it follows */
+	struct place *before, *at;   /* where the resources run at first, and afterwards */
+	struct operation *operation; /* those that have changed something */
+	xmlNode **interrupted; /* services that were stopped or migrated on a node that stayed up */
+	xmlNode *shown;	       /* crm_simulate's output after the step */
 	const char *cib;       /* the file of the CIB after the step */
 };
 
 struct trial {
 	struct trial_step *step;
-	size_t next;   /* next event: counts the nodes, then the entries of step[0].at */
-	int rounds;    /* how many transitions are simulated for each step */
+	size_t next;   /* the index of the node whose events come next */
 	bool unstable; /* services may keep moving after a step */
 };
 
@@ -114,10 +135,9 @@ const char *trial_limit_text(void);
 void trial_progress(const char *what, size_t done, size_t all);
 
 /* Simulate an event until the cluster settles.
- * in: cib, from simulate_copy(), which this frees; s, with the event and its node; rounds, the
- * maximum number of transitions, or 0 to only plan the first one, which is fast.
- * out: s. returns: the number of transitions with actions. */
-int trial_step(const struct cluster_config *cfg, xmlNode *cib, int rounds, struct trial_step *s);
+ * in: cib, from simulate_copy(), which this frees; s, with the event and its node.
+ * out: s. returns: false if it has not settled after TRIAL_ROUNDS transitions. */
+bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_step *s);
 /* Free s->shown and remove s->cib, which are large. The other results stay valid. */
 void trial_step_free(struct trial_step *s);
 

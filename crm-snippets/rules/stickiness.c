@@ -15,14 +15,11 @@ struct failback_case {
 };
 
 /* Repeat the step with this stickiness for the moved services, or for all if c->everywhere is set.
- * If value is NULL, remove the anti-colocations instead.
- * in: rounds, as for trial_step(). */
+ * If value is NULL, remove the anti-colocations instead. */
 static struct trial_step try_change(const struct cluster_config *cfg, const struct failback_case *c,
-				    const char *value, int rounds)
+				    const char *value)
 {
-	struct trial_step now = { .event = c->step->event,
-				  .node = c->step->node,
-				  .promoted = c->step->promoted };
+	struct trial_step now = { .event = c->step->event, .node = c->step->node };
 	xmlNode *cib = scratch_read(cfg->trial->step[c->step->after].cib);
 	xmlNode *root = dom_find(cib, "configuration");
 	xmlNode **apart = NULL;
@@ -41,27 +38,21 @@ static struct trial_step try_change(const struct cluster_config *cfg, const stru
 		simulate_set_meta(defaults != NULL ? defaults : dom_add(root, "rsc_defaults", NULL),
 				  "resource-stickiness", value);
 	}
-	(void)trial_step(cfg, cib, rounds, &now);
+	(void)trial_step(cfg, cib, &now);
 	trial_step_free(&now);
 	return now;
 }
 
-/* Does this stickiness keep the moved services in place without interrupting others? Check the
- * first transition's plan first, because that is fast and rules out most values. */
+/* Does this stickiness keep the moved services in place without interrupting others? */
 static bool prevents_move(const struct cluster_config *cfg, const struct failback_case *c,
 			  const char *value)
 {
-	const int rounds[] = { 0, cfg->trial->rounds };
-	bool good = true;
+	struct trial_step now = try_change(cfg, c, value);
 
-	for (size_t k = 0; k < 2 && good && rounds[k] != 1; k++) {
-		struct trial_step now = try_change(cfg, c, value, rounds[k]);
-
-		for (size_t i = 0; i < array_count(now.interrupted); i++)
-			good = good && trial_interrupts(c->step, cibxml_id(now.interrupted[i])) &&
-			       !dom_list_has(c->moved, now.interrupted[i]);
-	}
-	return good;
+	for (ARRAY_EACH(x, now.interrupted))
+		if (!dom_list_has(c->step->interrupted, *x) || dom_list_has(c->moved, *x))
+			return false;
+	return true;
 }
 
 /* Ignore a service that moves only because of an anti-colocation: that move is intended. */
@@ -75,7 +66,7 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 		apart = apart || cibvalue_score(cibxml_attribute(x, "score")) < 0;
 	if (!apart)
 		return;
-	now = try_change(cfg, c, NULL, cfg->trial->rounds);
+	now = try_change(cfg, c, NULL);
 	for (ARRAY_EACH(x, c->moved))
 		if (dom_list_has(now.interrupted, *x))
 			*ARRAY_APPEND(moved) = *x;
@@ -243,7 +234,7 @@ static bool follows_leader(const struct cluster_config *cfg, const struct trial_
 	struct trial_step now;
 
 	*ARRAY_APPEND(c.moved) = service;
-	now = try_change(cfg, &c, cluster_score_text(value), cfg->trial->rounds);
+	now = try_change(cfg, &c, cluster_score_text(value));
 	return trial_is_with(&now, cibxml_id(service), leader) &&
 	       (trial_interrupts(s, leader) || !trial_interrupts(&now, leader));
 }
@@ -277,9 +268,10 @@ static void advise_stickiness(const struct cluster_config *cfg, const struct tri
 /* If a service stays behind in a takeover but follows with stickiness 0, stickiness is the
  * cause. */
 static void check_takeover(const struct cluster_config *cfg, const struct trial_step *s,
-			   uint64_t until_ms, xmlNode ***seen, struct findings *out)
+			   const struct place *role, uint64_t until_ms, xmlNode ***seen,
+			   struct findings *out)
 {
-	xmlNode *clone = cluster_outermost(cluster_resource(cfg, s->promoted));
+	xmlNode *clone = cluster_resource(cfg, role->service);
 	struct colocation *all = simulate_colocations(cfg, cfg->trial->step[0].cib, clone);
 	const char *leader = cibxml_id(clone);
 
@@ -295,12 +287,18 @@ static void check_takeover(const struct cluster_config *cfg, const struct trial_
 		finding_add(out, SEVERITY_WARNING, c->id,
 			    "when another node takes over %s from %s, %s stays behind: its "
 			    "stickiness outweighs the colocation (%s)",
-			    s->promoted, s->node, id, cluster_score_text(c->score));
+			    cibxml_id(role->primitive), s->node, id, cluster_score_text(c->score));
 		if (cluster_meta(cfg, dom_find(service, "primitive"), "resource-stickiness",
 				 &pair) != NULL)
 			finding_add_id(out, pair);
 		advise_stickiness(cfg, s, service, leader, until_ms, out);
 	}
+}
+
+static bool is_taken_over(const struct trial_step *s, const struct place *p)
+{
+	return s->event == TRIAL_TAKEN_OVER && p->promoted && p->service[0] != 0 &&
+	       cluster_same_name(p->node, s->node);
 }
 
 void stickiness_separates_check(struct cluster_config *cfg, struct findings *out)
@@ -309,9 +307,10 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
 	xmlNode **seen = NULL;
 
-	for (size_t i = 0; t != NULL && i < array_count(t->step) && trial_cpu_ms() < until_ms; i++)
-		if (t->step[i].event == TRIAL_TAKEN_OVER)
-			check_takeover(cfg, &t->step[i], until_ms, &seen, out);
+	for (size_t i = 0; t != NULL && i < array_count(t->step); i++)
+		for (ARRAY_EACH(p, t->step[i].before))
+			if (is_taken_over(&t->step[i], p) && trial_cpu_ms() < until_ms)
+				check_takeover(cfg, &t->step[i], p, until_ms, &seen, out);
 	if (t != NULL ? trial_cpu_ms() < until_ms : !cfg->has_promotable)
 		return;
 	finding_add(out, SEVERITY_INFO, NULL,

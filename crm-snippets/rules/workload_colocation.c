@@ -3,31 +3,43 @@
  * weight. */
 #include "crm-snippets/rules/rules.h"
 
-/* Does the service run if the cluster starts with this agent disabled? */
-static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
+/* Simulate the start of the cluster with an agent disabled. in: agent, NULL for all of them. */
+static struct trial_step start_without(const struct cluster_config *cfg, const char *agent)
 {
 	struct trial_step step = { .event = TRIAL_START };
 	xmlNode *cib = simulate_copy(cfg, true);
 
 	for (DOM_EACH(x, cib, "primitive"))
-		if (cibxml_has(x, "id", agent))
+		if (cluster_is_workload(cfg, x) && (agent == NULL || cibxml_has(x, "id", agent)))
 			simulate_set_meta(x, "target-role", "Stopped");
-	(void)trial_step(cfg, cib, TRIAL_ROUNDS, &step);
+	(void)trial_step(cfg, cib, &step);
 	trial_step_free(&step);
+	return step;
+}
+
+static bool runs_without(const struct cluster_config *cfg, const char *service, const char *agent)
+{
+	struct trial_step step = start_without(cfg, agent);
+
 	return trial_runs(&step, service, NULL);
 }
 
+/* Two simulations that clear most services, however many agents there are. */
+struct starts {
+	struct trial_step with_all, with_none;
+};
+
 /* A service must not depend on its agent, or a failure of the agent stops the service.
  * returns: whether it depends on the agent. */
-static bool check_dependent(struct cluster_config *cfg, const struct bond *b, struct findings *out)
+static bool check_dependent(const struct cluster_config *cfg, const struct starts *starts,
+			    const struct bond *b, struct findings *out)
 {
-	const struct trial *t = trial_of(cfg);
 	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
 	const char *top = cibxml_id(cluster_outermost(b->service));
 
 	/* Ignore a service that would not start anyway, for example in maintenance mode. */
-	if (t == NULL || !trial_runs(&t->step[0], top, NULL) || runs_without(cfg, top, id) ||
-	    !runs_without(cfg, top, ""))
+	if (!trial_runs(&starts->with_all, top, NULL) ||
+	    trial_runs(&starts->with_none, top, NULL) || runs_without(cfg, top, id))
 		return false;
 	finding_add(
 		out, SEVERITY_WARNING, cibxml_id(b->agent),
@@ -116,10 +128,16 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct bond *all = workload_bonds(cfg);
+	struct starts starts = { 0 };
 
+	if (all != NULL && !trial_is_too_large(cfg)) {
+		starts.with_all = start_without(cfg, "");
+		starts.with_none = start_without(cfg, NULL);
+	}
 	for (ARRAY_EACH(b, all)) {
 		check_bond(b, out);
-		if (b->kind != BOND_NONE && !check_dependent(cfg, b, out) && b->kind == BOND_FIRM)
+		if (b->kind != BOND_NONE && !check_dependent(cfg, &starts, b, out) &&
+		    b->kind == BOND_FIRM)
 			check_critical(cfg, b, out);
 		check_agent(cfg, b, out);
 	}
