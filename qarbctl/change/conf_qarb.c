@@ -20,6 +20,13 @@ static void conf_choose(struct conf *f, const char *key, const char *value, cons
 	config_problem(&f->notes, "%s: %s is chosen: %s.", key + strlen(QARB), value, why);
 }
 
+void conf_note_tie_breaker(struct conf *f)
+{
+	config_problem(&f->notes,
+		       "tie_breaker decides a split, as with corosync-qdevice. To let the node "
+		       "that serves win, run afterwards: qarbctl set workload=auto gateway=auto");
+}
+
 /* Replace the other device, or its absence. */
 static void conf_convert(struct conf *f, bool pacemaker)
 {
@@ -53,9 +60,11 @@ static void conf_convert(struct conf *f, bool pacemaker)
 				       "heuristic %s: Proxmox VE cannot read a value with blanks: "
 				       "put the command into a script.",
 				       c.heuristics.check[i].name);
-	if (pacemaker)
+	if (pacemaker && !config_names_winner(&old))
 		conf_choose(f, QARB "workload", "auto",
 			    "in a tie, the side that runs the services wins");
+	else if (pacemaker && config_find(&old, QARB "workload") == NULL)
+		conf_note_tie_breaker(f);
 	if (waits)
 		conf_choose(f, QARB "cold_start", "all", "it replaces wait_for_all");
 	else if (!starts)

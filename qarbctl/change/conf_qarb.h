@@ -11,6 +11,8 @@ bool conf_has_qarb(const struct conf *f);
  * of votequorum that conflict with it. The settings of corosync-qdevice are converted. If the
  * device has such arbiters already, its settings stay.  in: pacemaker, whether it is installed. */
 void conf_use_qarb(struct conf *f, bool pacemaker);
+/* Say in the plan that the owner's tie_breaker stands. */
+void conf_note_tie_breaker(struct conf *f);
 /* Give the device the votes that an algorithm needs with this node list. */
 void conf_fit_votes(struct conf *f, enum algorithm algorithm);
 /* Read a value of the key `algorithm`.  out: algorithm, only if the result is true. */

@@ -13,6 +13,9 @@
 #define NET                                                                                        \
 	" device {\n  votes: 1\n  model: net\n  net {\n   host: qnetd\n   algorithm: ffsplit\n  "  \
 	"}\n }\n"
+#define PAIR_WITH_TIE(tie)                                                                         \
+	FILE_OF(NODE(1) NODE(2), " device {\n votes: 1\n model: net\n net {\n host: qnetd\n "      \
+				 "algorithm: ffsplit\n tie_breaker: " tie "\n }\n }\n")
 
 #define run(command, ...)                                                                          \
 	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
@@ -338,6 +341,32 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 	demand(!said("#early-failover"));
 }
 
+static void a_chosen_tie_breaker_stands_with_every_arbiter(void **state)
+{
+	static const struct {
+		const char *text;
+		bool is_chosen;
+	} files[] = {
+		{ PAIR_WITH_TIE("2"), true },
+		{ PAIR_WITH_TIE("highest"), true },
+		{ PAIR_WITH_TIE("lowest"), false },
+		{ pair, false },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
+		mock_reset(files[i].text);
+		demand(run(setup, "-n") == 0 && said("tie_breaker decides") == files[i].is_chosen);
+		demand(run(setup, "--yes", "witness:w1") == 0);
+		demand(said("tie_breaker decides") == files[i].is_chosen);
+		demand(loaded("workload: auto") == !files[i].is_chosen);
+	}
+	mock_reset(files[0].text);
+	demand(run(setup, "--yes") == 0 && run(set, "--yes", "workload=auto") == 0);
+	demand(run(setup, "--yes", "witness:w1") == 0 && !said("tie_breaker decides"));
+	demand(run(setup, "--yes", "witness:w1") == 0 && loaded("workload: auto"));
+}
+
 static void a_heuristic_must_fit_into_its_converted_time(void **state)
 {
 	(void)state;
@@ -371,6 +400,7 @@ int main(void)
 		cmocka_unit_test(remove_needs_no_qnetd_but_keeps_a_vote_that_works),
 		cmocka_unit_test(without_peer_and_qnetd_remove_takes_no_quorum_away),
 		cmocka_unit_test(the_plan_has_the_gains_and_costs_of_this_cluster),
+		cmocka_unit_test(a_chosen_tie_breaker_stands_with_every_arbiter),
 		cmocka_unit_test(a_heuristic_must_fit_into_its_converted_time),
 	};
 
