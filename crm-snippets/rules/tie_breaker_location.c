@@ -58,11 +58,14 @@ static const char *bind_text(const struct cluster_config *cfg, const char *id)
 {
 	enum workload_auto weight = workload_auto_of(cfg, cluster_resource(cfg, id));
 
+	if (!cfg->qarb)
+		return "use qarb with a witness or a disk, so that weights can decide a tie";
 	if (cfg->workload_auto && weight == WORKLOAD_NEEDS_PRIORITY)
 		return text_make("give %s a priority so that its node wins a tie%s", id,
 				 role_exception(cfg));
-	return text_make("%sbind an ocf:qarb:workload to %s so that its node wins a tie",
-			 weight == WORKLOAD_COUNTS ? "set \"workload: auto\", or " : "", id);
+	return text_make("%sbind an ocf:qarb:workload to %s %sso that its node wins a tie",
+			 weight == WORKLOAD_COUNTS ? "run 'qarbctl set workload=auto', or " : "",
+			 id, cfg->workload ? "" : "and run 'qarbctl set workload=agent', ");
 }
 
 void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out)

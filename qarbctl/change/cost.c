@@ -48,7 +48,7 @@ static void cost_print_no_device(const struct node_file *old, const struct node_
 	if (2 * new->quorum <= config_total_votes(&new->cluster))
 		(void)puts(
 			"cost: with two_node, both sides of a split have quorum, and only fencing "
-			"decides.");
+			"decides. A fence device then needs a delay, such as pcmk_delay_max.");
 	else
 		(void)printf("cost: quorum needs %s (now %u, with the arbiter).\n",
 			     cost_share(new, new->quorum), cost_votes_with_device(old));

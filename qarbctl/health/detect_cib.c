@@ -24,7 +24,6 @@ static const struct {
 	{ "node-unfenced", PROBLEM_CIB_UNSAFE },
 	{ "sbd-timeout", PROBLEM_CIB_UNSAFE },
 	{ "end-consensus", PROBLEM_CIB_UNSAFE },
-	{ "device-delay", PROBLEM_FENCE_DELAY },
 	{ "fencing-delay", PROBLEM_FENCE_DELAY },
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Runs `qarb-crm check` with the rules that can find an error, and those about fence delays and
- * fence_qarb. Also runs crm_mon and cibadmin. */
+/* Runs `qarb-crm check` with the rules that can find an error, and those about
+ * priority-fencing-delay and fence_qarb. Also runs crm_mon and cibadmin. */
 #ifndef QARBCTL_SHARED_CRMCHECK_H
 #define QARBCTL_SHARED_CRMCHECK_H
 

@@ -352,6 +352,7 @@ static void remove_refuses_what_cannot_work(void **state)
 	demand(run(remove, "--yes") == 1 && said("does not vote") && said("as it was before"));
 	demand(mock_votes(0) && mock_votes(1) && mock_text(1, UNIT_WHOLE) != NULL);
 	demand(run(remove, "--yes", "--no-device") == 0 && loaded("two_node: 1") && !loaded("net"));
+	demand(said("pcmk_delay_max"));
 }
 
 /* The mock fails a test as soon as both sides of a split could have quorum.

@@ -67,16 +67,18 @@ static void the_findings_of_qarb_crm_reach_the_verdict(void **state)
 	(void)state;
 	cluster_ask(l, 0, 0);
 	assert_int_equal(examine(0, "")->problem_count, 0);
-	h = examine(7, "warning\tdevice-delay\ta delay\tremove it\n"
+	h = examine(7, "warning\tfencing-delay\ta delay\tremove it\n"
 		       "error\tnode-unfenced\tno device can fence {node} %s\tadd one\n"
 		       "error\tnode-names\n\nerror");
 	assert_int_equal(h->problem_count, 2);
 	assert_string_equal(h->problem, "no device can fence {node} %s");
 	assert_string_equal(h->advice, "add one");
 	assert_int_equal(h->fatal_nodes, h->members);
-	h = examine(6, "warning\tdevice-delay\ta delay\tremove it\n");
+	h = examine(6, "warning\tfencing-delay\ta delay\tremove it\n");
 	assert_int_equal(h->verdict, HEALTH_HEALTHY);
 	assert_non_null(find(h, "fence-delay"));
+	/* A change of a fence device can restart services, so it is not advised here. */
+	assert_null(strstr(crm.rules, " device-delay "));
 	assert_non_null(find(examine(6, "warning\tworkload-colocation\ta\tb\n"), "cib-warning"));
 	assert_non_null(find(examine(7, "error\tworkload-colocation\ta\tb\n"), "cib-error"));
 	assert_non_null(find(examine(6, "warning\tend-consensus-timeouts\ta\tb\n"), "cib-warning"));

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a fence delay, a node without a fence device, a CIB that hangs, and a fencing that fails"
+SCENARIO_TEXT="qarbctl health knows what Pacemaker would do: quorum ignored, a node without a fence device, a CIB that hangs, and a fencing that fails"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 
@@ -11,9 +11,6 @@ settings()
 	lab_in node1 crm_attribute --name no-quorum-policy --update ignore
 	scene_health 'UNPROTECTED.* problem: Pacemaker ignores quorum.*not survive: a network split' node1 node2
 	lab_in node1 crm_attribute --name no-quorum-policy --delete >/dev/null
-	fence_device --set-parameter pcmk_delay_max --parameter-value 10
-	scene_health ': HEALTHY advice: pcmk_delay_max=10 .* do: remove pcmk_delay_max' node1
-	fence_device --delete-parameter pcmk_delay_max
 	fence_device --set-parameter pcmk_host_list --parameter-value other
 	scene_health 'UNPROTECTED.* problem: no fencing device can fence node1' node1
 	fence_device --set-parameter pcmk_host_list --parameter-value node1
