@@ -5,13 +5,6 @@
 
 #include "cib/cibxml.h"
 
-struct cibsim_command {
-	const char *argv[8];
-};
-
-/* in: from, the CIB's file; to, the file for the CIB after one transition, or NULL to only plan the
- * transition and show the scores; report, print XML, which needs Pacemaker 2.1. */
-struct cibsim_command cibsim_command(const char *from, const char *to, bool report);
 /* For child_options.prepare: let the child find Pacemaker's tools, and no shadow CIB. */
 void cibsim_prepare_child(void);
 /* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
