@@ -129,6 +129,7 @@ struct preference {
 	size_t count, preferred;
 	const char *node[PLAN_NODES_MAX];
 	const char *discovery[PLAN_NODES_MAX]; /* NULL for the default */
+	xmlNode **anchor; /* the resources whose stickiness must outweigh these scores */
 };
 
 /* Scores for the promoted role are added to the agent's promotion scores. They differ by only 1, so
@@ -320,9 +321,48 @@ static void plan_locations(struct plan *p, const struct preference *w)
 	}
 }
 
-/* Make the changes in a fresh copy of the CIB. A stickiness of -1 leaves it unchanged. */
+/* The members of a group add up their stickiness. */
+static int total_stickiness(const struct cluster_config *cfg, xmlNode *rsc)
+{
+	int total = 0;
+
+	if (cibxml_is(rsc, "bundle"))
+		return cibvalue_score(cluster_meta(cfg, rsc, "resource-stickiness", NULL));
+	for (DOM_EACH(x, rsc, "primitive"))
+		total += cibvalue_score(cluster_meta(cfg, x, "resource-stickiness", NULL));
+	return total;
+}
+
+/* A promoted role has no stickiness of its own. The services that run with it keep it in place. */
+static void preference_find_anchors(struct cluster_config *cfg, const struct plan *p,
+				    struct preference *w)
+{
+	xmlNode *rsc = cluster_resource(cfg, p->rsc);
+	struct colocation *all;
+
+	if (!p->promoted) {
+		*ARRAY_APPEND(w->anchor) = rsc;
+		return;
+	}
+	all = simulate_colocations(cfg, trial_of(cfg)->step[0].cib, rsc);
+	for (ARRAY_EACH(c, all))
+		if (c->promoted && c->score > 0 && !cluster_is_cloned(c->with))
+			*ARRAY_APPEND(w->anchor) = cluster_outermost(c->with);
+}
+
+/* No agent runs in a simulation, so it cannot show that a lower stickiness would be enough. */
+static bool outweighs_scores(const struct plan *p, const struct preference *w)
+{
+	for (ARRAY_EACH(x, w->anchor))
+		if (total_stickiness(&p->next, cluster_resource(&p->next, cibxml_id(*x))) <=
+		    preference_score(p, w, 0))
+			return false;
+	return true;
+}
+
+/* Make the changes in a fresh copy of the CIB. in: lowers, replace a higher stickiness, too. */
 static void change_copy(const struct cluster_config *cfg, struct plan *p,
-			const struct preference *w, int stickiness)
+			const struct preference *w, int stickiness, bool lowers)
 {
 	plan_free(p);
 	p->change = NULL;
@@ -332,8 +372,11 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 	cluster_load(&p->next);
 	if (w->count != 0)
 		plan_locations(p, w);
-	if (stickiness >= 0)
+	if (p->policy == PLAN_STICKY)
 		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
+	for (ARRAY_EACH(x, w->anchor))
+		if (lowers || total_stickiness(cfg, *x) < stickiness)
+			plan_stickiness(p, cluster_resource(&p->next, cibxml_id(*x)), stickiness);
 }
 
 /* returns: a reason to refuse the plan if a resource may run on a node in `from` but not in
@@ -385,7 +428,10 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 				     const struct preference *w)
 {
 	static const int sticky[] = { SCORE_INFINITY, 100000, 10000, 1000, 100, 10, 1 };
-	static const int follow[] = { -1, PLAN_STICKINESS, 1000, 600, 300, 100, 10 };
+	/* The first attempt keeps a stickiness that is higher already. */
+	static const int follow[] = {
+		PLAN_STICKINESS, 100000, PLAN_STICKINESS, 1100, 600, 300, 10
+	};
 	const int *values = p->policy == PLAN_STICKY ? sticky : follow;
 	const char *service = cibxml_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
 	const char *why = NULL;
@@ -393,12 +439,14 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 	for (size_t i = 0; i < ARRAY_SIZE(sticky); i++) {
 		const char *harm;
 
-		change_copy(cfg, p, w, values[i]);
+		change_copy(cfg, p, w, values[i], i != 0);
 		harm = plan_check_stickiness(p);
 		if (harm == NULL && i == 0)
 			harm = check_plan(cfg, p);
 		if (harm != NULL)
 			return harm;
+		if (!outweighs_scores(p, w))
+			continue;
 		harm = trial_find_harm(cfg, &p->next, service);
 		if (harm == NULL)
 			return NULL;
@@ -406,12 +454,12 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 		if (p->late)
 			return harm;
 		/* Report why a high stickiness fails. Lower values only cause more moves. */
-		if (values[i] >= PLAN_STICKINESS && why == NULL)
+		if (why == NULL)
 			why = harm;
 	}
 	if (p->policy == PLAN_STICKY)
 		p->instead = stickiness_of_others(cfg, cluster_resource(cfg, service));
-	return why;
+	return why != NULL ? why : "the negative stickiness of a member outweighs any other";
 }
 
 const char *plan_make(struct cluster_config *cfg, struct plan *p)
@@ -432,8 +480,15 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	preference_allowed(cfg, p, &w);
 	p->promoted = cluster_is_promotable(cfg, old);
 	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
-	if (w.preferred != 0)
+	if (w.preferred != 0) {
 		preference_keep(cfg, p, &w);
+		preference_find_anchors(cfg, p, &w);
+		if (w.anchor == NULL)
+			return text_make("a preference would move the promoted role of %s back "
+					 "when a node returns, because no service is colocated "
+					 "with that role to keep it in place",
+					 p->rsc);
+	}
 	return search_stickiness(cfg, p, &w);
 }
 

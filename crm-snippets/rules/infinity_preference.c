@@ -71,11 +71,10 @@ void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 			if (s->event != TRIAL_RETURNS || !cluster_same_name(s->node, wanted) ||
 			    !trial_interrupts(s, id))
 				continue;
-			finding_add(
-				out, SEVERITY_WARNING, NULL,
-				"%s prefers %s with a score of INFINITY, which no stickiness "
-				"outweighs: when %s returns, %s moves back to it and is restarted",
-				id, wanted, wanted, id);
+			finding_add(out, SEVERITY_WARNING, NULL,
+				    "%s prefers %s with a score of INFINITY, which no stickiness "
+				    "outweighs: when %s returns, %s moves back to it",
+				    id, wanted, wanted, id);
 			scores_add_ids(cfg, rsc, false, out);
 			finding_remedy(out, "replace INFINITY with a finite score, and set "
 					    "resource-stickiness above it");

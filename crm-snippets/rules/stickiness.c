@@ -55,8 +55,9 @@ static bool prevents_move(const struct cluster_config *cfg, const struct failbac
 	return true;
 }
 
-/* Ignore a service that moves only because of an anti-colocation: that move is intended. */
-static void drop_yielding_services(const struct cluster_config *cfg, struct failback_case *c)
+/* A move is intended if only an anti-colocation causes it. */
+static void set_yielding_aside(const struct cluster_config *cfg, struct failback_case *c,
+			       struct failback_case *intended)
 {
 	struct trial_step now;
 	xmlNode **moved = NULL;
@@ -70,6 +71,8 @@ static void drop_yielding_services(const struct cluster_config *cfg, struct fail
 	for (ARRAY_EACH(x, c->moved))
 		if (dom_list_has(now.interrupted, *x))
 			*ARRAY_APPEND(moved) = *x;
+		else
+			*ARRAY_APPEND(intended->moved) = *x;
 	c->moved = moved;
 }
 
@@ -136,8 +139,33 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 	return NULL;
 }
 
+static bool prefers_node(struct cluster_config *cfg, xmlNode *service, const char *node)
+{
+	struct score *list = scores_of(cfg, service, cluster_is_promotable(cfg, service));
+
+	for (ARRAY_EACH(score, list))
+		if (score->value < scores_on(list, node))
+			return true;
+	return false;
+}
+
+/* returns: what prevents the move, or NULL. */
+static const char *failback_remedy(struct cluster_config *cfg, struct failback_case *c)
+{
+	find_remedy(cfg, c);
+	if (c->stickiness != NULL)
+		return remedy_text(cfg, c);
+	for (ARRAY_EACH(x, c->moved))
+		if (cluster_is_promotable(cfg, *x) && prefers_node(cfg, *x, c->step->node))
+			return text_make("remove the preference of %s: a promoted role has no "
+					 "stickiness of its own",
+					 cibxml_id(*x));
+	return NULL;
+}
+
+/* Without a remedy, the finding is a note. */
 static void report_failback(struct cluster_config *cfg, const struct failback_case *c,
-			    struct findings *out)
+			    const char *remedy, struct findings *out)
 {
 	const char *back = names_of(cfg, c, true, false), *others = names_of(cfg, c, false, true);
 	const char *reason = "";
@@ -146,12 +174,12 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 	for (size_t i = 0; i < array_count(c->moved); i++)
 		count += moves_back(cfg, c, i);
 	if (count != 0)
-		reason = count == 1 ? text_make(" %s moves back to it and is restarted", back)
-				    : text_make(" %s move back to it and are restarted", back);
+		reason = count == 1 ? text_make(" %s moves back to it", back)
+				    : text_make(" %s move back to it", back);
 	if (others[0] != 0)
 		reason = text_make("%s%s interrupted: %s", reason,
 				   reason[0] != 0 ? "; also" : " services are", others);
-	finding_add(out, c->stickiness != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
+	finding_add(out, remedy != NULL ? SEVERITY_WARNING : SEVERITY_INFO, NULL,
 		    "when %s returns,%s", c->step->node, reason);
 	for (size_t i = 0; i < array_count(c->moved); i++) {
 		const char *id;
@@ -160,30 +188,22 @@ static void report_failback(struct cluster_config *cfg, const struct failback_ca
 		if (cluster_meta(cfg, c->moved[i], "resource-stickiness", &id) != NULL)
 			finding_add_id(out, id);
 	}
-	if (c->stickiness == NULL)
-		finding_remedy(out, "none is needed if the move makes room for another service. "
-				    "Any stickiness that prevents it would move other services");
-	else
-		finding_remedy(out, "%s", remedy_text(cfg, c));
+	finding_remedy(out, "%s",
+		       remedy != NULL
+			       ? remedy
+			       : "none is needed if the services are spread over the nodes on "
+				 "purpose, or if the move makes room for another service");
 }
 
-/* Is the move intended, or reported by another rule? */
-static bool is_explained(struct cluster_config *cfg, xmlNode *service, const char *node,
-			 bool shared)
+/* Does another rule report the move? */
+static bool is_explained(struct cluster_config *cfg, xmlNode *service, const char *node)
 {
-	struct score *list = scores_of(cfg, service, cluster_is_promotable(cfg, service));
-	const char *wanted = infinity_wanted_node(cfg, service);
-	int here = scores_on(list, node);
-
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location"))
 		if (move_leftover_is(constraint) &&
 		    cluster_outermost(cluster_resource(cfg, cibxml_attribute(constraint, "rsc"))) ==
 			    service)
 			return true;
-	for (ARRAY_EACH(score, list))
-		if (shared && score->value < here)
-			return true;
-	return cluster_same_name(wanted, node);
+	return cluster_same_name(infinity_wanted_node(cfg, service), node);
 }
 
 void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
@@ -194,25 +214,27 @@ void stickiness_failback_check(struct cluster_config *cfg, struct findings *out)
 
 	for (size_t i = 1; t != NULL && i < array_count(t->step); i++) {
 		const struct trial_step *s = &t->step[i];
-		struct failback_case c = { .step = s };
+		struct failback_case c = { .step = s }, intended = c;
 
 		trial_progress("searching for a remedy", i, array_count(t->step));
 		for (size_t k = 0; s->event == TRIAL_RETURNS && k < array_count(s->interrupted);
 		     k++) {
 			xmlNode *service = s->interrupted[k];
 
-			if (dom_list_has(seen, service) ||
-			    is_explained(cfg, service, s->node, shared))
+			if (dom_list_has(seen, service) || is_explained(cfg, service, s->node))
 				continue;
 			*ARRAY_APPEND(seen) = service;
-			*ARRAY_APPEND(c.moved) = service;
+			if (shared && prefers_node(cfg, service, s->node))
+				*ARRAY_APPEND(intended.moved) = service;
+			else
+				*ARRAY_APPEND(c.moved) = service;
 		}
 		if (c.moved != NULL)
-			drop_yielding_services(cfg, &c);
-		if (c.moved != NULL) {
-			find_remedy(cfg, &c);
-			report_failback(cfg, &c, out);
-		}
+			set_yielding_aside(cfg, &c, &intended);
+		if (c.moved != NULL)
+			report_failback(cfg, &c, failback_remedy(cfg, &c), out);
+		if (intended.moved != NULL)
+			report_failback(cfg, &intended, NULL, out);
 	}
 	trial_progress("", 0, 0);
 	if (t != NULL)
