@@ -71,14 +71,14 @@ void idle_run(struct arb *a)
 	}
 }
 
-/* Must this node write another block before it can serve alone? With a long lease or tenure,
+/* Must this node write another block before it can serve alone? With a long lease,
  * Pacemaker could start again while the arbiters are away. A daemon that exits with the vote first
  * sets outage_ms to 0. */
 static bool block_is_final(const struct arb *a)
 {
 	if (!RULE(only_a_last_block_is_idle))
 		return true;
-	return (a->leaving || a->wanted.outage_ms == 0) && !has_tenure(a);
+	return a->leaving || a->wanted.outage_ms == 0;
 }
 
 uint32_t idle_reads(const struct arb *a)

@@ -33,7 +33,7 @@ enum log_event_id {
 	X(REASON_ARBITERS_DIFFER, "arbiters-differ", \
 	  "another node has more arbiters than this one") \
 	X(REASON_COLD_START, "cold-start", \
-	  "cold_start waits for other nodes, or one of them may have tenure")
+	  "cold_start waits for other nodes, or one of them may serve alone")
 /* clang-format on */
 enum vote_reason { VOTE_REASONS(ROW_ID) REASON_COUNT };
 

@@ -145,10 +145,10 @@ void feed_bridge(struct feed *f, const struct bridge_record *r)
 	memcpy(&f->bridge, r, sizeof(*r));
 }
 
-void feed_leave(struct feed *f, bool pacemaker_stopped)
+void feed_leave(struct feed *f)
 {
 	if (f->leaving)
 		return;
 	f->leaving = true;
-	EMIT(f, EVENT_LEAVE, .u.pacemaker_stopped = pacemaker_stopped);
+	f->emit(f->user, &(struct event){ .type = EVENT_LEAVE });
 }

@@ -70,7 +70,6 @@ void feed_fitness(struct feed *f, const struct fitness *fitness);
 void feed_bridge(struct feed *f, const struct bridge_record *r);
 /* in: timeout_ms, the timeout of the watchdog device, or 0 if no watchdog is armed. */
 void feed_watchdog(struct feed *f, const struct policy *policy, uint32_t timeout_ms);
-/* in: pacemaker_stopped, whether this node certainly runs no Pacemaker. */
-void feed_leave(struct feed *f, bool pacemaker_stopped);
+void feed_leave(struct feed *f);
 
 #endif

@@ -119,7 +119,7 @@ static uint64_t absent_held_vote_ms(void)
 {
 	const struct ipc_status *s = change_ask_qarbd();
 
-	if (s == NULL || !status_has_vote(s) || status_current(s) || status_votes_by_tenure(s))
+	if (s == NULL || !status_has_vote(s) || status_current(s))
 		return 0;
 	return status_left(s, s->arb.publication.until_ms);
 }

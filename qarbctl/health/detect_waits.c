@@ -55,8 +55,6 @@ void detect_waits(struct health *h)
 
 	if (a->arbiter_count == 0 || (a->quorate && h->voters == h->members))
 		return;
-	if (status_votes_by_tenure(h->s))
-		return;
 	raise_wait(h, PROBLEM_WAIT_OWN_SLOT, a->adopt_at_ms, 0);
 	if (!status_current(h->s))
 		return;

@@ -153,12 +153,11 @@ const char *health_foresee(const struct health *h)
 	/* Each answer over a slow line renews a long lease. */
 	bool renewed = slow && status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
 	bool loses_quorum = h->members == h->self && !health_has(h, PROBLEM_ALONE);
-	bool tenure = status_votes_by_tenure(h->s);
 	const char *next;
 
 	if (a->evict.watchdog_ms != 0 && !status_current(h->s) && !renewed)
 		return "the watchdog will reset this node, unless the arbiters answer soon";
-	if (status_has_vote(h->s) && !status_current(h->s) && !renewed && !tenure)
+	if (status_has_vote(h->s) && !status_current(h->s) && !renewed)
 		return status_text("this node will lose the vote%s in %s",
 				   loses_quorum ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
@@ -171,10 +170,6 @@ const char *health_foresee(const struct health *h)
 		return status_text("Pacemaker will fence %s, and only then recover the services%s",
 				   health_names(h, health_unfenced(h), false, "and"),
 				   condition_of_recovery(h));
-	if (tenure && !status_current(h->s))
-		return status_text(
-			"this node keeps the vote, but after a reboot it may have to wait for %s",
-			health_names(h, h->missing, false, "and"));
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);

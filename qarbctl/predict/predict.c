@@ -230,7 +230,7 @@ static void set_state(struct node *n, const struct predict_split *s)
 		feed_fitness(&n->feed, &fitness);
 	if (members_contain(&s->unable, n->feed.node_id))
 		bridge.facts.unable = UNABLE_STANDBY;
-	/* The core would begin a tenure, which is not simulated here. */
+	/* In the core, the fact changes how long a node waits, but not which one wins. */
 	bridge.facts.fences_first = s->fences_first && n->protocol.kind == PROTOCOL_PAIR;
 	feed_bridge(&n->feed, &bridge);
 	n->up = !members_contain(&s->cut_off, n->feed.node_id);

@@ -15,19 +15,11 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-enum {
-	AT_MAGIC = 0,
-	AT_VERSION = 4,
-	AT_PAIR_NODE = 4,
-	AT_NOTE_NODE = 5,
-	AT_NODE = 12,
-	HELLO_SIZE_MAX = 4096
-};
+enum { AT_MAGIC = 0, AT_VERSION = 4, AT_PAIR_NODE = 4, AT_NODE = 12, HELLO_SIZE_MAX = 4096 };
 
 static cpg_deliver_fn_t deliver;
 static struct hello_record taken;
 static struct pair_hello pair_taken;
-static struct tenure_note note_taken;
 static bool was_taken;
 static uint8_t sent[HELLO_SIZE_MAX];
 static size_t sent_size;
@@ -104,13 +96,6 @@ static void take_pair(const struct pair_heard *heard, void *user)
 	was_taken = true;
 }
 
-static void take_note(const struct tenure_note *note, void *user)
-{
-	(void)user;
-	note_taken = *note;
-	was_taken = true;
-}
-
 /* returns: whether a message of this sender was taken. */
 static bool delivered(uint8_t *message, size_t size, uint32_t sender)
 {
@@ -142,21 +127,6 @@ static void check(uint8_t *message, size_t size)
 		abort();
 }
 
-/* in: size, at least AT_NODE. */
-static void check_note(uint8_t *message, size_t size)
-{
-	uint32_t sender = bytes_load_u32(message + AT_NOTE_NODE);
-
-	hellocpg_take_notes(take_note);
-	if (delivered(message, size, sender + 1))
-		abort();
-	if (delivered(message, size, sender) &&
-	    (hellocpg_send_note(&note_taken) != RC_OK || sent_size > size ||
-	     memcmp(sent, message, sent_size) != 0))
-		abort();
-	hellocpg_take_notes(NULL);
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	uint8_t *message;
@@ -173,8 +143,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	memcpy(message, data, size);
 	check(message, size);
 	if (size >= AT_NODE) {
-		memcpy(message + AT_MAGIC, "QART", 4);
-		check_note(message, size);
 		memcpy(message + AT_MAGIC, "QARP", 4);
 		check(message, size);
 		memcpy(message + AT_MAGIC, "QARH", 4);

@@ -22,7 +22,7 @@ static int life_ends[2];
 
 void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout);
 
-/* A qarbd on this machine may keep its tenure in the real file. */
+/* A qarbd on this machine may keep its state in the real file. */
 void *__wrap_runfile_map(const char *path, size_t size, uint64_t layout)
 {
 	(void)path;

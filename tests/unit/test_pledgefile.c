@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A pledge that cannot be read still binds, and one that cannot be stored is not reported. */
+/* The pledge of release 0.5.0 is read and deleted. One that cannot be read still binds. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 #include <cmocka.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -21,12 +20,9 @@
 
 static char dir[] = "/tmp/qarb-pledge.XXXXXX";
 static char path[sizeof(dir) + sizeof("/pledge")];
-static struct shm *m;
 static int warnings;
-static bool directory_fails;
 
 void __wrap_log_at(enum log_level level, const char *format, ...);
-int __wrap_fsync(int fd);
 
 void __wrap_log_at(enum log_level level, const char *format, ...)
 {
@@ -34,20 +30,10 @@ void __wrap_log_at(enum log_level level, const char *format, ...)
 	warnings += level == LEVEL_WARNING;
 }
 
-int __wrap_fsync(int fd)
-{
-	struct stat file;
-
-	assert_int_equal(fstat(fd, &file), 0);
-	errno = EIO;
-	return directory_fails && S_ISDIR(file.st_mode) ? -1 : 0;
-}
-
 static int set_up(void **state)
 {
 	(void)state;
-	m = shm_create();
-	if (m == NULL || mkdtemp(dir) == NULL)
+	if (mkdtemp(dir) == NULL)
 		return -1;
 	(void)snprintf(path, sizeof(path), "%s/pledge", dir);
 	return 0;
@@ -60,87 +46,52 @@ static int tear_down(void **state)
 	return rmdir(dir);
 }
 
-static uint32_t heir_in(const char *where)
-{
-	struct pledge found = { 0 };
-
-	pledgefile_load(m, where);
-	(void)LATEST_GET(&m->pledge_wanted, &found);
-	return found.heir_id;
-}
-
-/* returns: whether the decider gets the report. Otherwise there must be one warning. */
-static bool store(const char *where, uint32_t heir_id)
-{
-	static uint64_t incarnation;
-	struct pledge wanted = { heir_id, ++incarnation, 9 }, stored = { 0 };
-	uint64_t count = 0;
-
-	warnings = 0;
-	LATEST_PUT(&m->pledge_wanted, &wanted);
-	pledgefile_follow(m, where, &count);
-	pledgefile_follow(m, where, &count);
-	(void)LATEST_GET(&m->pledge_stored, &stored);
-	assert_int_equal(warnings, stored.incarnation != incarnation);
-	return stored.incarnation == incarnation;
-}
-
 static void any_content_binds(void **state)
 {
 	static const char *const garbage[] = {
-		"",	    "\n",	"0 9\n",	  "-2 9\n",
-		"2 ring\n", "\xff\xfe", "4294967296 9\n", "22222222222222222222222\n"
+		"",	   "\n",       "0 9\n",		 "-2 9\n",
+		"two 9\n", "\xff\xfe", "4294967296 9\n", "22222222222222222222222\n"
 	};
 	static const char *const valid[] = { "2 9", "2 9\n", "2 9\r\n" };
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(garbage); i++) {
 		assert_true(smallfile_replace(AT_FDCWD, path, garbage[i], 0600));
-		assert_int_equal(heir_in(dir), PLEDGE_UNREADABLE);
+		assert_int_equal(pledgefile_read(path), PLEDGE_UNREADABLE);
 	}
 	for (size_t i = 0; i < ARRAY_SIZE(valid); i++) {
 		assert_true(smallfile_replace(AT_FDCWD, path, valid[i], 0600));
-		assert_int_equal(heir_in(dir), 2);
+		assert_int_equal(pledgefile_read(path), 2);
 	}
 }
 
-/* Permissions would not stop root. */
-static void a_failure_to_store_is_logged_and_not_reported(void **state)
+static void the_released_pledge_is_read(void **state)
 {
 	(void)state;
-	(void)remove(path);
-	assert_false(store(path, 2));
-	assert_int_equal(mkdir(path, 0700), 0);
-	assert_false(store(dir, 2));
-	assert_false(store(dir, 0));
-	assert_int_equal(heir_in(dir), PLEDGE_UNREADABLE);
-	assert_int_equal(rmdir(path), 0);
-	directory_fails = true;
-	assert_false(store(dir, 2));
-	directory_fails = false;
+	assert_int_equal(pledgefile_read(STORED "/pledge"), 1);
 }
 
-static void a_pledge_is_stored_and_deleted(void **state)
+/* Permissions would not stop root, but a directory does. */
+static void only_a_failure_to_delete_is_logged(void **state)
 {
-	char golden[16] = "", written[16] = "";
-
 	(void)state;
-	assert_int_equal(heir_in(STORED), 1);
-	assert_true(store(dir, 1));
-	assert_true(smallfile_read(AT_FDCWD, STORED "/pledge", 0, golden, sizeof(golden)) > 0);
-	assert_true(smallfile_read(AT_FDCWD, path, 0, written, sizeof(written)) > 0);
-	assert_memory_equal(golden, written, sizeof(golden));
-	assert_true(store(dir, 0));
-	assert_true(store(dir, 0));
-	assert_int_equal(heir_in(dir), 0);
+	assert_true(smallfile_replace(AT_FDCWD, path, "2 9\n", 0600));
+	pledgefile_delete(path);
+	pledgefile_delete(path);
+	assert_int_equal(pledgefile_read(path), 0);
+	assert_int_equal(warnings, 0);
+	assert_int_equal(mkdir(path, 0700), 0);
+	pledgefile_delete(path);
+	assert_int_equal(pledgefile_read(path), PLEDGE_UNREADABLE);
+	assert_int_equal(warnings, 1);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(any_content_binds),
-		cmocka_unit_test(a_failure_to_store_is_logged_and_not_reported),
-		cmocka_unit_test(a_pledge_is_stored_and_deleted),
+		cmocka_unit_test(the_released_pledge_is_read),
+		cmocka_unit_test(only_a_failure_to_delete_is_logged),
 	};
 
 	return cmocka_run_group_tests(tests, set_up, tear_down);

@@ -72,12 +72,6 @@ static inline bool has_slow_line(const struct arb *a)
 	return a->pace.own_ms != 0;
 }
 
-/* A memory counts only for its corosync instance. */
-static inline bool has_tenure(const struct arb *a)
-{
-	return a->tenure.memory.until_ms != 0 && a->tenure.memory.host_life == a->host_life;
-}
-
 static inline bool several_arbiters(const struct arb *a)
 {
 	return a->policy.arbiter_count > 1;

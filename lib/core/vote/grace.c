@@ -29,8 +29,6 @@ static uint32_t wanted_ms(const struct arb *a)
 {
 	if (a->leaving || node_ring_suffices(a) || !RULE(a_long_lease_has_a_grace))
 		return 0;
-	if (votes_by_tenure(a))
-		return a->wanted.grace_max_ms;
 	if (a->published.lease.state == EXTENSION_WANTED)
 		return is_safe(a) ? a->wanted.grace_max_ms : 0;
 	if (is_inherited(a))
@@ -98,9 +96,6 @@ uint32_t grace_asked_ms(const struct arb *a)
 {
 	bool published = a->round.complete_number > a->grace.after_round;
 
-	/* Nobody calculates a takeover time for a node with tenure. */
-	if (votes_by_tenure(a) && RULE(tenure_has_a_grace))
-		return wanted_ms(a);
 	return min_u32(wanted_ms(a), published ? a->grace.ms : a->wanted.grace_ms);
 }
 

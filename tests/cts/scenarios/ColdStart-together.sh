@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Both nodes are stopped at the same moment: neither leaves a pledge, and the node that served starts alone"
+SCENARIO_TEXT="Both nodes are stopped at the same moment: the node that served starts alone"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_BRIDGE=yes
@@ -9,14 +9,11 @@ LAB_SERVICE_NODE=node2
 
 scenario()
 {
-	local n first
+	local first
 	scene_all_pacemakers_stop
 	lab_cluster_stop node1 &
 	first=$!
 	lab_cluster_stop node2
 	wait "$first" || exit 1
-	for n in node1 node2; do
-		lab_in "$n" test ! -e /var/lib/qarb/pledge || lab_fail "$n has left a pledge"
-	done
 	scene_server_starts_alone
 }

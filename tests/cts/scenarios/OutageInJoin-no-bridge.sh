@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The serving node is cut off while Pacemaker starts on a peer without a fence bridge: the service does not run twice"
 SCENARIO_KNOWN_FAULT="cut-in-join twice"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The standby is cut off while its Pacemaker starts, and returns: its mark does the serving node no harm"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The serving node is cut off while Pacemaker starts on its peer, and its fencing fails: the peer starts nothing"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The serving node is cut off from everything while Pacemaker starts on its peer, with a short dc-deadtime: it is fenced first"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The idle node stands still for 10 s while the other one lacks the witness: that one keeps quorum and service"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The last of three nodes has no tenure, and keeps quorum by its lease while its qarbd is killed and paused"
+SCENARIO_TEXT="The last of three nodes keeps quorum by its lease while its qarbd is killed and paused"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_QARB="cold_start: last"
@@ -13,6 +13,5 @@ scenario()
 	lab_require 30 "node1 has quorum alone" lab_has_quorum_alone node1
 	scene_last_is_killed node1
 	scene_last_pauses node1
-	scene_got_no_tenure node1 0 "the cluster is no pair"
 	lab_expect voting node1
 }

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The winner of a split cannot fence the loser, and the witness is cut off for 5 s: the winner keeps quorum"
 SCENARIO_KNOWN_FAULT="winner-loses-arbiter steady"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

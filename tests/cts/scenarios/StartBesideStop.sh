@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A node stops cleanly before Pacemaker has joined on its peer: it is not fenced"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The bridge does not find cibadmin to mark a lost node: it logs that reason"
-scene_tenure_pair witness
+scene_fenced_pair witness
 
 scenario()
 {

@@ -247,7 +247,7 @@ void changes_retire(struct world *w, struct node *n)
 	TRACE(w, "node %u: retires", n->id);
 	c->retiring |= slot_bit(n->index);
 	if (rng_chance(&c->rng, 7500))
-		proc_leave(w, n, true);
+		proc_leave(w, n);
 	if (rng_chance(&c->rng, 2500)) {
 		fault_later(w, at + rng_below(&c->rng, (uint64_t)w->policy.late_ms * MS),
 			    OP_POWER_OFF, n->index, 0);

@@ -433,10 +433,10 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		break;
 	case OP_SHUT_DOWN:
 		n->shuts_down = true;
-		proc_leave(w, n, false);
+		proc_leave(w, n);
 		break;
 	case OP_LEAVE:
-		proc_leave(w, n, !w->story && rng_chance(&w->tenure.rng, 5000));
+		proc_leave(w, n);
 		break;
 	case OP_CUT_AT_YES:
 		n->voter.cut_at_yes = param + 1;
@@ -490,7 +490,7 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 		fencing_allowed(w, w->evict.maintenance, param != 0);
 		break;
 	default:
-		tenure_fault_do(w, op, n, param);
+		last_node_do(w, op, n, param);
 	}
 }
 

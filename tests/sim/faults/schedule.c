@@ -273,7 +273,7 @@ static void faults(struct world *w)
 		fault_later(w, at, OP_STAND, 0, 0);
 		at += w->plan.bound_us / 2;
 	}
-	if (!tenure_fault_plan(w))
+	if (!last_node_plan(w))
 		queue_push(w, at, EV_FAULT, 0, 0,
 			   w->class == CLASS_DIRECTED ? OP_PATTERN : OP_RANDOM);
 	queue_push(w, w->plan.heal_at, EV_PHASE, 0, 0, 0);

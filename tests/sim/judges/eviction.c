@@ -195,12 +195,8 @@ void eviction_poll(struct world *w, struct node *n, uint64_t start_us)
 	uint64_t limit_us = record_late_ms(w, n) * 1020 + 5 * MS;
 	uint64_t at = n->history.poison_at;
 
-	/* A tenure has no lease that could end. Its holder must stop once it has rounds again. */
-	if (at != 0 && holder_needs_no_lease(w, n, n->voter.poll.until_ms)) {
-		if (n->history.landed_at < at ||
-		    n->history.landed_at < n->history.steady_at + limit_us)
-			return;
-	}
+	if (votes_by_declaration(n, n->voter.poll.until_ms))
+		return;
 	/* If its clock stood still, its lease goes on. */
 	if (at != 0 && n->clock.paused_until > at)
 		at = n->clock.paused_until;

@@ -121,6 +121,8 @@ void check_poll(struct world *w, struct node *n, bool yes, uint64_t start_us);
 void check_publication(struct world *w, const struct node *n, const struct publication *p);
 /* Until when a yes may be counted that was polled last at n->vq.poll_at, by n's present times. */
 uint64_t check_d_until(const struct node *n);
+/* Does `qarbctl alone` back a yes of n that lasts until then? */
+bool votes_by_declaration(const struct node *n, uint64_t until_ms);
 void check_counts(struct world *w); /* after any change of a counted vote or of a ring */
 
 /* ---- outside_guarantee.c: which counted votes S1 leaves to fencing ---- */
@@ -133,8 +135,6 @@ enum outside {
 	OUTSIDE_FORGOTTEN,
 	OUTSIDE_OLD_YES,
 	OUTSIDE_RESTORED,
-	OUTSIDE_DOWNGRADED,
-	OUTSIDE_FALSE_REPORT,
 	OUTSIDE_COUNT,
 	GUARANTEED = OUTSIDE_COUNT,
 };
@@ -148,32 +148,6 @@ void outside_sighted(const struct world *w, struct node *n, uint32_t arbiter);
 bool outside_unsighted(const struct world *w, const struct node *n);
 bool outside_blind(const struct world *w, const struct node *n);
 bool outside_forgetful(const struct world *w, const struct node *n);
-
-/* ---- holder.c: which yes needs no lease, and must go on (S1, L2) ---- */
-
-struct holder {
-	/* The end of the yes with which `qarbctl alone` may end a long wait. */
-	uint64_t declared_until_ms;
-	uint64_t life;	     /* of the corosync that this is about */
-	uint64_t since_at;   /* when it first logged a tenure since its last FREE; 0: it has not */
-	uint64_t since_seq;  /* the ring in which it last logged one */
-	uint64_t fencing_ms; /* when its decider last ran while Pacemaker fenced first */
-	uint64_t met_life, met_seq; /* of the last FREE that it got */
-	bool heir;		    /* it has taken a pledge, and has sent no FREE since */
-	bool unmarked;		    /* its last tenure has rested on a report of a fencing alone */
-	uint64_t misled_seq;	    /* its last ring in which a running node was reported fenced */
-	bool must_keep;		    /* nothing has happened for which a tenure may end */
-	bool reverted;		    /* a snapshot has brought its tenure back */
-	bool pledge_lost, downgraded; /* since the last FREE that it got */
-};
-
-void holder_step(struct world *w, struct node *n, const struct actions *out);
-void holder_note_arrives(struct world *w, struct node *n, const struct tenure_note *note);
-void holder_downgraded(struct world *w, struct node *n);
-/* Does a pledge or a mark back a yes of n that lasts until then? */
-bool holder_needs_no_lease(const struct world *w, const struct node *n, uint64_t until_ms);
-/* returns: why the tenure of n may not bind `other`; or GUARANTEED. */
-enum outside holder_outside(const struct world *w, const struct node *n, const struct node *other);
 
 /* ---- slots.c: which slot belongs to which node (S4) ---- */
 

@@ -13,9 +13,7 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_RELOADED] = "longer times reloaded, daemon dead",
 	[OUTSIDE_FORGOTTEN] = "no running daemon saw what the disk lost",
 	[OUTSIDE_OLD_YES] = "queued yes, voter held up or next ring late",
-	[OUTSIDE_RESTORED] = "restore or snapshot during a tenure",
-	[OUTSIDE_FALSE_REPORT] = "false report of a fencing, and no arbiter for the mark",
-	[OUTSIDE_DOWNGRADED] = "downgrade during a tenure",
+	[OUTSIDE_RESTORED] = "snapshot with memory",
 };
 
 /* Is the lease of a daemon that was restarted at that time still running? */

@@ -139,8 +139,6 @@ static void print_policy(FILE *out, const struct world *w)
 		fprintf(out, "outage %u\n", p->outage_ms);
 	if (w->evict.first_chance != 0)
 		fputs("fences-first yes\n", out);
-	if (w->tenure.known)
-		fputs("tenure yes\n", out);
 	if (p->evict_cut_off != CUT_OFF_AUTO)
 		fprintf(out, "evict-cut-off %s\n",
 			config_key_word(KEY_evict_cut_off, p->evict_cut_off));

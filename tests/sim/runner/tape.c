@@ -18,7 +18,7 @@ static struct rng *stream(struct world *w, uint32_t i)
 						&w->evict.rng,	&w->corruption.rng,
 						&w->clocks.rng, &w->ring_ids.rng,
 						&w->change.rng, &w->trouble.rng,
-						&w->tenure.rng };
+						&w->last.rng };
 
 	return all[i];
 }

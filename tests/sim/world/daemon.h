@@ -110,7 +110,7 @@ void proc_stop_all(struct world *w, struct node *n, uint64_t for_us);
 void proc_freeze(struct world *w, struct node *n, enum still still, uint64_t for_us);
 void proc_cont(struct world *w, struct node *n, enum proc_id p);
 void proc_start_daemon(struct world *w, struct node *n);
-void proc_leave(struct world *w, struct node *n, bool pacemaker_stopped);
+void proc_leave(struct world *w, struct node *n);
 void proc_left(struct world *w, struct node *n); /* the clean leave is complete */
 void proc_corosync_restart(struct world *w, struct node *n, uint64_t after_us);
 void proc_worker_died(struct world *w, struct node *n);

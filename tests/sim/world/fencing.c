@@ -32,7 +32,7 @@ void fencing_policy(struct world *w)
 	w->evict.maintenance = rng_chance(&r, 700);
 	w->evict.fabric = rng_chance(&r, 2000);
 	/* A daemon that was restarted cannot know that a disk is not shared. */
-	if (w->class != CLASS_PRIVATE && rng_chance(&r, w->tenure.favoured ? 500 : 3000))
+	if (w->class != CLASS_PRIVATE && rng_chance(&r, w->last.favoured ? 500 : 3000))
 		w->evict.dog_ms = (uint32_t)rng_range(&r, p->dead_ms, 3 * w->takeover_ms);
 	p->evict_cut_off = (enum cut_off)rng_below(&r, CUT_OFF_OFF + 1);
 	w->evict.rng = r;
@@ -78,20 +78,12 @@ void fencing_set_first(struct world *w, struct node *n, bool first)
 		decider_wake(w, n);
 }
 
-/* A report that t was fenced, although nobody has switched it off. */
-static void post_rumour(struct world *w, struct node *n, const struct node *t)
-{
-	if (t->power && n->vq.ring >= 0)
-		n->holder.misled_seq = w->net.ring[n->vq.ring].id.seq;
-	post_fenced(w, n, t, w->now);
-}
-
 void fencing_announce(struct world *w, const struct node *t)
 {
 	TRACE(w, "node %u: is reported as fenced", t->id);
 	for (uint32_t i = 0; i < w->nodes; i++)
 		if (i != t->index && w->node[i].power)
-			post_rumour(w, &w->node[i], t);
+			post_fenced(w, &w->node[i], t, w->now);
 }
 
 /* Pacemaker fences the nodes that left the ring. It may use a fabric that cuts other paths than
@@ -106,7 +98,7 @@ void fencing_ring(struct world *w, struct node *n, uint64_t members)
 		if ((members & slot_bit(i)) != 0 || rng_chance(&w->evict.rng, 3000))
 			continue;
 		w->cover[COVER_FABRIC]++;
-		post_rumour(w, n, &w->node[i]);
+		post_fenced(w, n, &w->node[i], w->now);
 	}
 }
 

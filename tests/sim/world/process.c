@@ -201,7 +201,6 @@ void proc_start_daemon(struct world *w, struct node *n)
 		link_daemon(k);
 	}
 	witness_upgrade(w, n);
-	tenureio_daemon_starts(w, n);
 	n->shuts_down = false;
 	n->decider.kept_count = 0;
 	n->proc[PROC_SUPERVISOR].alive = true;
@@ -210,12 +209,12 @@ void proc_start_daemon(struct world *w, struct node *n)
 	supervisor_restart_dead(w, n);
 }
 
-void proc_leave(struct world *w, struct node *n, bool pacemaker_stopped)
+void proc_leave(struct world *w, struct node *n)
 {
 	if (!proc_runs(n, PROC_DECIDER) || n->decider.feed.leaving)
 		return;
 	TRACE(w, "node %u: asked to leave", n->id);
-	feed_leave(&n->decider.feed, pacemaker_stopped);
+	feed_leave(&n->decider.feed);
 }
 
 void proc_stop(struct world *w, struct node *n, enum proc_id p, uint64_t for_us)
@@ -313,7 +312,7 @@ static void boot(struct world *w, struct node *n)
 
 void proc_power(struct world *w, struct node *n, bool on)
 {
-	if (n->power == on || (on && (changes_off(w, n) || tenure_fault_keeps_off(w))))
+	if (n->power == on || (on && (changes_off(w, n) || last_node_keeps_off(w))))
 		return;
 	TRACE(w, "node %u: power %s", n->id, on ? "on" : "lost");
 	if (!on)
@@ -339,7 +338,8 @@ void proc_power(struct world *w, struct node *n, bool on)
 	n->voter.known.ring = -1;
 	n->voter.poll_marked = n->voter.orphan = n->voter.left = false;
 	n->voter.ipc_hang_until = n->decider.hello_lost_until = 0;
-	n->tenure.memory = (struct tenure_memory){ 0 };
+	n->declared_until_ms = 0;
+	n->reverted = false;
 	vq_stop(w, n, false);
 }
 
@@ -424,9 +424,6 @@ void proc_event(struct world *w, const struct ev *e)
 		break;
 	case EV_HELLO:
 		decider_take_hello(w, n, (uint32_t)e->arg);
-		break;
-	case EV_TENURE:
-		tenureio_event(w, n);
 		break;
 	case EV_CONT:
 		if (e->arg == CONT_NODE) {

@@ -34,7 +34,6 @@ enum ev_kind {
 	EV_DAEMON_START,
 	EV_CS_START,
 	EV_HELLO,
-	EV_TENURE, /* the service attends to notes and to the pledge */
 	EV_CONT,
 	EV_PATH_OK,
 	/* worker.c */

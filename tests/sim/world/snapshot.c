@@ -13,13 +13,13 @@ struct snapshot {
 
 void snapshot_take(struct world *w, struct node *n)
 {
-	struct snapshot *s = realloc(n->tenure.snapshot, sizeof(*s));
+	struct snapshot *s = realloc(n->snapshot, sizeof(*s));
 
 	CHECK(s != NULL);
 	TRACE(w, "node %u: snapshot", n->id);
 	if (!proc_runs(n, PROC_DECIDER) || n->decider.arb->round.open || n->voter.poll.active)
 		fail(w, "a snapshot needs a daemon that is idle: move its time");
-	n->tenure.snapshot = s;
+	n->snapshot = s;
 	s->node = *n;
 	s->arb = *n->decider.arb;
 	s->at = w->now;
@@ -45,7 +45,6 @@ static void revert_daemon(struct world *w, struct node *n, const struct snapshot
 	n->incarnation = s->node.incarnation;
 	n->voter = s->node.voter;
 	n->fence.bridge = s->node.fence.bridge;
-	n->tenure = s->node.tenure;
 	*n->decider.arb = s->arb;
 	n->decider.feed = s->node.decider.feed;
 	n->decider.timer_at = n->decider.deadline_ms = 0;
@@ -55,7 +54,7 @@ static void revert_daemon(struct world *w, struct node *n, const struct snapshot
 
 void snapshot_revert(struct world *w, struct node *n)
 {
-	const struct snapshot *s = n->tenure.snapshot;
+	const struct snapshot *s = n->snapshot;
 
 	if (s == NULL) {
 		fail(w, "node %u has no snapshot", n->id);
@@ -65,8 +64,7 @@ void snapshot_revert(struct world *w, struct node *n)
 	TRACE(w, "node %u: is back at its snapshot", n->id);
 	n->power = true;
 	n->clock.offset_us = s->node.clock.offset_us - (int64_t)(w->now - s->at);
-	n->holder = s->node.holder;
-	n->holder.reverted = n->holder.since_at != 0;
+	n->reverted = true;
 	revert_corosync(w, n, &s->node);
 	revert_daemon(w, n, s);
 }

@@ -43,7 +43,6 @@ step "it has never lost quorum" kept_quorum node1
 step "node2 starts" on node2 systemctl start pacemaker
 recovers
 step "the last node will have no grace" set_key outage_ms 0
-step "nor tenure" on node1 crm_attribute --name startup-fencing --update false
 step "the grace has ended" within 30 not has_grace
 vacates node2 on node2 systemctl stop corosync
 stall node1 qarbd main
