@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The winner of a split dies before it has fenced the loser: the loser takes over"
+SCENARIO_TEXT="The winner of a split dies before it has fenced the loser: the loser takes over after its lease"
 scene_fenced_pair witness
 
 scenario()
@@ -15,5 +15,5 @@ scenario()
 	lab_expect service start:node2
 	since=$(lab_now_ns)
 	lab_power_off node1
-	scene_takes_over node2 "$since" 20 "the death of node1"
+	scene_takes_over node2 "$since" 65 "the death of node1"
 }

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The winner of a split cannot fence the loser, and the witness is cut off for 5 s: the winner keeps quorum"
-SCENARIO_KNOWN_FAULT="winner-loses-arbiter steady"
 scene_fenced_pair witness
 
 scenario()
@@ -11,9 +10,10 @@ scenario()
 	lab_cut node1 node2
 	lab_require 40 "node1 has won" lab_has_quorum_alone node1
 	lab_expect steady node1
-	lab_expect service 'stop:node1?'
 	sleep 2
-	# The scenario ends in the outage, because either node may win after it.
 	lab_isolate witness
-	sleep 4
+	sleep 5
+	lab_split 1 2
+	sleep 5
+	lab_expect voting node1
 }
