@@ -318,6 +318,24 @@ bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state
 
 /* ---- the sum for a node ---- */
 
+/* Is the resource certainly stopped, a fence device, or an unpromoted instance?
+ * in: rsc, NULL if it is not configured. */
+static bool cibusage_is_passive(const struct cibusage_cluster *c, const xmlNode *rsc,
+				const xmlNode *history)
+{
+	bool failed = false;
+	enum role role = cibusage_role(c, rsc, history, &failed);
+
+	if (cibxml_has(history, "class", "stonith"))
+		return true;
+	for (CIBXML_EACH(op, history, "lrm_rsc_op"))
+		if (cibusage_pending(op))
+			return false;
+	if (role == ROLE_STARTED && cibxml_is(rsc, "primitive"))
+		return cibusage_service_role(c, rsc) == ROLE_PROMOTED;
+	return role == ROLE_STOPPED;
+}
+
 /* Count one resource of a history. in: host, the node_state of the node that it counts for. */
 static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 			 const xmlNode *history, struct cibusage *load)
@@ -329,6 +347,8 @@ static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
 
 	if (cibvalue_after(cibxml_id(history), CIBUSAGE_LOST_MARK) != NULL)
 		load->active = true;
+	if (!cibusage_is_passive(c, rsc, history))
+		load->busy = true;
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
 		return;
 	load->active = true;

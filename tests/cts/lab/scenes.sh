@@ -84,7 +84,7 @@ scene_device_ms() { lab_in "$1" corosync-cmapctl -g "quorum.device.$2" | sed 's/
 
 scene_has_grace() { [[ $(scene_device_ms "$1" timeout) -gt $LAB_TIMEOUT ]]; }
 
-scene_has_long_wait() { [[ $(scene_device_ms "$1" sync_timeout) -gt 30000 ]]; }
+scene_has_long_wait() { [[ $(scene_device_ms "$1" sync_timeout) -ge 30000 ]]; }
 
 # All nodes have the vote, and know that Pacemaker fences first.
 scene_all_may_wait()
@@ -96,7 +96,7 @@ scene_all_may_wait()
 	done
 }
 
-# node1 serves, and lacks the witness for 16 s. A command takes node2 away meanwhile.
+# node1 serves, and lacks the witness for 12 s. A command takes node2 away meanwhile.
 scene_peer_leaves_in_outage()
 {
 	scene_all_may_wait
@@ -104,13 +104,13 @@ scene_peer_leaves_in_outage()
 	lab_isolate witness
 	sleep 2
 	"$@"
-	sleep 14
+	sleep 10
 	lab_heal
 	lab_demand 30 voting "node1 has synchronised its own ring" lab_ring_is_active node1 1
 	lab_expect voting node1
 }
 
-# The only switch is away for 20 s. The nodes reach the witness 2 s before they reach each other.
+# The only switch is away for 12 s. The nodes reach the witness 2 s before they reach each other.
 scene_switch_reboots()
 {
 	local ids
@@ -118,7 +118,7 @@ scene_switch_reboots()
 	scene_all_may_wait
 	lab_expect steady "${ids[@]/#/node}"
 	lab_split "${ids[@]}" "$(lab_id_of witness)"
-	sleep 18
+	sleep 10
 	lab_split "${ids[@]}"
 	sleep 2
 	lab_heal

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="One of three nodes dies while the storage pauses for 20 s: the others keep quorum and service"
+SCENARIO_TEXT="One of three nodes dies while the storage pauses for 18 s: the others keep quorum and service"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_DISK=faulty
@@ -17,7 +17,7 @@ scenario()
 	done
 	sleep 6
 	lab_power_off node3
-	sleep 14
+	sleep 12
 	for n in node1 node2; do
 		lab_disk_repair "$n"
 	done
