@@ -43,6 +43,11 @@ uint64_t protocol_recheck_asked_ms(const struct protocol *p)
 	return arb_recheck_asked_ms(&p->arb);
 }
 
+const struct decree *protocol_decree(const struct protocol *p)
+{
+	return p->kind == PROTOCOL_PAIR ? &p->pair.decree : &p->arb.decree;
+}
+
 void protocol_log_names(const struct protocol *p, struct log_event_record *r)
 {
 	if (p->kind == PROTOCOL_PAIR)

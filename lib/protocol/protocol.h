@@ -36,6 +36,8 @@ uint64_t protocol_deadline_ms(const struct protocol *p);
 /* The last request to run all checks again (rules/recheck.h), or 0. */
 uint64_t protocol_recheck_asked_ms(const struct protocol *p);
 
+const struct decree *protocol_decree(const struct protocol *p);
+
 /* Fill in the ring and the slot map for a log event of the last step. */
 void protocol_log_names(const struct protocol *p, struct log_event_record *r);
 

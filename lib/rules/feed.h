@@ -27,6 +27,7 @@ struct voter_report {
 	bool cast_vote;			 /* what votequorum counts for this node now */
 	uint32_t quorum_votes;
 	uint32_t expected_votes;
+	uint32_t device_votes;
 	bool listened; /* votequorum's listening socket was found when the voter connected */
 	int32_t corosync_pid;
 	uint64_t corosync_start;      /* start time from /proc/PID/stat, to detect a reused pid */

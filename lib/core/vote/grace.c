@@ -31,6 +31,9 @@ static uint32_t wanted_ms(const struct arb *a)
 		return 0;
 	if (a->published.lease.state == EXTENSION_WANTED)
 		return is_safe(a) ? a->wanted.grace_max_ms : 0;
+	if (decree_votes(&a->decree) &&
+	    (a->view.members.count == 1 || a->evictor.facts.fences_first))
+		return a->wanted.grace_max_ms;
 	if (is_inherited(a))
 		return min_u32(a->wanted.grace_ms, a->wanted.grace_max_ms);
 	return 0;
@@ -96,6 +99,9 @@ uint32_t grace_asked_ms(const struct arb *a)
 {
 	bool published = a->round.complete_number > a->grace.after_round;
 
+	/* Under a decree there is no other side that would have to wait for the grace. */
+	if (decree_votes(&a->decree))
+		return wanted_ms(a);
 	return min_u32(wanted_ms(a), published ? a->grace.ms : a->wanted.grace_ms);
 }
 

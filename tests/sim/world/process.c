@@ -338,7 +338,7 @@ void proc_power(struct world *w, struct node *n, bool on)
 	n->voter.known.ring = -1;
 	n->voter.poll_marked = n->voter.orphan = n->voter.left = false;
 	n->voter.ipc_hang_until = n->decider.hello_lost_until = 0;
-	n->declared_until_ms = 0;
+	n->alone = (struct alone){ 0 };
 	n->reverted = false;
 	vq_stop(w, n, false);
 }

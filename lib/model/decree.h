@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What is passed on of a decree (rules/decree.h): to the next decider, and to the other members. */
+#ifndef QARB_MODEL_DECREE_H
+#define QARB_MODEL_DECREE_H
+
+#include "model/node.h"
+
+/* Where a decree is in force. All zero: nowhere. */
+struct decree_scope {
+	uint64_t host_life; /* this node's corosync instance */
+	struct ring_id ring;
+};
+
+#endif
