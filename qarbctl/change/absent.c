@@ -6,6 +6,7 @@
 #include "qarbctl/change/limit.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/disk/disk.h"
+#include "qarbctl/node/declare.h"
 #include "qarbctl/node/outdated.h"
 #include "qarbctl/node/votes.h"
 #include "qarbctl/status/statustext.h"
@@ -20,7 +21,7 @@ static bool absent_is_declared(const struct change *change, uint32_t node_id)
 		return true;
 	if (change->job.flags.resumed && outdated_load(NODE_SAVED_ABSENT, &earlier))
 		return members_contain(&earlier, node_id);
-	return votes_are_taken();
+	return declare_is_in_force();
 }
 
 static bool absent_is_meant(const struct change *change)
@@ -29,10 +30,10 @@ static bool absent_is_meant(const struct change *change)
 
 	if (change->job.flags.resumed && access(NODE_SAVED_ABSENT, F_OK) == 0)
 		return true;
-	if (votes_are_taken() && !o->of_arbiters)
+	if (declare_is_in_force() && !o->of_arbiters)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "this node runs alone: first run 'qarbctl alone --undo'");
-	return o->others_are_off || votes_are_taken();
+	return o->others_are_off || declare_is_in_force();
 }
 
 void absent_choose(struct change *change)
@@ -137,7 +138,7 @@ bool absent_warn_of_quorum(const struct job *job)
 		(void)puts("warning: these nodes have no quorum until the votes are taken over.");
 		return true;
 	}
-	if (held_ms == 0 || votes_are_taken() || votes_find_taker(usual, 0) != 0)
+	if (held_ms == 0 || declare_is_in_force() || votes_find_taker(usual, 0) != 0)
 		return false;
 	(void)printf(
 		"warning: the arbiter does not answer, and the vote runs out in %u s. The services "
@@ -179,8 +180,9 @@ void absent_print_plan(const struct job *job)
 	votes_warn_if_outdated();
 	absent_print_danger(job);
 	if (job->flags.too_few)
-		(void)puts("note: these nodes have too few votes even with the arbiter, so the "
-			   "votes stay taken over.");
+		(void)puts("note: these nodes have too few votes even with the arbiter, so they "
+			   "end with 'qarbctl alone'\n  in force. They lose quorum for about a "
+			   "second when it begins.");
 }
 
 void absent_print_rest(const struct job *job)
@@ -196,7 +198,9 @@ void absent_print_rest(const struct job *job)
 		(void)puts("vote: YES on all members");
 		return;
 	}
-	(void)puts("The arbiters are changed. When more nodes are back, run 'qarbctl alone "
-		   "--undo' on the node that\nhas taken over the votes.");
+	(void)puts(
+		"The arbiters are changed. 'qarbctl alone' is in force until more nodes are back. "
+		"If "
+		"a member\nleaves or reboots before that, run 'qarbctl alone --others-are-off'.");
 	votes_print_keep_off(&job->after, &present);
 }

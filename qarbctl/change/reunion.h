@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Ends `qarbctl alone` automatically. */
+/* Automatically ends a `qarbctl alone` that release 0.5.0 or an earlier one has begun. */
 #ifndef QARBCTL_CHANGE_REUNION_H
 #define QARBCTL_CHANGE_REUNION_H
 
-#define REUNION_UNIT "qarb-alone"
-
-/* The process of that unit: wait until the cluster is whole, and return to the usual votes.
+/* The process of the unit qarb-alone: wait for a whole cluster, and return to the usual votes.
  * returns: the exit code. After a failure, systemd starts it again. */
 int reunion_run(void);
 

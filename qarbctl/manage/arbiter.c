@@ -10,7 +10,7 @@
 #include "qarbctl/health/health.h"
 #include "qarbctl/manage/sync.h"
 #include "qarbctl/node/unfinished.h"
-#include "qarbctl/node/votes.h"
+#include "qarbctl/node/declare.h"
 
 static const char arbiter_help[] =
 	"Usage: qarbctl arbiter list\n"
@@ -35,7 +35,7 @@ static bool arbiter_may_change_rest(const struct change_options *o, const struct
 
 	if (goal != NULL)
 		return !node_same(f->text, goal);
-	return !o->others_are_off && !votes_are_taken();
+	return !o->others_are_off && !declare_is_in_force();
 }
 
 /* Does this node's qarbd use the arbiter, and could it after a restart? */

@@ -42,6 +42,17 @@ void __wrap_change_confirm(const struct change_options *o)
 		meanwhile();
 }
 
+struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r);
+
+struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response *r)
+{
+	(void)r;
+	if (q->type != IPC_ALONE)
+		return (struct ctl_reply){ .exit_code = COMMAND_NOT_RUNNING };
+	mock->node[mock_here].decree = true;
+	return (struct ctl_reply){ .exit_code = COMMAND_DONE };
+}
+
 static void begin(const char *text)
 {
 	mock_reset(text);

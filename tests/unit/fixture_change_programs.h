@@ -33,6 +33,9 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
 	if (qarbd && (strcmp(verb, "stop") == 0 || strcmp(verb, "reset-failed") == 0))
 		n->failed = strcmp(verb, "stop") == 0 && mock->silent;
+	/* A change has taken over votes by then, which makes a decree needless. */
+	if (qarbd && strcmp(verb, "stop") == 0)
+		n->decree = false;
 	if (qarbd && strcmp(verb, "restart") == 0)
 		n->qarbd = true;
 	if (qarbd && strstr(verb, "mask") != NULL)

@@ -40,6 +40,7 @@ struct mock_node {
 	char loaded[MOCK_TEXT_SIZE]; /* what corosync runs with */
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
+	bool decree;
 	bool failed;		/* the unit qarbd */
 	const char *frozen;	/* no path that begins so can be written */
 	bool freezes_late;	/* that begins with the first change */

@@ -17,36 +17,6 @@ scene_all_vote()
 	done
 }
 
-# COMMAND ends the arbiter, and node1 goes on by `qarbctl alone` while all other nodes are off: scene_alone COMMAND...
-scene_alone()
-{
-	local n
-	scene_all_vote
-	"$@"
-	for n in $(lab_node_names); do
-		[[ $n == node1 ]] || lab_power_off "$n"
-	done
-	lab_require 90 "node1 has no quorum" lab_not_quorate node1
-	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
-}
-
-scene_needs_votes() { [[ $(lab_in "$1" corosync-quorumtool -s) =~ Quorum:\ +$2\  ]]; }
-
-# A pair and its witness are whole again, but `qarbctl alone` is still in force on node1.
-scene_alone_rejoined()
-{
-	scene_both_vote
-	scene_alone lab_witness_end TERM
-	lab_power_on node2
-	lab_cluster_start node2
-	lab_witness_start
-	scene_both_vote
-	sleep 5
-	# Any write to this section, as by qarbd, makes votequorum read node1's file again (doc/corosync.md).
-	lab_in node1 corosync-cmapctl -s quorum.lab u8 1
-	lab_require 5 "node2 needs three votes" scene_needs_votes node2 3
-}
-
 # The nodes of a group form their own ring, and each of them has the vote and is quorate.
 scene_group_serves()
 {

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="After qarbctl alone, the other node and the witness return: health on both nodes asks for the undo, which cures it"
+SCENARIO_TEXT="Health names qarbctl alone as the last resort, reports it while it is in force, and is content when all are back"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
@@ -16,12 +16,9 @@ scenario()
 	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
 	scene_health "UNPROTECTED.* also: 'qarbctl alone' is in force" node1
 	[[ $LAB_HEALTH != *"run 'qarbctl alone"* ]] || lab_blame reported "$LAB_HEALTH"
-	lab_power_on node2
-	lab_cluster_start node2
-	scene_health "'qarbctl alone' is in force on node1" node2
+	scene_boot_and_join node2
 	lab_witness_start
-	scene_health "UNPROTECTED.* do: on node1, run 'qarbctl alone --undo'.*not survive: the loss of node1 or node2" node2 node1
-	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --undo --yes
+	scene_decree_ends node1
 	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=30
 	lab_expect voting node1 node2
 }

@@ -1,15 +1,24 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="A node dies under qarbctl alone: on its peer, health warns of two quorums before it advises the boot"
+SCENARIO_TEXT="A node dies under qarbctl alone of 0.5.0: on its peer, health warns of two quorums before it advises the boot"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
 LAB_FENCING=no
+SCENARIO_SECONDS=900
+LAB_EARLIER=$LAB_VOTE_TAKING_RELEASE
+
+scenario_prepare() { lab_earlier_build; }
+scenario_boot() { lab_install node1 earlier; }
 
 scenario()
 {
 	local n
-	scene_alone_rejoined
+	scene_alone_upgraded
+	scene_boot_and_join node2
+	lab_witness_start
+	scene_both_vote
+	sleep 5
 	for n in node1 node2; do
 		lab_answers "$n" 0 "problem: 'qarbctl alone' is in force" "$LAB_QARBCTL" health
 	done

@@ -1,24 +1,29 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Two of three nodes and the witness return after qarbctl alone: it ends automatically, without a loss of quorum"
+SCENARIO_TEXT="With wait_for_all and on_loss, the peer returns after qarbctl alone: it ends without the witness, and quorum stays"
 LAB_DEVICE=qarb
 LAB_DISK=witness
-LAB_NODES=3
 LAB_PACEMAKER=no
 LAB_FENCING=no
+LAB_WAIT_FOR_ALL=1
+LAB_QARB="on_loss: stop"
 
 scenario()
 {
-	local since n
-	scene_alone lab_witness_end TERM
-	since=$(lab_now_ns)
-	for n in node2 node3; do
-		lab_power_on "$n"
-		lab_cluster_start "$n"
-	done
+	scene_both_vote
+	lab_cluster_stop node2
+	lab_power_off node2
+	lab_cluster_stop node1
+	lab_witness_end TERM
+	lab_cluster_start node1
+	scene_health "NO QUORUM.* run 'qarbctl alone --others-are-off'" node1
+	scene_declare node1
+	lab_expect steady node1
+	scene_boot_and_join node2
+	lab_expect steady node2
+	lab_answers node1 0 'has quorum|Nothing to do' "$LAB_QARBCTL" alone --undo --yes
+	lab_decree_is node1 false || lab_blame reported "--undo has not waited for the end"
+	sleep 10
 	lab_witness_start
-	lab_answers node1 0 'has ended' timeout 120 "$LAB_QARBCTL" standin end-alone
-	lab_answers node2 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=30
-	scene_kept_quorum node1 "$since" "when its votes fell"
-	lab_expect voting node1 node2 node3
+	scene_both_vote
 }

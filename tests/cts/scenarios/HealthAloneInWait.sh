@@ -17,6 +17,6 @@ scenario()
 	scene_health "next: corosync and Pacemaker wait for the arbiter.* run 'qarbctl alone --others-are-off'" node1
 	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
 	lab_require 40 "node2 is fenced" lab_was_fenced node2
-	lab_demand 30 novote "the vote that has ended the wait runs out" lab_votes_not node1
+	sleep 15
 	scene_kept_quorum node1 "$since" "despite qarbctl alone"
 }

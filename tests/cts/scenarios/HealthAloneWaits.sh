@@ -15,5 +15,5 @@ scenario()
 	lab_cluster_start node1
 	lab_demand 20 reported "health has a last resort" \
 		lab_health_says node1 "NO QUORUM.*last resort.*qarbctl alone --others-are-off"
-	lab_answers node1 0 'This node has quorum.*again after a reboot' "$LAB_QARBCTL" alone --others-are-off --yes
+	lab_answers node1 0 'This node has quorum.*reboots before that, run this command again' "$LAB_QARBCTL" alone --others-are-off --yes
 }

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="A node dies under qarbctl alone, after its peer has joined: the peer keeps quorum"
-SCENARIO_KNOWN_FAULT="alone-dies steady"
+SCENARIO_TEXT="A node dies soon after qarbctl alone, when its peer and the witness are back: the peer keeps quorum"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
@@ -9,8 +8,12 @@ LAB_FENCING=no
 
 scenario()
 {
-	scene_alone_rejoined
+	scene_alone lab_witness_end TERM
+	scene_boot_and_join node2
+	lab_witness_start
+	lab_require 60 "node2 has the vote" lab_votes node2
+	sleep 5
 	lab_expect steady node2
 	lab_power_off node1
-	lab_require 40 "node2 has quorum" lab_alone_with node2 1
+	lab_demand 40 steady "node2 has quorum" lab_alone_with node2 1
 }

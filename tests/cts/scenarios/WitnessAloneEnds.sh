@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="When qarbctl alone has ended, the peer needs the usual votes again, and survives the death of the node that was alone"
+SCENARIO_TEXT="qarbctl alone edits no file, outlasts a reload and restarts of qarbd, and ends when the witness is back"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_PACEMAKER=no
@@ -8,11 +8,22 @@ LAB_FENCING=no
 
 scenario()
 {
-	scene_alone_rejoined
-	lab_answers node1 0 'has ended' timeout 120 "$LAB_QARBCTL" standin end-alone
-	lab_demand 5 counted "node2 needs two votes" scene_needs_votes node2 2
-	lab_power_off node1
-	sleep 10
-	lab_demand 30 counted "node2 has quorum" lab_is_quorate node2
-	lab_expect voting node2
+	local file trace
+	file=$(lab_in node1 cat /etc/corosync/corosync.conf)
+	scene_alone lab_witness_end TERM
+	lab_expect steady node1
+	[[ $(lab_in node1 cat /etc/corosync/corosync.conf) == "$file" ]] || lab_blame reported "corosync.conf was edited"
+	lab_answers node1 0 Done corosync-cfgtool -R
+	sleep 4
+	lab_device_restart node1
+	sleep 4
+	lab_signal node1 KILL qarbd-decider
+	sleep 12
+	lab_answers node1 0 "alone: 'qarbctl alone' is in force" "$LAB_QARBCTL" status
+	lab_answers node1 4 'would lose quorum' "$LAB_QARBCTL" alone --undo --yes
+	lab_witness_start
+	scene_decree_ends node1
+	trace=$(lab_in node1 "$LAB_QARBCTL" trace)
+	lab_answers node1 0 'all actions match' "$LAB_QARBCTL" replay "$trace"
+	lab_expect voting node1
 }

@@ -2,5 +2,5 @@
 # shellcheck shell=bash disable=SC2034
 # shellcheck source=WitnessAloneUndone.sh
 . "$LAB_TOP/tests/cts/scenarios/WitnessAloneUndone.sh"
-SCENARIO_TEXT="With wait_for_all, two of three nodes return after qarbctl alone: after --undo, no node waits for the witness"
+SCENARIO_TEXT="With wait_for_all, two of three nodes return after qarbctl alone of 0.5.0: after --undo, no node waits for the witness"
 LAB_WAIT_FOR_ALL=1

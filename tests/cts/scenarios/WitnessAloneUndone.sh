@@ -1,21 +1,22 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Two of three nodes return after qarbctl alone, and the witness does not: after --undo, every node has quorum"
+SCENARIO_TEXT="Two of three nodes return after qarbctl alone of 0.5.0, and the witness does not: after --undo, every node has quorum"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_NODES=3
 LAB_PACEMAKER=no
 LAB_FENCING=no
+SCENARIO_SECONDS=900
+LAB_EARLIER=$LAB_VOTE_TAKING_RELEASE
+
+scenario_prepare() { lab_earlier_build; }
+scenario_boot() { lab_install node1 earlier; }
 
 scenario()
 {
 	local n
-	scene_alone lab_witness_end TERM
-	for n in node2 node3; do
-		lab_power_on "$n"
-		lab_cluster_start "$n"
-		lab_require 60 "$n has joined" lab_is_quorate "$n"
-	done
+	scene_alone_upgraded
+	scene_boot_and_join node2 node3
 	sleep 5
 	# Any write to this section, as by qarbd, makes votequorum read node1's file again (doc/corosync.md).
 	lab_in node1 corosync-cmapctl -s quorum.lab u8 1

@@ -5,8 +5,6 @@
 
 . "${here:?}/lab/nodes.sh"
 
-restart_corosync() { on "$1" sh -c 'systemctl restart corosync && systemctl start qarbd'; }
-
 make_nodes 3 '' '    config_version: 1\n'
 step "setup takes the witness" change setup witness:arbiter.example.org
 step "the witness stops" on arbiter systemctl stop qarb-witness
@@ -16,23 +14,24 @@ step "health names the last resort" answers 0 'qarbctl alone --others-are-off' n
 step "one command gives them quorum" told on node2 qarbctl alone --others-are-off --yes
 step "both have it" both quorate
 watch_quorum node1 node2
-step "no second node takes over votes" answers 4 'node 2 has already' node1 alone --others-are-off --yes
+step "a run on the other node does no harm" told on node1 qarbctl alone --others-are-off --yes
 step "there is no way back yet" answers 4 'would lose quorum' node2 alone --undo --yes
 step "the witness returns" on arbiter systemctl start qarb-witness
-step "both have the vote" within 60 both votes
-step "health on the other node names the way back" within 10 answers 0 "on node2, run 'qarbctl alone --undo'" node1 health
-step "now there is" within 10 told on node2 qarbctl alone --undo --yes
+step "now there is" within 90 told on node2 qarbctl alone --undo --yes
+step "it has ended on the other node too" within 10 not answers 0 "is in force" node1 health
 step "node2 has its usual votes" has_usual_votes node2
 no_loss node1 node2
 
 step "the witness stops again" on arbiter systemctl stop qarb-witness
 step "they lose quorum" within 120 not quorate node1
-step "node1 takes over the votes" change alone --others-are-off
+step "they go on alone" change alone --others-are-off
 step "the two are split" cables down node2 0 1
-step "both start corosync again" both restart_corosync
+step "both lose quorum" within 60 both never_quorate
 step "neither has quorum" throughout 15 both never_quorate
 step "the split ends" cables up node2 0 1
-step "they have quorum" within 60 both quorate
+step "they join" within 60 has_members node1 2
+step "the command is repeated" change alone --others-are-off
+step "they have quorum" both quorate
 
 watch_quorum node1 node2
 step "the witness is replaced, with a warning" \
