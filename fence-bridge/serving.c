@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/serving.h"
 
-const struct node_serving *serving_find(const struct cluster_state *f, uint32_t node_id)
+static const struct node_serving *serving_find(const struct cluster_state *f, uint32_t node_id)
 {
 	for (uint32_t i = 0; f->known && node_id != 0 && i < f->node_count; i++)
 		if (f->node[i].node_id == node_id)

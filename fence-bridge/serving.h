@@ -24,7 +24,5 @@ struct serving {
  * in: live, from the running Pacemaker; saved, from its file when the bridge started. */
 void serving_update(struct serving *s, uint64_t now_ms, const struct cluster_state *live,
 		    const struct cluster_state *saved, uint32_t node_id);
-/* returns: what this CIB shows of a node, or NULL. */
-const struct node_serving *serving_find(const struct cluster_state *f, uint32_t node_id);
 
 #endif

@@ -4,61 +4,23 @@
 
 lab_pacemaker_sees() { lab_in "$1" crm_node --list | grep -q "$2 member"; }
 
-lab_has_no_mark()
-{
-	local status
-	status=$(lab_in "$1" cibadmin --query --scope status) && [[ $status != *qarb-lost-node* ]]
-}
-
-# Set dc-deadtime, and stop Pacemaker on some nodes: scene_before_join TIME NODE...
-scene_before_join()
-{
-	local n
-	lab_in node1 crm_attribute --name dc-deadtime --update "$1"
-	for n in "${@:2}"; do
-		lab_require 20 "$n has saved dc-deadtime" lab_in "$n" grep -q "dc-deadtime.*\"$1\"" /var/lib/pacemaker/cib/cib.xml
-		lab_pacemaker_stop "$n"
-	done
-}
-
-# Cut a node off while Pacemaker starts on some nodes: scene_cut_in_join NODE STARTING...
-# node1's controller is held until then, so that the cut need not hit the right second.
+# node1 is cut off while Pacemaker starts on node2, which has the default dc-deadtime and does not fence it.
 scene_cut_in_join()
 {
-	local n
+	lab_in node1 crm_attribute --name dc-deadtime --delete >/dev/null
+	lab_require 20 "node2 has saved that" lab_in node2 sh -c '! grep -q dc-deadtime /var/lib/pacemaker/cib/cib.xml'
+	lab_pacemaker_stop node2
+	lab_expect service stop:node1 start:node2
+	# node1's controller is held until the cut, which then need not hit the right second.
 	lab_signal node1 STOP pacemaker-contr
-	for n in "${@:2}"; do
-		lab_pacemaker_start "$n"
-	done
-	for n in "${@:2}"; do
-		lab_require 30 "$n knows node1 as a member" lab_pacemaker_sees "$n" node1
-	done
-	lab_isolate "$1"
+	lab_pacemaker_start node2
+	lab_require 30 "node2 knows node1 as a member" lab_pacemaker_sees node2 node1
+	lab_isolate node1
 	lab_signal node1 CONT pacemaker-contr
+	scene_serves_within 60000 node2 "node1 service stop"
 }
 
-# node1 is cut off, and is fenced before node2 serves: scene_fenced_in_join DC-DEADTIME STARTING...
-scene_fenced_in_join()
-{
-	scene_bridges
-	scene_before_join "$@"
-	lab_expect fenced node1
-	lab_expect service start:node2
-	scene_cut_in_join node1 "${@:2}"
-	lab_require 90 "node2 serves" lab_service_runs node2
-	lab_require 20 "the fencing has removed the mark" lab_has_no_mark node2
-}
-
-# node1 is cut off while Pacemaker starts on node2, which takes over without a fencing.
-scene_unfenced_in_join()
-{
-	scene_before_join 2s node2
-	lab_expect service start:node2 'stop:node1?'
-	scene_cut_in_join node1 node2
-	lab_require 90 "node2 serves" lab_service_runs node2
-}
-
-# node2 marks no node, so node1 must give up long before its 30 s are over.
+# node1 is cut off, and no Pacemaker runs that could fence it.
 scene_gives_up_unfenced()
 {
 	lab_pacemaker_stop node2

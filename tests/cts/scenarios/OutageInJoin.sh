@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is cut off from everything while Pacemaker starts on its peer, with a short dc-deadtime: it is fenced first"
-scene_fenced_pair witness
+SCENARIO_TEXT="The serving node is cut off from everything while Pacemaker starts on its peer: it stops before that peer serves"
+LAB_BRIDGE=yes
+lab_as_set_up
 
 scenario()
 {
 	scene_all_may_wait
-	scene_fenced_in_join 2s node2
+	scene_bridges
+	scene_cut_in_join
 }

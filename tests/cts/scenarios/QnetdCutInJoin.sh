@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is cut off from its peer and the qnetd while Pacemaker starts on that peer: it is fenced first"
+SCENARIO_TEXT="The serving node is cut off from its peer and the qnetd while Pacemaker starts on that peer: it stops before the peer serves"
 lab_qnetd_pair
 
 scenario()
 {
 	scene_both_vote
-	scene_fenced_in_join 15s node2
+	scene_cut_in_join
 }
