@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The serving node is cut off from its peer and the witness, and its fencing wrongly succeeds: it gives up within 16 s, which ends the overlap"
+LAB_BRIDGE=yes
+lab_as_set_up
+# shellcheck source=tests/cts/lab/bad-fencing.sh
+. "$LAB_HOME/bad-fencing.sh"
+
+scenario_audit() { scene_audit_except 'service|twice'; }
+
+scenario() { scene_wrong_plug; }

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="The serving node is cut off from its peer and the qnetd, and its fencing takes 40 s: it gives up within 16 s"
+lab_qnetd_pair
+# shellcheck source=tests/cts/lab/bad-fencing.sh
+. "$LAB_HOME/bad-fencing.sh"
+
+scenario() { scene_slow_fencing; }
