@@ -32,7 +32,7 @@ static void add_operation(const struct cluster_config *cfg, const xmlNode *actio
 	if (cibxml_is(action, "rsc_op")) {
 		op.resource = kept_attribute(agent, "id");
 		op.primitive = simulate_resource(cfg, op.resource);
-	} else if (cibxml_has(action, "operation", "stonith")) {
+	} else if (cibxml_is(action, "crm_event") && cibxml_has(action, "operation", "stonith")) {
 		op.task = kept_attribute(cibxml_child(action, "attributes"),
 					 "CRM_meta_stonith_action");
 	} else {
@@ -103,7 +103,7 @@ static xmlNode *history_of(xmlNode *state, const xmlNode *agent)
 	return dom_add(all, "lrm_resource", "id", id, NULL);
 }
 
-/* Add a successful operation after all others. Those that were pending are over. */
+/* Add a successful operation after all others. It ends pending operations and migrations. */
 static void add_result(xmlNode *history, const char *task, int rc)
 {
 	xmlNode **pending = NULL, *result;
@@ -111,7 +111,7 @@ static void add_result(xmlNode *history, const char *task, int rc)
 
 	for (CIBXML_EACH(x, history, "lrm_rsc_op")) {
 		call = MAX(call, cibvalue_number(cibxml_attribute(x, "call-id"), 0) + 1);
-		if (cibxml_has(x, "call-id", "-1"))
+		if (cibxml_has(x, "call-id", "-1") || cibxml_has(x, "operation", "migrate_to"))
 			*ARRAY_APPEND(pending) = x;
 	}
 	dom_remove_all(pending);
