@@ -480,15 +480,14 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	preference_allowed(cfg, p, &w);
 	p->promoted = cluster_is_promotable(cfg, old);
 	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
-	if (w.preferred != 0) {
+	preference_find_anchors(cfg, p, &w);
+	if (w.preferred != 0 && w.anchor == NULL)
+		return text_make(
+			"a preference would move the promoted role of %s back when a node returns, "
+			"because no service is colocated with that role to keep it in place",
+			p->rsc);
+	if (w.preferred != 0)
 		preference_keep(cfg, p, &w);
-		preference_find_anchors(cfg, p, &w);
-		if (w.anchor == NULL)
-			return text_make("a preference would move the promoted role of %s back "
-					 "when a node returns, because no service is colocated "
-					 "with that role to keep it in place",
-					 p->rsc);
-	}
 	return search_stickiness(cfg, p, &w);
 }
 
