@@ -11,7 +11,9 @@ static void enter_ring(struct world *w, uint32_t i, struct ring_id ring, bool to
 	world_say(w, i, "is %s in ring %u", together ? "with its peer" : "alone",
 		  (unsigned)ring.seq);
 	c->ring = ring;
+	c->ring_ms = w->now_ms;
 	c->together = together;
+	c->declared = c->declared && !together;
 	c->alone_ms = 0;
 	c->syncing = true;
 	c->cast_here = false;
@@ -83,7 +85,7 @@ void corosync_end(struct world *w, uint32_t i, bool cleanly)
 
 static void run_totem(struct world *w)
 {
-	uint32_t token_ms = w->plan->token_ms != 0 ? w->plan->token_ms : 3000;
+	uint32_t token_ms = world_token_ms(w->plan);
 	bool reach = !w->split && w->node[0].corosync.life != 0 && w->node[1].corosync.life != 0;
 
 	if (!shares_ring(w) && w->broken_ms == 0)
@@ -107,6 +109,25 @@ static void run_totem(struct world *w)
 	}
 }
 
+static void announce(struct world *w, uint32_t i)
+{
+	struct corosync *c = &w->node[i].corosync;
+	struct announced *last = &w->node[i].announced;
+	bool quorate = c->together || (c->cast && !c->awaits_peer);
+	bool alone = !c->together;
+
+	if (quorate != c->quorate || alone != last->alone)
+		last->at_ms = w->now_ms;
+	last->alone = alone;
+	if (quorate == c->quorate)
+		return;
+	c->quorate = quorate;
+	c->awaits_peer = w->plan->waits_for_all && !quorate;
+	world_say(w, i, quorate ? "has quorum" : "loses quorum");
+	if (!quorate && w->node[i].steady)
+		world_blame(w, "a node has lost quorum without need");
+}
+
 static void run_votequorum(struct world *w, uint32_t i)
 {
 	struct corosync *c = &w->node[i].corosync;
@@ -118,13 +139,8 @@ static void run_votequorum(struct world *w, uint32_t i)
 		world_stir(w);
 	}
 	c->syncing = c->syncing && (c->awaits_poll || peer_waits);
-	if (!c->syncing && c->quorate != (c->together || (c->cast && !c->awaits_peer))) {
-		c->quorate = !c->quorate;
-		c->awaits_peer = w->plan->waits_for_all && !c->quorate;
-		world_say(w, i, c->quorate ? "has quorum" : "loses quorum");
-		if (!c->quorate && w->node[i].steady)
-			world_blame(w, "a node has lost quorum without need");
-	}
+	if (!c->syncing)
+		announce(w, i);
 	if (corosync_test(w, i) != RING_TEST_PASSED)
 		return;
 	for (uint32_t k = 0; k < c->unsent_count; k++) {
@@ -158,6 +174,7 @@ bool corosync_poll(struct world *w, uint32_t i, bool yes, const struct ring_id *
 		w->node[i].voted_ms = w->now_ms;
 	c->cast = c->cast_here = yes;
 	c->alive = true;
+	c->polled_ms = w->now_ms;
 	c->awaits_poll = c->prolonged = false;
 	c->timer_ms = w->now_ms + c->timeout_ms;
 	(void)world_due(w, c->timer_ms);

@@ -82,5 +82,7 @@ bool net_receive(struct world *w, struct connection *c, struct pipe *pipe, struc
 	*packet = pipe->packet[pipe->first];
 	pipe->first = (pipe->first + 1) % PIPE_SIZE;
 	pipe->count--;
+	if (pipe == &c->down && !packet->closes)
+		w->node[c->node].announced.answer_ms = w->now_ms;
 	return true;
 }

@@ -157,6 +157,7 @@ void record_read(struct world *w, struct node *n, uint32_t arbiter, const struct
 
 	if (io->outcome != IO_DONE)
 		return;
+	announced_answer(w, n, arbiter);
 	if (r->read_ms == 0 ||
 	    (w->corruption.any && clock_local_ms(w, n) > r->read_ms + w->policy.dead_ms))
 		r->corrupted_at = w->corruption.at;

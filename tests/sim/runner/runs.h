@@ -31,6 +31,7 @@ struct result {
 	uint64_t digest; /* the sum over the schedules, so their order has no effect */
 	uint64_t cover[COVER_COUNT];
 	uint64_t outside[OUTSIDE_COUNT];
+	struct excused excused;
 	uint64_t failed_seed, failed_at; /* valid with failed */
 	uint64_t failures;
 	bool failed;

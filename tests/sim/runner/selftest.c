@@ -25,6 +25,8 @@ static struct world *cluster(uint32_t nodes)
 	w->arbiters = 1;
 	w->story = true;
 	world_open(w, 1, nodes);
+	/* These tests poll without a daemon, so no lease stands behind their quorum. */
+	w->announcements.look_at = NEVER;
 	for (uint32_t i = 0; i < nodes; i++) {
 		w->node[i].power = true;
 		vq_start(w, &w->node[i]);

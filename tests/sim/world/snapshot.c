@@ -65,6 +65,9 @@ void snapshot_revert(struct world *w, struct node *n)
 	n->power = true;
 	n->clock.offset_us = s->node.clock.offset_us - (int64_t)(w->now - s->at);
 	n->reverted = true;
+	n->announced = s->node.announced;
+	for (uint32_t i = 0; i < w->arbiters; i++)
+		n->announced.answer_at[i] += w->now - s->at;
 	revert_corosync(w, n, &s->node);
 	revert_daemon(w, n, s);
 }

@@ -205,6 +205,7 @@ void totem_form(struct world *w, const struct ev *e)
 	if (!f->used || f->serial != e->epoch || w->net.ring_count >= RINGS)
 		return;
 	f->used = false;
+	w->net.formed_at = w->now;
 	/* The settle time must cover detection, this ring and its spread together. */
 	if (gentle && f->again)
 		spread = 3 * MS;
