@@ -27,9 +27,10 @@ scene_stops_by_itself()
 # The fencing takes 40 s. Whatever node1 commits meanwhile is lost.
 scene_slow_fencing()
 {
-	lab_expect fenced node1
-	lab_expect service stop:node1 start:node2
+	lab_expect service stop:node1
 	scene_stops_by_itself pcmk_delay_base 40s
+	lab_expect fenced node1
+	lab_expect service start:node2
 	lab_require 60 "node2 serves" lab_service_runs node2
 }
 
