@@ -106,7 +106,7 @@ static void a_pledge_is_named_on_a_warm_node_without_an_arbiter(void **state)
 	free(l);
 }
 
-static void alone_ends_the_long_wait_with_a_short_vote(void **state)
+static void alone_ends_the_wait_and_health_reports_its_decree(void **state)
 {
 	struct lab *l = cluster_new(pair);
 	struct event alone = { .type = EVENT_ALONE };
@@ -124,11 +124,13 @@ static void alone_ends_the_long_wait_with_a_short_vote(void **state)
 	lab_run(l, 5000);
 	assert_int_equal(n->pub.answer, ANSWER_SILENT);
 	lab_step(l, n, &alone);
-	lab_run(l, 9000);
 	assert_int_equal(n->pub.answer, ANSWER_YES);
-	lab_step(l, n, &alone);
-	lab_run(l, 1100);
-	assert_int_equal(n->pub.answer, ANSWER_NO);
+	lab_run(l, 60000);
+	assert_int_equal(n->pub.answer, ANSWER_YES);
+	health_of(l, 0, 0);
+	assert_printed("'qarbctl alone' is in force on node1");
+	assert_not_printed("will lose the vote");
+	assert_not_printed("run 'qarbctl alone");
 	free(l);
 }
 
@@ -138,7 +140,7 @@ int main(void)
 		cmocka_unit_test(a_holder_that_is_silent_may_still_serve),
 		cmocka_unit_test(a_dead_holder_is_not_reported_as_running),
 		cmocka_unit_test(a_pledge_is_named_on_a_warm_node_without_an_arbiter),
-		cmocka_unit_test(alone_ends_the_long_wait_with_a_short_vote),
+		cmocka_unit_test(alone_ends_the_wait_and_health_reports_its_decree),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
