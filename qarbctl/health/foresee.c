@@ -158,8 +158,8 @@ const char *health_foresee(const struct health *h)
 	if (a->evict.watchdog_ms != 0 && !status_current(h->s) && !renewed)
 		return "the watchdog will reset this node, unless the arbiters answer soon";
 	if (a->alone && health_unfenced(h) == 0)
-		return "this node keeps the vote until it is no longer needed, or a member leaves "
-		       "or reboots";
+		return "'qarbctl alone' keeps the vote until it is no longer needed, or a member "
+		       "leaves or reboots";
 	if (status_has_vote(h->s) && !status_current(h->s) && !renewed && !a->alone)
 		return status_text("this node will lose the vote%s in %s",
 				   loses_quorum ? " and quorum" : "",
