@@ -14,7 +14,7 @@ step "node2 loses quorum" within 60 not quorate node2
 step "its qarbd is stopped" not on node2 systemctl is-active qarbd
 step "one command gives it quorum" answers 0 'A change is unfinished' node2 alone --others-are-off --yes
 step "its file has the usual votes" has_usual_votes node2
-step "health reports it" answers 0 "is in force on node2" node2 health
+step "health reports it" answers 3 "is in force on node2" node2 health
 step "node1 boots" power_on node1
 step "it joins" within 60 has_members node2 2
 step "node2 returns the votes" told on node2 qarbctl alone --undo --yes

@@ -5,6 +5,8 @@
 
 . "${here:?}/lab/nodes.sh"
 
+lacks_quorum() { ! quorate "$1"; }
+
 make_nodes 3 '' '    config_version: 1\n'
 step "setup takes the witness" change setup witness:arbiter.example.org
 step "the witness stops" on arbiter systemctl stop qarb-witness
@@ -26,8 +28,8 @@ step "the witness stops again" on arbiter systemctl stop qarb-witness
 step "they lose quorum" within 120 not quorate node1
 step "they go on alone" change alone --others-are-off
 step "the two are split" cables down node2 0 1
-step "both lose quorum" within 60 both never_quorate
-step "neither has quorum" throughout 15 both never_quorate
+step "both lose quorum" within 60 both lacks_quorum
+step "neither has quorum" throughout 15 both lacks_quorum
 step "the split ends" cables up node2 0 1
 step "they join" within 60 has_members node1 2
 step "the command is repeated" change alone --others-are-off
