@@ -30,6 +30,16 @@ static bool has_won(const struct arb *a, uint8_t i)
 	return a->reg.accepted_valid && (a->reg.accepted.grant.set & slot_bit(i)) != 0;
 }
 
+/* A daemon that has read no slot assumes that a missing node got the longest lease at its start. */
+static bool may_have_missed_a_lease(const struct arb *a)
+{
+	const struct policy *p = &a->wanted;
+	uint64_t lease_ms = (uint64_t)timing_long_lease_ms(p) + timing_grace_ms(p->outage_ms);
+
+	return round_touch_ms(a) == 0 &&
+	       a->now_ms < a->start_ms + timing_clocks_ms(lease_ms) + timing_own_takeover_ms(p);
+}
+
 static struct decree_facts collect_facts(const struct arb *a)
 {
 	uint64_t members = node_slots(a, &a->view.members);
@@ -39,6 +49,7 @@ static struct decree_facts collect_facts(const struct arb *a)
 		.view = &a->view,
 		.nodes = &a->nodes,
 		.granted = vote_granted(a) && arbiters_answer(a),
+		.rival_lease = may_have_missed_a_lease(a),
 	};
 
 	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~members) {
