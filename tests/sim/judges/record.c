@@ -56,7 +56,12 @@ static uint64_t first_landed_at(struct world *w, struct landings *all, struct bl
 void record_landed(struct world *w, const struct worker *k, struct blob *b)
 {
 	struct record *r = &k->node->record[k->arbiter];
+	struct vq *v = &k->node->vq;
 
+	/* A lease may become shared after the last poll. */
+	if (b->slot.timings.normal_ms != 0 && v->yes_ring >= 0 &&
+	    ring_same(&b->slot.view.ring, &w->net.ring[v->yes_ring].id))
+		v->shared = true;
 	r->landed_at = w->now;
 	r->fresh_at = w->arbiters == 1 ? w->now
 				       : first_landed_at(w, &k->node->landings, b, r->fresh_at);
