@@ -186,9 +186,9 @@ static enum role cibusage_role_after(const xmlNode *op)
 		return ROLE_UNKNOWN; /* cancelled, or without effect */
 	if (cibxml_has(op, "operation", "monitor"))
 		return pending ? ROLE_UNKNOWN : cibusage_monitored(op, rc);
-	/* That is how qarb-crm records a simulated promotion. */
-	if (cibxml_has(op, "operation", "reload") && rc == OCF_PROMOTED)
-		return cibusage_monitored(op, rc);
+	/* qarb-crm records a simulated promotion as a reload. */
+	if (cibvalue_after(cibxml_id(op), "qarb-simulation") != NULL && rc == OCF_PROMOTED)
+		return ROLE_PROMOTED;
 	if (!pending && rc != OCF_OK)
 		return ROLE_FAILED;
 	if (cibxml_has(op, "operation", "stop") ||
