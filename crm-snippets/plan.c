@@ -478,6 +478,8 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 	else if (p->policy == PLAN_FOLLOW)
 		preference_by_tie(cfg, &w);
 	preference_allowed(cfg, p, &w);
+	if (p->policy == PLAN_FOLLOW && w.preferred == 0)
+		return text_make("%s is disabled, or may run on no cluster node", p->rsc);
 	p->promoted = cluster_is_promotable(cfg, old);
 	p->role = schema_has_promoted(cfg->cib) ? "Promoted" : "Master";
 	preference_find_anchors(cfg, p, &w);
