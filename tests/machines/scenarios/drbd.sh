@@ -60,6 +60,8 @@ step "the cluster is healthy" within 60 health_has node1 HEALTHY
 if serves node2; then
 	step "the service moves to node1" typed node1 '^qarb-crm failback '
 fi
+step "it gets an ordinary stickiness" on node1 crm_resource --resource shop --meta --set-parameter resource-stickiness --parameter-value 100
+step "its scores follow tie_breaker" on node1 qarb-crm generate --resource shop --policy follow-tie-breaker --apply
 step "it stores data" within 30 stores_more_than node1 0
 step "a new record of quorum begins" both forget_quorum
 forget_events
