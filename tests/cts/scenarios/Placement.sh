@@ -4,7 +4,7 @@ SCENARIO_TEXT="The cluster of a seed goes through check, generate, a death, a sp
 SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
-LAB_SEED=15 # or the name of a template
+LAB_SEED=9 # or the name of a template
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
 
 # placement/draw sets these. placement/README.md describes the story.
