@@ -6,6 +6,9 @@
 SCENE_GIVES_UP_MS=17500 # the promised 16 s, and time for corosync to announce the loss
 SCENE_STOPS_S=10        # Pacemaker then elects a DC and stops the service
 
+# A scenario may replace this.
+scene_after_cut() { :; }
+
 # Change node1's fence device and cut node1 off. It must stop by itself: scene_stops_by_itself PARAMETER VALUE
 scene_stops_by_itself()
 {
@@ -17,6 +20,7 @@ scene_stops_by_itself()
 	lab_expect steady node2
 	lab_isolate node1
 	since=$(lab_now_ns)
+	scene_after_cut
 	lab_demand 60 late "node1 gives up quorum" lab_was_announced node1 "$since" " quorate=0 "
 	ms=$(lab_announced_ms node1 "$since" " quorate=0 ")
 	echo "  node1 gives up quorum $ms ms after the cut" >>"$LAB_DIR/timeline"

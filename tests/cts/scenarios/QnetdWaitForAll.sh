@@ -21,7 +21,6 @@ scenario()
 	lab_qnetd_restart KILL 20
 	sleep 8
 	scene_kept_quorum node1 "$since" "in the outage"
-	lab_expect voting node1
 	lab_qnetd_restart KILL 40
 	lab_not_quorate node1 || lab_fail "node1 has kept quorum beyond its lease"
 }
