@@ -162,7 +162,7 @@ enum bond_kind {
 	BOND_FIRM,   /* in its group, or colocated by INFINITY */
 };
 
-struct bond {
+struct resource_bond {
 	xmlNode *agent;
 	xmlNode *service; /* NULL for BOND_NONE */
 	enum bond_kind kind;
@@ -171,7 +171,7 @@ struct bond {
 };
 
 /* returns: an array with a bond for each agent. */
-const struct bond *workload_bonds(struct cluster_config *cfg);
+const struct resource_bond *workload_bonds(struct cluster_config *cfg);
 /* Does an agent follow this service, so that the service's partition wins a tie? */
 bool workload_follows(struct cluster_config *cfg, xmlNode *service);
 

@@ -39,9 +39,10 @@ static bool is_followed(const struct cluster_config *cfg, const struct colocatio
 	return c->role == NULL && most != NULL && strtoul(most, NULL, 10) > 1;
 }
 
-static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xmlNode *agent)
+static struct resource_bond bond_of(const struct cluster_config *cfg, const char *cib,
+				    xmlNode *agent)
 {
-	struct bond b = { .agent = agent, .monitored = is_monitored(cfg, agent) };
+	struct resource_bond b = { .agent = agent, .monitored = is_monitored(cfg, agent) };
 	struct colocation *all;
 
 	if (cibxml_is(agent->parent, "group") && cluster_is_service(cfg, agent->parent)) {
@@ -63,7 +64,7 @@ static struct bond bond_of(const struct cluster_config *cfg, const char *cib, xm
 	return b;
 }
 
-const struct bond *workload_bonds(struct cluster_config *cfg)
+const struct resource_bond *workload_bonds(struct cluster_config *cfg)
 {
 	const char *cib = NULL;
 
@@ -71,7 +72,7 @@ const struct bond *workload_bonds(struct cluster_config *cfg)
 		return cfg->bonds;
 	cfg->bonds_known = true;
 	for (DOM_EACH(rsc, cfg->resources, "primitive")) {
-		struct bond *b;
+		struct resource_bond *b;
 
 		if (!cluster_is_workload(cfg, rsc))
 			continue;
@@ -86,7 +87,7 @@ const struct bond *workload_bonds(struct cluster_config *cfg)
 }
 
 /* An agent follows its own service, and all services that must run together with that service. */
-static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
+static bool bond_reaches(const struct cluster_config *cfg, const struct resource_bond *b,
 			 const xmlNode *service)
 {
 	for (ARRAY_EACH(c, b->beyond)) {
@@ -99,7 +100,7 @@ static bool bond_reaches(const struct cluster_config *cfg, const struct bond *b,
 
 bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 {
-	const struct bond *all = workload_bonds(cfg);
+	const struct resource_bond *all = workload_bonds(cfg);
 
 	for (ARRAY_EACH(b, all))
 		if (b->kind == BOND_FIRM && b->monitored &&

@@ -32,7 +32,7 @@ struct starts {
 /* A service must not depend on its agent, or a failure of the agent stops the service.
  * returns: whether it depends on the agent. */
 static bool check_dependent(const struct cluster_config *cfg, const struct starts *starts,
-			    const struct bond *b, struct findings *out)
+			    const struct resource_bond *b, struct findings *out)
 {
 	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
 	const char *top = cibxml_id(cluster_outermost(b->service));
@@ -52,7 +52,7 @@ static bool check_dependent(const struct cluster_config *cfg, const struct start
 }
 
 /* By default, a failure of the agent also moves the service that it is colocated with. */
-static void check_critical(const struct cluster_config *cfg, const struct bond *b,
+static void check_critical(const struct cluster_config *cfg, const struct resource_bond *b,
 			   struct findings *out)
 {
 	const char *critical = cluster_meta(cfg, b->agent, "critical", NULL);
@@ -70,7 +70,7 @@ static void check_critical(const struct cluster_config *cfg, const struct bond *
 			    "service must not run where its weight cannot be reported");
 }
 
-static void check_bond(const struct bond *b, struct findings *out)
+static void check_bond(const struct resource_bond *b, struct findings *out)
 {
 	const char *id = cibxml_id(b->agent), *name = cibxml_id(b->service);
 
@@ -103,7 +103,7 @@ static void check_bond(const struct bond *b, struct findings *out)
 }
 
 /* The agent must be enabled and have a recurring monitor. */
-static void check_agent(const struct cluster_config *cfg, const struct bond *b,
+static void check_agent(const struct cluster_config *cfg, const struct resource_bond *b,
 			struct findings *out)
 {
 	const char *id = cibxml_id(b->agent);
@@ -127,7 +127,7 @@ static void check_agent(const struct cluster_config *cfg, const struct bond *b,
 
 void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 {
-	const struct bond *all = workload_bonds(cfg);
+	const struct resource_bond *all = workload_bonds(cfg);
 	struct starts starts = { 0 };
 
 	if (all != NULL && !trial_is_too_large(cfg)) {
