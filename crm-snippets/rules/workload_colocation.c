@@ -130,7 +130,7 @@ void workload_colocation_check(struct cluster_config *cfg, struct findings *out)
 	const struct resource_bond *all = workload_bonds(cfg);
 	struct starts starts = { 0 };
 
-	if (all != NULL && !trial_is_too_large(cfg)) {
+	if (array_count(all) != 0 && !trial_is_too_large(cfg)) {
 		starts.with_all = start_without(cfg, "");
 		starts.with_none = start_without(cfg, NULL);
 	}
