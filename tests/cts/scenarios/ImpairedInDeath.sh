@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="One of three nodes dies, and another one loses its disk at that moment: the third fences the dead node within 25 s"
-SCENARIO_KNOWN_FAULT="during-a-decision fenced"
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_DC=node1
