@@ -31,8 +31,7 @@ all:
 
 # Static libraries: one for each directory of lib/, and one for the sources of each program except main.c.
 # The pure libraries make no system calls (doc/architecture.md).
-# Only the programs for Pacemaker link cibstate.
-SHARED := $(filter-out cibstate,$(notdir $(wildcard lib/*)))
+SHARED := $(notdir $(wildcard lib/*))
 PURE   := $(filter-out arbiter cib cli client config sys,$(SHARED))
 
 DIR.daemon  := qarbd
@@ -42,20 +41,19 @@ DIR.bridge  := fence-bridge
 DIR.agent   := fence-bridge/agent
 DIR.crm     := crm-snippets
 DIR.check   := qarb-check
-LIBRARIES   := $(SHARED) cibstate daemon tool witness bridge agent crm check
+LIBRARIES   := $(SHARED) daemon tool witness bridge agent crm check
 
 # The libraries of each program. The first one has the program's main.c.
 LIBS.qarbd             := daemon $(SHARED)
 LIBS.qarbctl           := tool $(SHARED)
 LIBS.qarb-check        := check cli sys model base
-LIBS.qarb-fence-bridge := bridge cibstate cib client cli sys wire model base
+LIBS.qarb-fence-bridge := bridge cib client cli sys wire model base
 LIBS.fence_qarb        := agent client cli sys wire rules model base
-LIBS.qarb-crm          := crm cibstate cib client config arbiter cli sys wire rules model base
+LIBS.qarb-crm          := crm cib client config arbiter cli sys wire rules model base
 LIBS.qarb-witness      := witness cli sys wire rules model base
 
 # The pkg-config packages that a directory and its subdirectories need.
 PKGS.lib/cib      := libxml-2.0
-PKGS.lib/cibstate := libxml-2.0
 PKGS.lib/client   := libqb libcmap
 PKGS.lib/arbiter  := libnbd gnutls
 PKGS.lib/sys      := gnutls

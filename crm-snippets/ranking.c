@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Computes the votes, weight and priority of each node. */
 #include "crm-snippets/rules/rules.h"
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 
 enum { RANKING_WEIGHT = 1 }; /* the workload agent's default */
 

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 
 /* A monitor for the role Stopped does not run where the resource runs. */
 static bool is_recurring_monitor(const xmlNode *op)

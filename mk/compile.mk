@@ -121,7 +121,7 @@ $(BUILD)/$1/lib$2.list: FORCE
 endef
 
 # variant-with VARIANT,LIBRARY: the variant that provides a library. Those without named rules need no second build.
-WITHOUT_RULES := cib cibstate cli client config sys wire
+WITHOUT_RULES := cib cli client config sys wire
 variant-with = $(if $(filter $2,$(WITHOUT_RULES)),$(1:release-mutants=release),$1)
 
 # link VARIANT,PROGRAM,SOURCES,LIBRARIES[,FLAGS]

@@ -3,7 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_BRIDGE_H
 #define QARB_TESTS_FIXTURE_BRIDGE_H
 
-#include "fence-bridge/bridge.h"
+#include "fence-bridge/evict/bridge.h"
 
 enum { START_MS = 1000000, LIFE = 77 };
 

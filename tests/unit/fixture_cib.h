@@ -3,7 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_CIB_H
 #define QARB_TESTS_FIXTURE_CIB_H
 
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 #include "fixture_cibedit.h"
 
 #define PERMANENT(name, value)                                                                     \

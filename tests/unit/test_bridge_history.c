@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/bridge.h"
+#include "fence-bridge/evict/bridge.h"
 
 #include "fixture_bridge.h"
 

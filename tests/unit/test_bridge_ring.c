@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/ring.h"
+#include "fence-bridge/evict/ring.h"
 
 enum rc __wrap_peer_name_check(const char *name);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a node can serve, from CIBs that Pacemaker has written, with one change at a time. */
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 #include "fixture_cib.h"
 
 static void a_file_that_is_missing_or_no_xml_is_no_cib(void **state)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the fence bridge of node2 learns from notifications before it reads the CIB again. */
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 #include "fixture_cibedit.h"
 
 #define NOTICE(rc, operation, path, xml)                                                           \

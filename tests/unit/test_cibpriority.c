@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Weights in a cluster with priorities. node1 has the promoted role of db, and `service`. node2 has
  * the group web with two members, and vm. */
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 #include "fixture_cib.h"
 
 #define DEFAULT(value)                                                                             \

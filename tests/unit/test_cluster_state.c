@@ -10,7 +10,7 @@
 #include <libxml/parser.h>
 
 #include "base/util.h"
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 
 static struct cluster_state facts;
 

@@ -12,7 +12,7 @@
 #include <crm/common/results.h>
 #include <crm/stonith-ng.h>
 
-#include "fence-bridge/fencer.h"
+#include "fence-bridge/evict/fencer.h"
 
 static struct {
 	stonith_history_t *history;

@@ -2,7 +2,7 @@
 /* When the fence bridge of node2 runs the real crm_simulate, and what it reports about node1. */
 #include <sys/wait.h>
 
-#include "fence-bridge/forecast.h"
+#include "fence-bridge/report/forecast.h"
 #include "fixture_scheduler.h"
 
 #define USE(nodes, ...) use(scheduler_cib(nodes, (const char *const[]){ __VA_ARGS__, NULL }))

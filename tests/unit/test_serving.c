@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/serving.h"
+#include "fence-bridge/report/serving.h"
 
 enum { NODE = 7, HOUR_MS = 3600000 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Applies the changes that Pacemaker's CIB manager announces to a copy of the CIB. */
-#ifndef QARB_CIBSTATE_CIBPATCH_H
-#define QARB_CIBSTATE_CIBPATCH_H
+#ifndef QARB_CIB_CIBPATCH_H
+#define QARB_CIB_CIBPATCH_H
 
 #include "cib/cibxml.h"
 

@@ -9,12 +9,12 @@
  * These files do no I/O. The caller reports events, and then calls bridge_next() until no action is
  * left. Times are CLOCK_BOOTTIME milliseconds.
  */
-#ifndef QARB_FENCE_BRIDGE_BRIDGE_H
-#define QARB_FENCE_BRIDGE_BRIDGE_H
+#ifndef QARB_FENCE_BRIDGE_EVICT_BRIDGE_H
+#define QARB_FENCE_BRIDGE_EVICT_BRIDGE_H
 
-#include "cibstate/cluster_state.h"
-#include "fence-bridge/contact.h"
-#include "fence-bridge/devices.h"
+#include "cib/cluster_state.h"
+#include "fence-bridge/evict/contact.h"
+#include "fence-bridge/evict/devices.h"
 #include "wire/evictwire.h"
 
 /*

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/serving.h"
+#include "fence-bridge/report/serving.h"
 
 static const struct node_serving *serving_find(const struct cluster_state *f, uint32_t node_id)
 {

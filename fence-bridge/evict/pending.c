@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/bridge.h"
+#include "fence-bridge/evict/bridge.h"
 
 static uint64_t end_of(const struct pending_fencing *p, uint64_t longest_ms)
 {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 
 #include <stdio.h>
 
-#include "cibstate/cibpatch.h"
+#include "cib/cibpatch.h"
 
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {

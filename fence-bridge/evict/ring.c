@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/ring.h"
+#include "fence-bridge/evict/ring.h"
 
 #include <corosync/corotypes.h>
 #include <corosync/votequorum.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/forecast.h"
+#include "fence-bridge/report/forecast.h"
 
 #include <sys/prctl.h>
 #include <sys/resource.h>

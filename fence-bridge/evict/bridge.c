@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/bridge.h"
+#include "fence-bridge/evict/bridge.h"
 
 #include <stdio.h>
 #include <string.h>

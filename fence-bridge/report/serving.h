@@ -2,10 +2,10 @@
 /* Tracks whether this node can run resources, and the weight of those that it runs. The
  * CIB does not always show that: resources keep running during an election, a restart of a
  * Pacemaker daemon, or a stop in maintenance mode. So the last clear state is kept. No I/O. */
-#ifndef QARB_FENCE_BRIDGE_SERVING_H
-#define QARB_FENCE_BRIDGE_SERVING_H
+#ifndef QARB_FENCE_BRIDGE_REPORT_SERVING_H
+#define QARB_FENCE_BRIDGE_REPORT_SERVING_H
 
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 
 enum { SERVING_GRACE_MS = 10000 }; /* keep the old result this long if the CIB is unclear */
 

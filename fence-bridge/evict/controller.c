@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/controller.h"
+#include "fence-bridge/evict/controller.h"
 
 #include <corosync/cpg.h>
 #include <glib-unix.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The part of Pacemaker's state that matters for evictions and for the ranking. */
-#ifndef QARB_CIBSTATE_CLUSTER_STATE_H
-#define QARB_CIBSTATE_CLUSTER_STATE_H
+#ifndef QARB_CIB_CLUSTER_STATE_H
+#define QARB_CIB_CLUSTER_STATE_H
 
 #include "model/node.h"
 #include "cib/cibusage.h"

@@ -6,8 +6,8 @@
  * messages. So time is not counted, but echoes: this node's controller has answered, and then a
  * message has gone round the ring.
  */
-#ifndef QARB_FENCE_BRIDGE_CONTACT_H
-#define QARB_FENCE_BRIDGE_CONTACT_H
+#ifndef QARB_FENCE_BRIDGE_EVICT_CONTACT_H
+#define QARB_FENCE_BRIDGE_EVICT_CONTACT_H
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/devices.h"
+#include "fence-bridge/evict/devices.h"
 
 #include <stdio.h>
 

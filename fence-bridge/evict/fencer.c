@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/fencer.h"
+#include "fence-bridge/evict/fencer.h"
 
 #include <errno.h>
 #include <glib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/contact.h"
+#include "fence-bridge/evict/contact.h"
 
 void contact_watch(struct contact *c, uint32_t node_id)
 {

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The connection to Pacemaker's fencer, through libstonithd, in GLib's default main loop. If the
  * fencer hangs, fencer_connect() blocks, and fencer_history() blocks for up to about 2 s. */
-#ifndef QARB_FENCE_BRIDGE_FENCER_H
-#define QARB_FENCE_BRIDGE_FENCER_H
+#ifndef QARB_FENCE_BRIDGE_EVICT_FENCER_H
+#define QARB_FENCE_BRIDGE_EVICT_FENCER_H
 
-#include "fence-bridge/bridge.h"
+#include "fence-bridge/evict/bridge.h"
 
 /* The history has whole seconds before Pacemaker 2.1.2, so a fencing seems up to a second older,
  * which is safe. No macro has the version as a number, but these headers came with 2.1.2 and 2.1.8.

@@ -3,13 +3,13 @@
  * Asks Pacemaker's scheduler what is lost with each node that qarbd may remove, and whether any
  * service may run on this node. A child process does the work, so the bridge never waits.
  */
-#ifndef QARB_FENCE_BRIDGE_FORECAST_H
-#define QARB_FENCE_BRIDGE_FORECAST_H
+#ifndef QARB_FENCE_BRIDGE_REPORT_FORECAST_H
+#define QARB_FENCE_BRIDGE_REPORT_FORECAST_H
 
 #include <sys/types.h>
 
 #include "cib/cibloss.h"
-#include "cibstate/cluster_state.h"
+#include "cib/cluster_state.h"
 #include "wire/evictwire.h"
 
 enum {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "cibstate/cibpatch.h"
+#include "cib/cibpatch.h"
 
 #include <libxml/xpath.h>
 

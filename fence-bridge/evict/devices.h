@@ -8,8 +8,8 @@
  * for 1.2 times stonith-timeout. So each bridge verifies the devices of such a node on its own one.
  * If that fails, as with fence_kdump, the node must leave the ring before the fencer asks.
  */
-#ifndef QARB_FENCE_BRIDGE_DEVICES_H
-#define QARB_FENCE_BRIDGE_DEVICES_H
+#ifndef QARB_FENCE_BRIDGE_EVICT_DEVICES_H
+#define QARB_FENCE_BRIDGE_EVICT_DEVICES_H
 
 #include "cib/cibdevice.h"
 #include "model/limits.h"
