@@ -30,7 +30,7 @@ MAKEFLAGS += --no-builtin-rules --no-print-directory
 all:
 
 # Static libraries: one for each directory of lib/, and one for the sources of each program except main.c.
-# The pure libraries make no system calls (doc/architecture.md).
+# The pure libraries make no system calls (architecture.md).
 SHARED := $(notdir $(wildcard lib/*))
 PURE   := $(filter-out arbiter cib cli client config sys,$(SHARED))
 
@@ -115,7 +115,7 @@ make demo-witness     the same with a witness instead of the disk
 make quick            the tests of the protocol: about a minute, no root
 make check            some tests of every kind, with real clusters (needs root)
 make check-cts        all scenarios on real clusters, or a family: FAMILY=evict
-make check-release    the tiers whose inputs have changed: hours, can be stopped and continued (doc/testing.md)
+make check-release    the tiers whose inputs have changed: hours, can be stopped and continued (doc/internals/testing.md)
 make check-long       the same, and the slow tiers that seldom find a fault
 make lint             static checks; lint-changed checks only the files that you changed
 make deps             install the Debian packages for all of the above, without starting any service

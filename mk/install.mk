@@ -29,9 +29,10 @@ $(foreach v,sbindir unitdir optionsdir docdir pkgdatadir schemadir mandir ocfdir
 $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must consist of letters, digits and / . _ + : = - ~))
 endif
 
-# sed scripts: fill in @sbindir@ and the like, and adapt the links to pages that all lie in one directory.
+# sed scripts. FILL fills in @sbindir@ and the like. The pages are installed in one directory, because messages name
+# them without a folder. So LINKS turns links to other sources into text, and takes the folder out of the rest.
 FILL  = $(foreach v,sbindir docdir optionsdir privatetmp pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g;s,@commit@,$(COMMIT),g
-LINKS = s,](doc/,](,g;s,](\.\./\([A-Z]\),](\1,g
+LINKS = s,\[\([^][]*\)]([./]*\(tests\|witness\|fence-bridge\|crm-snippets\|monitoring\)/[^()]*),\1,g;s,]([a-z./]*/,](,g
 
 AGENTS := workload health
 AGENT_MANUAL_DATE := November 23, 2026
@@ -39,7 +40,7 @@ AGENT_MANUAL_DATE := November 23, 2026
 only-pacemaker = $(filter $(foreach p,$(PACEMAKER_PROGRAMS),%/$p.8 %/$p.service),$1)
 UNITS   := $(wildcard systemd/*.service)
 QDEVICE_DROPIN := systemd/standin/corosync-qdevice.service.d/qarbd.conf
-MANUALS := $(filter-out doc/qarb-cts.8,$(wildcard doc/*.8))
+MANUALS := $(filter-out doc/man/qarb-cts.8,$(wildcard doc/man/*.8))
 SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.json \
 	$(foreach c,status health why timing timeline heuristics,qarbctl-$c.rng qarbctl-$c.schema.json))
 
@@ -49,9 +50,9 @@ define files.node
 $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
 $(call $1,$(unitdir)/corosync.service.d,644,systemd/corosync.service.d/qarbd.conf,$(FILL))
-$(call $1,$(mandir)/man5,644,$(wildcard doc/*.5))
+$(call $1,$(mandir)/man5,644,$(wildcard doc/man/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
-$(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*.md doc/*.svg),$(LINKS))
+$(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*/*.md doc/*/*.svg),$(LINKS))
 $(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-witness.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))
@@ -80,7 +81,7 @@ define files.witness
 $(call $1,$(sbindir),755,$(BUILD)/witness/qarb-witness)
 $(call $1,$(unitdir),644,systemd/witness/qarb-witness.service,$(FILL))
 $(call $1,$(firewalldir),644,packaging/firewalld.xml,,qarb-witness.xml)
-$(call $1,$(mandir)/man8,644,doc/qarb-witness.8)
+$(call $1,$(mandir)/man8,644,doc/man/qarb-witness.8)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-witness)
 endef
 
@@ -93,7 +94,7 @@ files.qdevice = $(call $1,$(unitdir)/corosync-qdevice.service.d,644,$(QDEVICE_DR
 # For the machine outside the cluster that runs Pacemaker's Cluster Test Suite.
 define files.cts
 $(call $1,$(sbindir),755,tests/cts/pacemaker/qarb-cts,$(FILL))
-$(call $1,$(mandir)/man8,644,doc/qarb-cts.8)
+$(call $1,$(mandir)/man8,644,doc/man/qarb-cts.8)
 endef
 
 # For Nagios and Icinga.
@@ -135,7 +136,7 @@ $(BUILD)/schema/common.rng: doc/schema/common.rng
 
 # The page is committed, so that a clone has it and a build needs no Python. Lint compares it.
 codes:
-	page=$$(doc/codes/generate) && printf '%s\n' "$$page" >doc/codes.md
+	page=$$(doc/codes/generate) && printf '%s\n' "$$page" >doc/reference/codes.md
 
 # The agents as the tests run them: they call the qarbctl of the build. One file stands for all.
 BUILT_AGENTS := $(BUILD)/ocf/resource.d/qarb/workload

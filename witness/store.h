@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The disk of one cluster while it is in use: its image in memory, and which of its slots are
- * durable. doc/protocol.md#witnesses has the rules for heartbeats that stay in memory.
+ * durable. protocol.md#witnesses has the rules for heartbeats that stay in memory.
  *
  * The caller holds `lock`. Functions that wait for the storage release it meanwhile. Those that
  * return int return 0 or an errno.

@@ -57,7 +57,7 @@ bool write_check_rolled_back(const uint8_t *disk, const uint64_t sequence[NODES_
 /* returns: the reason, for a log message. */
 const char *write_check_text(enum write_verdict verdict);
 
-/* A witness keeps heartbeats in memory, so that its storage can rest (doc/protocol.md#witnesses).
+/* A witness keeps heartbeats in memory, so that its storage can rest (protocol.md#witnesses).
  * rest.c says which slots may rest, and makes up for heartbeats that a crash has lost. `pair` is
  * the two copies of a slot. */
 struct rest_times {

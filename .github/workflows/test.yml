@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The tests that need no root and no cluster. doc/testing.md has the others.
+# The tests that need no root and no cluster. testing.md has the others.
 name: test
 
 on: [push, pull_request]

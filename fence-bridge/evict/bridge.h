@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Decides when to ask Pacemaker's fencer, when to retry, when to give up, and what to report to
- * qarbd. qarbd decides which node is evicted (doc/protocol.md#eviction). The rules here are:
+ * qarbd. qarbd decides which node is evicted (protocol.md#eviction). The rules here are:
  * 1. Each incarnation of a node is fenced once. The fencer's history is read before each request,
  * and a fencing that ended after the order fulfils the order.
  * 2. An order counts only while qarbd repeats it and has the vote.

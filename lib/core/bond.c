@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The last node of a pair that runs release 0.5.0 may vote without a lease
- * (doc/protocol.md#marks-and-pledges). It relies on a mark in its slot, or on a pledge that its
+ * (protocol.md#marks-and-pledges). It relies on a mark in its slot, or on a pledge that its
  * peer stored before the upgrade. Either binds this node, and silence ends neither.
  *
  * This node's blocks lack the bit by which 0.5.0 recognises itself. So that release begins no such

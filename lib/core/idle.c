@@ -2,7 +2,7 @@
 /*
  * When the whole cluster is stopped, the slowest node gets the last grant. That does not make its
  * data newer. So an idle node names in its last block the node that it saw serving, and
- * grant/cold.c lets that node start (doc/protocol.md#a-stop-of-all-nodes).
+ * grant/cold.c lets that node start (protocol.md#a-stop-of-all-nodes).
  */
 #include "core/core.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Rest (doc/protocol.md#rest). A node with a long lease and nothing to decide is calm, and says so
+ * Rest (protocol.md#rest). A node with a long lease and nothing to decide is calm, and says so
  * in hellos. While all holders are calm, they rest: each begins a round only every rest_ms. A
  * death, a split or a hung daemon stops the hellos, and that wakes the others.
  *

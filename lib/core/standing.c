@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The weight that this node publishes, and whether it can run resources
- * (doc/protocol.md#kept-weights). Both follow the reports of the agents and of the fence bridge.
+ * (protocol.md#kept-weights). Both follow the reports of the agents and of the fence bridge.
  *
  * But a weight must show where the newest data is, and the reports do not always show that. Without
  * quorum Pacemaker stops all services. A bridge that stalls reports nothing, and a new daemon has

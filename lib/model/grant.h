@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Ballots, grants and the agreed value (doc/protocol.md#the-register). */
+/* Ballots, grants and the agreed value (protocol.md#the-register). */
 #ifndef QARB_MODEL_GRANT_H
 #define QARB_MODEL_GRANT_H
 
@@ -18,7 +18,7 @@ struct proposal_id {
 	uint64_t k;
 };
 
-/* Does a grant also apply to the next ring (doc/protocol.md#deciding-ahead)? */
+/* Does a grant also apply to the next ring (protocol.md#deciding-ahead)? */
 enum ahead {
 	AHEAD_NONE = 0,
 	AHEAD_ON,	 /* yes, if its members are exactly the nodes of the set */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The table of the kinds of arbiter. Other code asks a kind for an ability, and does not compare it
- * with a name. doc/architecture.md#kinds-of-arbiter lists what a new kind needs.
+ * with a name. architecture.md#kinds-of-arbiter lists what a new kind needs.
  */
 #ifndef QARB_MODEL_KIND_H
 #define QARB_MODEL_KIND_H

@@ -30,7 +30,7 @@ struct view {
 	uint64_t incarnation; /* of the daemon that wrote it; 0: no view */
 };
 
-/* Why a node cannot run resources. Slots store these numbers (doc/disk-format.md). */
+/* Why a node cannot run resources. Slots store these numbers (disk-format.md). */
 enum unable {
 	UNABLE_NO = 0, /* the node can run resources, or nothing is known */
 	UNABLE_STANDBY,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A split waits for the checks, and a death does not (doc/qnetd-protocol.md#fresh-checks). Only the
+ * A split waits for the checks, and a death does not (qnetd-protocol.md#fresh-checks). Only the
  * server knows which of them has happened. So while its checks run, a node lists its peer as a
  * member of its lone ring. If the peer is connected, the lists disagree and the server decides
  * nothing. If not, the ACK comes as soon as it would for the true list.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When an ACK for a lone ring counts (doc/qnetd-protocol.md#the-wait). The server forgets a node
+ * When an ACK for a lone ring counts (qnetd-protocol.md#the-wait). The server forgets a node
  * with its connection, so an ACK alone does not show that the peer has given up a vote.
  */
 #include "pair/rules.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The conversation with the server (doc/qnetd-protocol.md#the-connection). */
+/* The conversation with the server (qnetd-protocol.md#the-connection). */
 #include "base/check.h"
 #include "pair/rules.h"
 

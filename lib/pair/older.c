@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a peer with release 0.4.0 needs during an upgrade (doc/qnetd-protocol.md#an-older-peer).
+ * What a peer with release 0.4.0 needs during an upgrade (qnetd-protocol.md#an-older-peer).
  *
  * That release waits for short_ms + counted_ms of this node's last hello in two cases. One is a
  * clear connection, where no wait is needed, and a long one would cost it quorum. The other lasts

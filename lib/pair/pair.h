@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The rules by which one node of a pair uses an unmodified corosync-qnetd (doc/qnetd-protocol.md).
+ * The rules by which one node of a pair uses an unmodified corosync-qnetd (qnetd-protocol.md).
  * They take the place of lib/core, and are as pure: time enters only with the inputs, and the state
  * has no pointers.
  *

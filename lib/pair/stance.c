@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which node should win (doc/qnetd-protocol.md#who-wins). The server ranks by the result of the
+ * Which node should win (qnetd-protocol.md#who-wins). The server ranks by the result of the
  * heuristics that each node reports, then by keep_active_partition, then by the tie breaker. This
  * file chooses that result. Safety does not depend on it.
  */

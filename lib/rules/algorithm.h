@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which partitions an algorithm admits (doc/protocol.md#whom-to-grant). */
+/* Which partitions an algorithm admits (protocol.md#whom-to-grant). */
 #ifndef QARB_RULES_ALGORITHM_H
 #define QARB_RULES_ALGORITHM_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The decree of `qarbctl alone`: the device votes on an administrator's word that the missing nodes
- * are off (doc/protocol.md#the-decree). Both deciders use these rules.
+ * are off (protocol.md#the-decree). Both deciders use these rules.
  *
  * A decree goes on only in a ring that has all members of the ring before. So it never votes on
  * both sides of a split, and never against a node that has been back.

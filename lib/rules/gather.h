@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When to end totem's wait for consensus (doc/protocol.md#ending-the-wait-for-consensus). No rule
+ * When to end totem's wait for consensus (protocol.md#ending-the-wait-for-consensus). No rule
  * of the vote depends on this. But ending the wait drops the nodes that this node does not hear,
  * and Pacemaker then fences them.
  */

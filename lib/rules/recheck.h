@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The recheck (doc/protocol.md#fresh-checks). All checks run again when the ring changes, because
+ * The recheck (protocol.md#fresh-checks). All checks run again when the ring changes, because
  * the fault that splits a cluster often cuts a node off from its clients too. Both deciders ask for
  * that with these rules. A request is named by its time.
  */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * How the voter derives its polls from the answer that the decider has published
- * (doc/protocol.md#polling). The functions are pure, so the simulator runs the same code. Times are
+ * (protocol.md#polling). The functions are pure, so the simulator runs the same code. Times are
  * CLOCK_BOOTTIME milliseconds of this node.
  */
 #ifndef QARB_RULES_VOTE_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The mark of a node that has left a loop of rings (doc/protocol.md#a-ring-that-keeps-forming).
+ * The mark of a node that has left a loop of rings (protocol.md#a-ring-that-keeps-forming).
  * The drop-in of corosync.service then refuses a start at boot. Any later start deletes the mark.
  */
 #ifndef QARB_SYS_LEFTOUT_H

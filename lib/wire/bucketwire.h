@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* An object in a bucket. It holds both copies of the header or of one slot
- * (doc/disk-format.md#in-a-bucket). */
+ * (disk-format.md#in-a-bucket). */
 #ifndef QARB_WIRE_BUCKETWIRE_H
 #define QARB_WIRE_BUCKETWIRE_H
 

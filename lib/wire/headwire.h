@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The header of a quorum disk, in two copies of 4096 bytes, and the layout of the disk
- * (doc/disk-format.md). `qarbctl disk init` writes the header, and it never changes afterwards.
+ * (disk-format.md). `qarbctl disk init` writes the header, and it never changes afterwards.
  */
 #ifndef QARB_WIRE_HEADWIRE_H
 #define QARB_WIRE_HEADWIRE_H

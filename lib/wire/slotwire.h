@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Encoding of one copy of a slot, 4096 bytes (doc/disk-format.md).
+ * Encoding of one copy of a slot, 4096 bytes (disk-format.md).
  *
  * Every field has a fixed place, large enough for 64 nodes. The encoder writes every byte. The
  * decoder accepts only what the encoder could have written, so that decoding and encoding again
@@ -37,7 +37,7 @@ void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32
 RC_MUST_CHECK enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE],
 				      uint32_t slot_index, uint32_t copy, struct slot *s);
 
-/* Decode the newest valid copy (doc/protocol.md#slots). The core, not this function, compares
+/* Decode the newest valid copy (protocol.md#slots). The core, not this function, compares
  * node_id with the slot map.
  * in: copies, two consecutive blocks.
  * out: out, always written: RC_OK with the copy and the slot, or else the error of copy 0 and a

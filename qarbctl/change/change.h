@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The engine that takes a running cluster to a new corosync.conf, as doc/qarbctl-setup.8 describes.
+ * The engine that takes a running cluster to a new corosync.conf, as qarbctl-setup.8 describes.
  * A command in qarbctl/manage calls change_begin(), edits the text, and calls change_apply().
  *
  * A change is a list of steps. A step is a list of tasks, and a task is done by a node. Each file

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a cluster gains by its move to qarb, and which costs of doc/costs.md it accepts with that.
+/* What a cluster gains by its move to qarb, and which costs of costs.md it accepts with that.
  */
 #ifndef QARBCTL_CHANGE_GAIN_H
 #define QARBCTL_CHANGE_GAIN_H

@@ -46,7 +46,7 @@ bool reload_corosync(void)
 	return false;
 }
 
-/* The reload can leave the other members with the quorum of the higher votes (doc/corosync.md).
+/* The reload can leave the other members with the quorum of the higher votes (corosync.md).
  * Setting the expected votes makes all of them count again. */
 bool reload_usual_votes(const char *text)
 {

@@ -297,7 +297,7 @@ static void check_content(struct disk_device *dev, struct init *i)
 }
 
 /* On a new disk nothing is granted, and every node is pending, which means that it may still have
- * an old vote (doc/protocol.md#the-register). The header is erased first and written last, so that
+ * an old vote (protocol.md#the-register). The header is erased first and written last, so that
  * a partly written disk is not taken for a quorum disk. */
 static void write_image(struct disk_device *dev, const struct disk_header *h)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl disk repair`, the only command that writes blocks of other nodes (S4 in
- * doc/protocol.md#invariants). */
+ * protocol.md#invariants). */
 #include <string.h>
 #include <time.h>
 
@@ -260,7 +260,7 @@ static void watch_slot(struct disk_device *dev, const struct repair *r, uint32_t
 }
 
 /* Write a block with `cast` unknown, an empty grant and all nodes pending
- * (doc/protocol.md#the-register). It needs a higher ballot and sequence than the corrupt blocks
+ * (protocol.md#the-register). It needs a higher ballot and sequence than the corrupt blocks
  * had, and than any earlier repair wrote. Those values are unknown, so take the larger of two
  * bounds. One is the time of day, scaled to grow faster than any node counts. The other, in case
  * the clock is wrong, is the highest value on the disk plus a large step. */

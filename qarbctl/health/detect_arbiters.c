@@ -130,7 +130,7 @@ static const char *detail_of(const struct ipc_disk *d)
 }
 
 /* Only a hello of the node that has caused it makes an arbiter shared again. Without that node,
- * qarbd must be restarted (doc/protocol.md#hellos). */
+ * qarbd must be restarted (protocol.md#hellos). */
 static void raise_not_shared(struct health *h, uint32_t k, struct problem_facts *f)
 {
 	for (uint32_t i = 0; i < h->s->node_count; i++) {

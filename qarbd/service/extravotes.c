@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The votes that a decree adds to those of the device (doc/protocol.md#the-decree). They count only
+ * The votes that a decree adds to those of the device (protocol.md#the-decree). They count only
  * while the device votes, so any that are left over give no node quorum. But they raise the quorum.
  */
 #include "qarbd/service/service.h"

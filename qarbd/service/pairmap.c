@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The times of a pair with a qnetd (doc/qnetd-protocol.md#times). They depend on the peer, on
+ * The times of a pair with a qnetd (qnetd-protocol.md#times). They depend on the peer, on
  * fencing and on sbd, so they are not in the file. votequorum obeys them in cmap, but every reload
  * takes them out again, also one that is refused.
  */

@@ -134,7 +134,7 @@ uint32_t proc_priority(const struct config *c)
 {
 	if (c->priority != 0)
 		return c->priority;
-	/* Corosync can spin while it waits for the vote (doc/corosync.md). On its processor, a
+	/* Corosync can spin while it waits for the vote (corosync.md). On its processor, a
 	 * lower real-time priority then gets no time at all. */
 	if (c->scheduler == SCHEDULER_RR && proc_has_one_processor())
 		return COROSYNC_PRIORITY;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds a child that hangs (doc/architecture.md#hangs). Silence proves nothing, because a child may
+ * Finds a child that hangs (architecture.md#hangs). Silence proves nothing, because a child may
  * wait for corosync, a disk, syslog or a processor. So the supervisor asks the kernel what the
  * child does.
  */

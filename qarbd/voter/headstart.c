@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Gives the result of an eviction a head start on Pacemaker's scheduler (doc/protocol.md#eviction).
+ * Gives the result of an eviction a head start on Pacemaker's scheduler (protocol.md#eviction).
  *
  * The fencer learns the result when the ring without the target forms. corosync then refuses its
  * announcement, and the fencer tries again after 210 ms. If the DC asks for a fencing in between,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The end of a lease in a broken ring (doc/protocol.md#messages-queued-in-votequorum). A "no" would
+ * The end of a lease in a broken ring (protocol.md#messages-queued-in-votequorum). A "no" would
  * be queued, and take quorum from the winner of the next ring. So would the end of votequorum's
  * timer. If the ring has quorum without the vote, the yes has no effect in it. Then the voter
  * repeats the yes until the ring delivers a message, or until the next ring waits for an answer.

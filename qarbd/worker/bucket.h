@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Lets a worker use a bucket as its disk. A request is repeated until the store answers (B5 in
- * doc/protocol.md#buckets), so to the decider an unreachable store looks like a disk that hangs.
+ * protocol.md#buckets), so to the decider an unreachable store looks like a disk that hangs.
  * Two threads read the credentials and look up the name, because both may block.
  */
 #ifndef QARBD_WORKER_BUCKET_H

@@ -54,7 +54,7 @@ static enum rc disk_check_stack(struct worker *w, uint64_t dev)
 	return RC_OK;
 }
 
-/* A failed write of the previous daemon may still reach the disk (T8 in doc/protocol.md#timing).
+/* A failed write of the previous daemon may still reach the disk (T8 in protocol.md#timing).
  * Without the file for locks and failures, the worker
  * keeps the lock of the whole daemon instead, and assumes that a write has just failed. */
 static enum rc disk_lock(struct worker *w, const uint8_t *uuid)

@@ -17,7 +17,7 @@ void worker_run(struct shm *m, uint32_t arbiter_index);
 #define WORKER_DECLARE(type, name, worker, ...) void worker(struct shm *m, uint32_t arbiter_index);
 ARBITER_KINDS(WORKER_DECLARE, WORKER_DECLARE)
 
-/* A failed write may still reach the disk within late_ms (A2 in doc/safety.md), so nothing is
+/* A failed write may still reach the disk within late_ms (A2 in safety.md), so nothing is
  * written during that time. A restarted daemon must wait too, so the time of the last failure in
  * this boot is recorded in a file. Open that file. The time in it is then 1 (the boot) at the first
  * start after a boot, and now_ms if it is unknown.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The offset of each field in a copy of the header. test_diskformat compares doc/disk-format.md
+ * The offset of each field in a copy of the header. test_diskformat compares disk-format.md
  * with this list. The magic, both versions and the checksum keep their offsets in all later
  * formats.
  */
@@ -34,7 +34,7 @@ enum {
 };
 
 _Static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 472,
-	       "the worst case is what doc/disk-format.md says");
+	       "the worst case is what doc/internals/disk-format.md says");
 _Static_assert(HEAD_AT_TAIL <= HEAD_AT_SUM, "the header does not fit its block");
 _Static_assert((int)HEAD_AT_UUID == HEADWIRE_AT_UUID, "the offset that the witness uses");
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The offset of each field in a copy of a slot. test_diskformat compares doc/disk-format.md with
+ * The offset of each field in a copy of a slot. test_diskformat compares disk-format.md with
  * this list. A ballot is counter u64, node_id u32, zero u32; a proposal id ("number") is a ballot
  * and k u64; a ring is seq u64, node_id u32, member count u32, members u32 each.
  */
@@ -73,7 +73,8 @@ enum {
 	AT_SUM = 4092,
 };
 
-_Static_assert(NODES_MAX < 64 || AT_TAIL == 2024, "the worst case is what doc/disk-format.md says");
+_Static_assert(NODES_MAX < 64 || AT_TAIL == 2024,
+	       "the worst case is what doc/internals/disk-format.md says");
 _Static_assert(AT_TAIL <= AT_SUM, "the worst case of a slot does not fit its block");
 _Static_assert(UUID_SIZE == AT_NODE - AT_UUID, "the disk's UUID has 16 bytes");
 _Static_assert((int)AT_SEQUENCE == SLOTWIRE_AT_SEQUENCE && (int)AT_SUM == SLOTWIRE_AT_SUM &&

@@ -2,20 +2,19 @@
 """The code that the pages show, in Markdown and in manual pages. `pages` and `typed` check it."""
 import functools
 import glob
+import os
 import re
 import textwrap
 from collections.abc import Iterator
 
+# What a user reads, apart from the manual pages.
+FOR_USERS = ["README.md", "NEWS.md", *sorted(p for p in glob.glob("doc/*/*.md") if not p.startswith("doc/internals/"))]
+# These show the commands and files of other products, or the commands of benchmarks.
+WITH_OTHER_CODE = {"ansible.md", "bucket.md", "databases.md", "drbd.md", "measurements.md", "proxmox.md", "tutorial.md"}
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
-FOR_ADMINISTRATORS = ["README.md", "NEWS.md", *(f"doc/{name}.md" for name in (
-    "by-hand", "codes", "concepts", "costs", "install", "moving", "pacemaker", "procedures", "qnetd", "storage",
-    "timing", "troubleshooting", "upgrading", "witness")),
-    *sorted(glob.glob("doc/*.[578]"))]
-# What a user reads, apart from the manual pages. So a new page counts until it is listed here.
-FOR_DEVELOPERS = {f"doc/{name}.md" for name in (
-    "architecture", "borrowed", "core", "corosync", "disk-format", "protocol", "qnetd-protocol", "safety", "testing")}
-FOR_USERS = ["README.md", "NEWS.md", *sorted(set(glob.glob("doc/*.md")) - FOR_DEVELOPERS)]
-PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*.md"), *glob.glob("tests/*/README.md")})
+FOR_ADMINISTRATORS = [*(page for page in FOR_USERS if os.path.basename(page) not in WITH_OTHER_CODE),
+                      *sorted(glob.glob("doc/man/*"))]
+PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*/*.md"), *glob.glob("tests/*/README.md")})
 
 
 def read(path: str) -> str:

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * model: one disk, three nodes, the register, casting and the change of a grant, without time
- * (doc/protocol.md).  README.md names for each step the
+ * (protocol.md).  README.md names for each step the
  * function of lib/core that it stands for, and what was left out.
  *
  * Bounds and variants, by -D:

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Two qarbds and a corosync-qnetd with ffsplit (doc/qnetd-protocol.md; README.md has the details).
+ * Two qarbds and a corosync-qnetd with ffsplit (qnetd-protocol.md; README.md has the details).
  * Even rings have both nodes, and odd rings have one. The search goes from ring FIRST to ring LAST.
  */
 #ifndef FIRST

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* pairsim: totem, CPG and votequorum, as A4 and A5 of doc/safety.md describe them. */
+/* pairsim: totem, CPG and votequorum, as A4 and A5 of safety.md describe them. */
 #include "tests/pairsim/world.h"
 
 static void enter_ring(struct world *w, uint32_t i, struct ring_id ring, bool together)

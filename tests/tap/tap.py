@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""How a Python script reports its tests in TAP, the Test Anything Protocol. doc/testing.md has the conventions."""
+"""How a Python script reports its tests in TAP, the Test Anything Protocol. testing.md has the conventions."""
 from __future__ import annotations
 
 import os

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=sh
 #
-# How a shell script reports its tests in TAP, the Test Anything Protocol. doc/testing.md has the conventions.
+# How a shell script reports its tests in TAP, the Test Anything Protocol. testing.md has the conventions.
 
 # tap_begin FILE: the results are also added to this file, so that subshells and other processes can report.
 tap_begin() {

@@ -6,10 +6,9 @@
 # The words are pathspecs of git.
 
 # Many tests type the commands of the manual. Only lint and the quick tiers read these pages.
-prose='CONTRIBUTING.md NEWS.md SECURITY.md tests/*/README.md doc/architecture.md doc/borrowed.md doc/codes doc/codes.md
-	doc/core.md doc/costs.md doc/failover.svg doc/measurements.md doc/protocol.md doc/qnetd-protocol.md doc/safety.md
-	doc/testing.md'
-pages="$prose README.md doc/*.md doc/*.[578]"
+prose='CONTRIBUTING.md NEWS.md SECURITY.md tests/*/README.md doc/codes doc/internals doc/reference/codes.md
+	doc/reference/costs.md doc/reference/failover.svg doc/reference/measurements.md'
+pages="$prose README.md doc/*.md doc/man"
 tools='agents completion crm-snippets debian fence-bridge monitoring qarb-check qarbctl setup systemd'
 simulators='tests/sim tests/pairsim tests/model'
 no_cluster="$simulators tests/fuzz tests/unit tests/vqsim"

@@ -33,7 +33,7 @@
 		HISTORIES("2"), RAN("far", op), "//status", STATE("far", histories)
 #define STARTED DONE("start", "0")
 
-/* The weights that doc/pacemaker.md gives. */
+/* The weights that pacemaker.md gives. */
 enum { PROMOTED = 100000, IRREPLACEABLE = 100000000 };
 
 struct row {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Each rule of doc/protocol.md#buckets has a story that must hold with the rule, and must fail
+/* Each rule of protocol.md#buckets has a story that must hold with the rule, and must fail
  * without it. */
 #include "fixture_bucket.h"
 #include "qarbd/worker/worker.h"

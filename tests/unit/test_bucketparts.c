@@ -184,7 +184,7 @@ static void unclear_credentials_are_refused(void **state)
 	assert_non_null(strstr(parse("sp=r&sig=a+b", true), "not escaped"));
 }
 
-/* Written from the table in doc/disk-format.md, and not by the encoder. */
+/* Written from the table in disk-format.md, and not by the encoder. */
 static const uint8_t golden[] = "QARBPAIR"
 				"\1\0\0\0"
 				"\1\0\0\0"

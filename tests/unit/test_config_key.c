@@ -29,7 +29,7 @@ static void append_words(char *line)
 static int read_page(void **state)
 {
 	static const char section[] = "\\& Ns Ar NAME";
-	FILE *f = fopen("doc/qarb.conf.5", "re");
+	FILE *f = fopen("doc/man/qarb.conf.5", "re");
 	char line[256];
 
 	(void)state;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* doc/disk-format.md agrees with the code: every field has its row, and the rows of a block have
+/* disk-format.md agrees with the code: every field has its row, and the rows of a block have
  * neither a gap nor an overlap. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -30,7 +30,7 @@ struct field {
 /* The rows "| offset | size | name |" below a heading.  returns: their count. */
 static size_t read_rows(const char *heading, struct row *rows)
 {
-	FILE *f = fopen("doc/disk-format.md", "re");
+	FILE *f = fopen("doc/internals/disk-format.md", "re");
 	char line[400];
 	bool inside = false;
 	size_t count = 0;
@@ -178,7 +178,7 @@ static void the_worst_case_adds_up(void **state)
 		{ "| unused, zero |", AT_SUM - AT_TAIL },
 	};
 	static char page[65536];
-	FILE *f = fopen("doc/disk-format.md", "re");
+	FILE *f = fopen("doc/internals/disk-format.md", "re");
 
 	(void)state;
 	assert_non_null(f);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which nodes are evicted, and every gate that forbids it (doc/protocol.md#eviction). */
+/* Which nodes are evicted, and every gate that forbids it (protocol.md#eviction). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What happens to an eviction order, and which node takes it over (doc/protocol.md#eviction). */
+/* What happens to an eviction order, and which node takes it over (protocol.md#eviction). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl explain`: for every split the deciding code has the same winner as the ranking of
- * doc/protocol.md, which is written a second time here. */
+ * protocol.md, which is written a second time here. */
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/shared/ctl.h"

@@ -308,7 +308,7 @@ static void the_manual_shows_a_real_output(void **state)
 {
 	(void)state;
 	assert_int_equal(
-		system("for page in doc/qarbctl.8 doc/troubleshooting.md; do "
+		system("for page in doc/man/qarbctl.8 doc/operate/troubleshooting.md; do "
 		       "sed -n '/# qarbctl health$/,/^ *node2 /{/# qarbctl/d;p}' $page | "
 		       "diff -w - tests/golden/health/disk-lost-eviction-ahead || exit; done"),
 		0);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Times that change while the vote rests on them (doc/protocol.md#times-that-change). */
+/* Times that change while the vote rests on them (protocol.md#times-that-change). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The node that loses: its poison, on_loss, its watchdog (doc/protocol.md#self-fencing). */
+/* The node that loses: its poison, on_loss, its watchdog (protocol.md#self-fencing). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Nodes that are added to and removed from the node list while the others run
- * (doc/protocol.md#slots). */
+ * (protocol.md#slots). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

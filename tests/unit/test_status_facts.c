@@ -429,7 +429,7 @@ static const char *const ids[] = {
 /* The list in qarbctl(8) has the ids of facts.def, and no others. */
 static void the_manual_lists_every_id(void **state)
 {
-	FILE *f = fopen("doc/qarbctl.8", "re");
+	FILE *f = fopen("doc/man/qarbctl.8", "re");
 	bool listed[64] = { false };
 	char *rest = NULL;
 	char *list;

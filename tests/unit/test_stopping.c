@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What ends the counting of our own yes, and what does not (doc/protocol.md#casting),
+ * What ends the counting of our own yes, and what does not (protocol.md#casting),
  * and which round is too old to count.
  */
 #include <setjmp.h>

@@ -10,7 +10,7 @@
 #include "base/util.h"
 #include "rules/timing.h"
 
-/* token 1000 with two nodes, as in doc/protocol.md#timing. */
+/* token 1000 with two nodes, as in protocol.md#timing. */
 static void two_nodes(struct policy *p)
 {
 	memset(p, 0, sizeof(*p));

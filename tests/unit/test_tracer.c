@@ -207,7 +207,7 @@ static void an_event_that_differs_is_found(void **state)
 	assert_int_equal(replay(), COMMAND_FAILED);
 }
 
-/* The scenario QnetdReplayed has recorded it (doc/testing.md). */
+/* The scenario QnetdReplayed has recorded it (testing.md). */
 static void a_recorded_failover_with_a_qnetd_replays(void **state)
 {
 	FILE *golden = fopen("tests/golden/trace/qnetd-failover", "re");

@@ -126,11 +126,11 @@ static void the_manual_has_a_true_sample(void **state)
 	propose(0, 2, 1, 0);
 	cast(0, 0);
 	publish(1);
-	assert_int_equal(
-		run("any_time() { sed 's/demo/web/; s/[0-9]*[.][0-9]s *//'; }; "
-		    "\"$W\" --state=\"$S\" status demo | any_time >\"$T/real\"; "
-		    "grep -A 3 '^cluster web:' doc/qarb-witness.8 | any_time | diff - \"$T/real\""),
-		0);
+	assert_int_equal(run("any_time() { sed 's/demo/web/; s/[0-9]*[.][0-9]s *//'; }; "
+			     "\"$W\" --state=\"$S\" status demo | any_time >\"$T/real\"; "
+			     "grep -A 3 '^cluster web:' doc/man/qarb-witness.8 | any_time | diff - "
+			     "\"$T/real\""),
+			 0);
 }
 
 static void a_grant_ends_with_the_corosync_of_its_node(void **state)

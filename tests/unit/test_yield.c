@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Nodes that are not fit yield to those that are (doc/protocol.md#fitness). */
+/* Nodes that are not fit yield to those that are (protocol.md#fitness). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A quorum disk in a bucket: one object for the header, and one for each slot. The rules B1 to B12
- * are in doc/protocol.md#buckets. Offsets are those of a disk.
+ * are in protocol.md#buckets. Offsets are those of a disk.
  */
 #ifndef QARB_ARBITER_BUCKET_BUCKET_H
 #define QARB_ARBITER_BUCKET_BUCKET_H

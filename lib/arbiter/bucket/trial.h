@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Tests whether an object store can be an arbiter (B8 and B10 in doc/protocol.md#buckets), and
+ * Tests whether an object store can be an arbiter (B8 and B10 in protocol.md#buckets), and
  * measures its rounds. It writes only objects of its own, so a cluster may run meanwhile.
  */
 #ifndef QARB_ARBITER_BUCKET_TRIAL_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * core, lowest layer: helpers for all other layers. doc/core.md describes the layers and the terms.
+ * core, lowest layer: helpers for all other layers. core.md describes the layers and the terms.
  *
  * The first parameter shows what a function of the core may do. With `const struct arb` it only
  * answers a question. With `struct arb` it changes the state. With `struct step` it may also emit

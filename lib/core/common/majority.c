@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How many arbiters are enough (doc/protocol.md#arbiters). */
+/* How many arbiters are enough (protocol.md#arbiters). */
 #include "core/common/common.h"
 
 /* The first value records which arbiters belong together. Until a value is agreed on, all arbiters

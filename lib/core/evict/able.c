@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * No automatic eviction or self-fencing may leave the cluster without a node that can run resources
- * (doc/protocol.md#the-last-able-node). This file keeps no state.
+ * (protocol.md#the-last-able-node). This file keeps no state.
  */
 #include "core/evict/evict.h"
 

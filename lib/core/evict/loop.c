@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A ring that keeps forming (doc/protocol.md#a-ring-that-keeps-forming).
+ * A ring that keeps forming (protocol.md#a-ring-that-keeps-forming).
  *
  * If two nodes lose each other while a third hears both, totem forms the same two rings again after
  * each consensus timeout. The first message of the smaller ring breaks the larger one, usually

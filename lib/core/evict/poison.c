@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The poison orders in this node's slot (doc/protocol.md#eviction). */
+/* The poison orders in this node's slot (protocol.md#eviction). */
 #include "core/evict/evict.h"
 
 bool poison_room(const struct arb *a)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The nodes that the fence bridge must ask Pacemaker about (doc/protocol.md#eviction). They are
+ * The nodes that the fence bridge must ask Pacemaker about (protocol.md#eviction). They are
  * named at the first sign of trouble, so that the answers are there when an eviction is due. This
  * file keeps no state.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The decision ahead (doc/protocol.md#deciding-ahead). Once all silent nodes have certainly
+ * The decision ahead (protocol.md#deciding-ahead). Once all silent nodes have certainly
  * stopped, the remaining nodes agree on their next ring before totem has formed it. So corosync's
  * sync does not have to wait for the vote.
  *

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Which nodes may get the first vote after the whole cluster was down
- * (doc/protocol.md#cold-start). A node is cold until it has had quorum since its corosync started.
+ * (protocol.md#cold-start). A node is cold until it has had quorum since its corosync started.
  * cold_start limits only a partition whose nodes are all cold, so it never delays a running
  * cluster.
  */

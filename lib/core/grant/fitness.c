@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * An unfit node yields to a fit one (doc/protocol.md#fitness). If no node is fit, fitness is
+ * An unfit node yields to a fit one (protocol.md#fitness). If no node is fit, fitness is
  * ignored, because no node could run the services better.
  */
 #include "core/grant/grant.h"

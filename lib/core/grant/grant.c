@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The leader's decision to keep, grow, revoke or give the grant (doc/protocol.md#grants). */
+/* The leader's decision to keep, grow, revoke or give the grant (protocol.md#grants). */
 #include "core/grant/grant.h"
 
 /* For status: why the leader cannot decide yet. */
@@ -49,7 +49,7 @@ static bool ring_has_split(const struct arb *a, const struct choice *c, const st
 	return false;
 }
 
-/* A restarting daemon keeps its vote (doc/protocol.md#a-restarted-daemon). Its node is briefly
+/* A restarting daemon keeps its vote (protocol.md#a-restarted-daemon). Its node is briefly
  * neither live nor available, so leave its grant alone for up to dead_ms. */
 static bool holder_restarts(const struct arb *a)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The I/O on one arbiter (doc/protocol.md#rounds, S5). A cycle writes the block of the
+ * The I/O on one arbiter (protocol.md#rounds, S5). A cycle writes the block of the
  * present round, waits for the write to complete, and then reads all slots in use.
  */
 #include "core/io/io.h"
@@ -59,7 +59,7 @@ static void next_sequence(const struct arb *a, struct arbiter *s)
 }
 
 /* The partners of a shared lease need not wait for the stretch or the grace, so there these are
- * part of that lease (doc/protocol.md#a-slow-line). */
+ * part of that lease (protocol.md#a-slow-line). */
 static void add_extra(struct timings *t, uint32_t extra_ms)
 {
 	if (t->normal_ms != 0 && RULE(partners_do_not_wait_for_a_stretch))

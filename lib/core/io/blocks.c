@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Evaluation of the slots that were read. With several arbiters, each may show a different block of
- * one slot. The newest block counts, whichever arbiter showed it (doc/protocol.md#arbiters).
+ * one slot. The newest block counts, whichever arbiter showed it (protocol.md#arbiters).
  */
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* When a round begins, and which arbiters get its block (doc/protocol.md#rounds). */
+/* When a round begins, and which arbiters get its block (protocol.md#rounds). */
 #include <string.h>
 
 #include "core/io/io.h"

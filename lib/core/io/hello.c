@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Does each arbiter show what other nodes claim to have written there (S6,
- * doc/protocol.md#hellos)? The nodes of a ring exchange these claims as hellos, through corosync. A
+ * protocol.md#hellos)? The nodes of a ring exchange these claims as hellos, through corosync. A
  * node that has lost an arbiter sends hellos without a claim, to show that it is still running.
  *
  * Each message makes totem's token circle for a while, so hellos are rare while nothing is in

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The progress of a round (doc/protocol.md#rounds). One block goes to all arbiters, and the
+ * The progress of a round (protocol.md#rounds). One block goes to all arbiters, and the
  * round is complete when a majority has finished its cycle. An arbiter that is slow, hangs or is
  * unreachable joins a later round when it is free, and then gets the newest block.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * When to try to lead (doc/protocol.md#elections). Replacing a leader is safe at any time. This
+ * When to try to lead (protocol.md#elections). Replacing a leader is safe at any time. This
  * file only keeps the candidates from interrupting each other.
  */
 #include "core/paxos/paxos.h"

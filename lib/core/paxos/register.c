@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The value on which all nodes agree. It is kept as in Disk Paxos (Gafni, Lamport 2003), with
- * one block per node (doc/protocol.md#the-register).
+ * one block per node (protocol.md#the-register).
  */
 #include <string.h>
 

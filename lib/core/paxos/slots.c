@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which node has which slot (doc/protocol.md#slots). The map is part of the agreed value, and
+ * Which node has which slot (protocol.md#slots). The map is part of the agreed value, and
  * only a leader changes it, by an ordinary proposal.
  *
  * A slot that was once used stays in use, and every read includes it. A node that inherits the slot

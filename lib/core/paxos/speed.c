@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Which nodes still write, but too slowly to hold the vote (doc/protocol.md#slow-nodes). A lease
+ * Which nodes still write, but too slowly to hold the vote (protocol.md#slow-nodes). A lease
  * counts from the start of a round, so it must outlast two rounds.
  */
 #include "core/paxos/paxos.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * This node's part in a split that waits for checks (doc/protocol.md#fresh-checks): what its slot
+ * This node's part in a split that waits for checks (protocol.md#fresh-checks): what its slot
  * publishes about them, and about the check time that votequorum has on top of sync_timeout.
  */
 #include "core/vote/vote.h"

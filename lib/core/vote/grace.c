@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The grace (doc/protocol.md#the-grace). Votequorum forgets a yes after `timeout`, however long the
+ * The grace (protocol.md#the-grace). Votequorum forgets a yes after `timeout`, however long the
  * lease is. So while a ring lives on a long lease, the service adds the grace to that timeout. The
  * vote then outlasts a pause of the node, and the death or restart of its daemon.
  *

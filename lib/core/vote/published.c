@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The times that this node's slot publishes (doc/protocol.md#times-that-change). Other nodes
+ * The times that this node's slot publishes (protocol.md#times-that-change). Other nodes
  * compute this node's takeover time from them. So a longer time is published before it is used, and
  * a shorter time is used before it is published.
  *

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Times that change while a vote depends on them (doc/protocol.md#times-that-change). Other
+ * Times that change while a vote depends on them (protocol.md#times-that-change). Other
  * nodes compute this node's takeover time from its slot. So during a change the slot publishes the
  * longer of the old and the new time. An increase takes effect after a complete round has published
  * it. A decrease takes effect at once, but is published only when the old takeover time has passed.

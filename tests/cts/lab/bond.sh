@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2317
 #
-# Shared by the upgrades of a pair in which release 0.5.0 has tenure (doc/protocol.md#marks-and-pledges).
+# Shared by the upgrades of a pair in which release 0.5.0 has tenure (protocol.md#marks-and-pledges).
 
 LAB_PLEDGE=/var/lib/qarb/pledge
 

@@ -57,7 +57,7 @@ lab_release_start()
 	lab_demand 20 voting "$1 has the vote again with other programs" lab_votes "$1"
 }
 
-# The procedure of doc/upgrading.md: stop, install, start, and wait for the vote. More than the takeover time passes
+# The procedure of upgrading.md: stop, install, start, and wait for the vote. More than the takeover time passes
 # between stop and start, as with a package manager.
 lab_upgrade()
 {

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash
 #
-# Shared by the scenarios that aim at a moment within a change of corosync's ring (doc/corosync.md).
+# Shared by the scenarios that aim at a moment within a change of corosync's ring (corosync.md).
 
 # The number of lines in the log of a node's corosync that match: lab_corosync_lines NODE PATTERN
 lab_corosync_lines()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The events in which the administrator changes the cluster with qarbctl, as doc/procedures.md says."""
+"""The events in which the administrator changes the cluster with qarbctl, as procedures.md says."""
 from __future__ import annotations
 
 import subprocess

@@ -121,7 +121,7 @@ def install_database(c: Cluster, node: int, archive: bytes) -> None:
 
 
 def copy_database(c: Cluster, primary: int, node: int) -> None:
-    """What doc/databases.md asks for before a node returns."""
+    """What databases.md asks for before a node returns."""
     copy = subprocess.run([*c.inside(primary), str(postgres_programs() / "pg_basebackup"), "-U", "postgres", "-h",
                            "/run/postgresql", "-D", "-", "-Ft", "-X", "fetch", "-c", "fast", "--no-manifest"],
                           env=c.env, capture_output=True, timeout=60, check=False)

@@ -255,7 +255,7 @@ class World:
         self.start(*event.nodes)
 
     def restore_node(self, event: Event) -> None:
-        """A reinstalled node gets the configuration back, as doc/procedures.md says, but no state."""
+        """A reinstalled node gets the configuration back, as procedures.md says, but no state."""
         node = event.nodes[0]
         self.shut_down(node)
         self.c.lab("lab_power_on", node)

@@ -30,7 +30,7 @@ change_alone()
 	lab_expect mayvote node2
 }
 
-# "0.1.0 with several arbiters" of doc/upgrading.md. node2 has the release already.
+# "0.1.0 with several arbiters" of upgrading.md. node2 has the release already.
 change_together()
 {
 	local n

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2016,SC2034
-SCENARIO_TEXT="Three witnesses with three keys are set up by the commands of doc/qarb-witness.8: the nodes use all three, and survive the loss of one together with a node"
+SCENARIO_TEXT="Three witnesses with three keys are set up by the commands of doc/man/qarb-witness.8: the nodes use all three, and survive the loss of one together with a node"
 LAB_DEVICE=absent
 LAB_ARBITERS=witness,witness,witness
 LAB_START_NODES=none
@@ -8,14 +8,14 @@ LAB_PACEMAKER=no
 LAB_FENCING=no
 declare -A HOST=([witness]=a.example.org [witness2]=b.example.org [witness3]=c.example.org)
 
-lab_arbiter_conf() { lab_manual doc/qarb-witness.8 "in the section qarb of corosync.conf"; }
+lab_arbiter_conf() { lab_manual doc/man/qarb-witness.8 "in the section qarb of corosync.conf"; }
 
 # type_all MACHINE COMMENT
 type_all()
 {
 	local commands
-	commands=$(lab_manual doc/qarb-witness.8 "$2")
-	[[ -n $commands ]] || lab_fail "doc/qarb-witness.8 has no commands under '$2'"
+	commands=$(lab_manual doc/man/qarb-witness.8 "$2")
+	[[ -n $commands ]] || lab_fail "doc/man/qarb-witness.8 has no commands under '$2'"
 	lab_answers "$1" 0 '' env "PATH=/run/lab/user:$PATH" sh -e -c "$commands"
 }
 

@@ -18,7 +18,7 @@ scenario()
 	scene_alone_upgraded
 	scene_boot_and_join node2 node3
 	sleep 5
-	# Any write to this section, as by qarbd, makes votequorum read node1's file again (doc/corosync.md).
+	# Any write to this section, as by qarbd, makes votequorum read node1's file again (corosync.md).
 	lab_in node1 corosync-cmapctl -s quorum.lab u8 1
 	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --undo --yes
 	sleep 2

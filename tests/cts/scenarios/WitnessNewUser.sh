@@ -8,7 +8,7 @@ LAB_FENCING=no
 LAB_LEFT_OUT=none
 
 # The commands of the manual page under a comment, with continued lines joined: commands_of "on one node"
-commands_of() { lab_manual doc/qarb-witness.8 "$1" | sed -z 's/\\e\n *//g' | grep -v -e "$LAB_LEFT_OUT"; }
+commands_of() { lab_manual doc/man/qarb-witness.8 "$1" | sed -z 's/\\e\n *//g' | grep -v -e "$LAB_LEFT_OUT"; }
 
 # A machine of its own, as far as a user sees it: what is installed below /usr is seen there alone. No
 # systemd, no package server and no sshd runs in it, so what is asked of them is done by hand.

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The commands of doc/drbd.md: a failover without loss of data, a return, a split, a failback, and outdated copies.
+# The commands of drbd.md: a failover without loss of data, a return, a split, a failback, and outdated copies.
 
-typed() { follow doc/drbd.md "$@"; }
+typed() { follow doc/pacemaker/drbd.md "$@"; }
 write_resource() {
-	sed -n '/^    resource r0 {/,/^    }/s/^    //p' "${lab:?}/trees/qarb/doc/drbd.md" | sed 's/192\.0\.2\./10.77.0./' |
+	sed -n '/^    resource r0 {/,/^    }/s/^    //p' "${lab:?}/trees/qarb/doc/pacemaker/drbd.md" | sed 's/192\.0\.2\./10.77.0./' |
 		on "$1" sh -c 'cat >/etc/drbd.d/r0.res && sync'
 }
 is_synchronised() { on "$1" drbdadm dstate r0 | grep -x UpToDate/UpToDate; }

@@ -2,7 +2,7 @@
 /*
  * sim: a disk that does not keep what was written. Copies become corrupt, a write lands in the
  * place of another one, and a slot or the whole disk goes back to older content. qarb does not
- * guarantee anything then (doc/safety.md, A2). Daemons that run notice it and stop voting. The
+ * guarantee anything then (safety.md, A2). Daemons that run notice it and stop voting. The
  * exception are slots without a valid copy on one of several arbiters: these must do no harm.
  */
 #include <string.h>

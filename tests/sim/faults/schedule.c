@@ -176,7 +176,7 @@ static bool path_lost(const struct world *w, const struct node *n)
 	return lost;
 }
 
-/* The first deadline (doc/protocol.md#timing) covers the slowest detection, or the takeover
+/* The first deadline (protocol.md#timing) covers the slowest detection, or the takeover
  * time of the dead nodes, and the round trips. If a node cannot reach the disk, the settle time is
  * added. */
 static void soon(struct world *w, uint64_t takeover_ms)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim: what the nodes have agreed on is never lost (doc/protocol.md#the-register). */
+/* sim: what the nodes have agreed on is never lost (protocol.md#the-register). */
 #include "tests/sim/world/world.h"
 
 /* returns: NULL: no block had this value yet. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: the judges.  They check the rules of doc/protocol.md#invariants on what nodes write to the
+ * sim: the judges.  They check the rules of protocol.md#invariants on what nodes write to the
  * disk, on their polls and on what votequorum counts.  They never look inside the core.
  */
 #ifndef QARB_SIM_JUDGES_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: which counted votes S1 leaves to fencing and watchdogs (doc/safety.md, Limits), judged from
+ * sim: which counted votes S1 leaves to fencing and watchdogs (safety.md, Limits), judged from
  * what happened to nodes, clocks and disks.
  */
 #include "rules/timing.h"

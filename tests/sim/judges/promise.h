@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sim and pairsim: for how long a node may keep a quorum that is no longer its own
- * (doc/safety.md#the-judges-of-announced-quorum). The figures are written here a second time, so
+ * (safety.md#the-judges-of-announced-quorum). The figures are written here a second time, so
  * that a change of the product's constants fails the tests.
  */
 #ifndef QARB_SIM_PROMISE_H
@@ -19,7 +19,7 @@ enum {
 	PROMISE_STOCK_SYNC_MS = 30000,
 };
 
-/* The words with hyphens are ids of doc/costs.md. */
+/* The words with hyphens are ids of costs.md. */
 #define EXCUSES(X)                                                                                 \
 	X(EXCUSE_NEW_RING, "a new ring")                                                           \
 	X(EXCUSE_HOLDER_LEASE, "holder-lease")                                                     \

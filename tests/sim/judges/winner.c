@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim: which nodes must win (L1).  This is the ranking of doc/protocol.md#grants, written a
+ * sim: which nodes must win (L1).  This is the ranking of protocol.md#grants, written a
  * second time from what the world knows.
  */
 #include "tests/sim/world/world.h"

@@ -22,15 +22,15 @@ typed() { told follow "$1" node1 "$2" --yes; }
 # add_witness MACHINE: the one command that a witness needs.
 add_witness() {
 	boot "$1" && { on "$1" test -e /usr/sbin/qarb-witness || install_qarb "$1"; } &&
-		follow doc/install.md "$1" '^qarb-witness add '
+		follow doc/start/install.md "$1" '^qarb-witness add '
 }
 
-# add_node3 ARGUMENT...: as doc/procedures.md says, up to its start. The arguments are for `qarbctl node add`.
+# add_node3 ARGUMENT...: as procedures.md says, up to its start. The arguments are for `qarbctl node add`.
 add_node3() {
 	step "node3 boots" boot node3
 	step "it gets qarb" install_qarb node3
-	step "one command adds it" told follow doc/procedures.md node1 '^qarbctl node add ' "--yes $*"
-	step "it gets the files" follow doc/procedures.md node1 '^scp '
+	step "one command adds it" told follow doc/operate/procedures.md node1 '^qarbctl node add ' "--yes $*"
+	step "it gets the files" follow doc/operate/procedures.md node1 '^scp '
 }
 
 # ---- the state of the cluster
@@ -84,7 +84,7 @@ arrived() {
 
 set_up_witness() {
 	step "the witness gets its command" add_witness arbiter
-	step "a node gets its command" typed doc/install.md '^qarbctl setup witness:'
+	step "a node gets its command" typed doc/start/install.md '^qarbctl setup witness:'
 	arrived arbiter.example.org
 }
 

@@ -182,7 +182,7 @@ steady() {
 
 # ---- changes
 
-# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as doc/by-hand.md says.
+# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as by-hand.md says.
 reconfigure() { both on sed -i -e "$1" $conf && on node1 qarbctl check && on node1 corosync-cfgtool -R; }
 
 # set_key KEY VALUE: in the section qarb.
@@ -280,7 +280,7 @@ add_qarb() {
 	step "the third machine becomes a witness" set_up arbiter "$@"
 	step "it makes a key" within 30 on arbiter test -s $key
 	step "qarb is installed on the nodes" both set_up "$@"
-	step "the witness gets a disk" follow doc/by-hand.md node1 '^qarbctl disk init '
-	step "pcs adds the quorum device" follow doc/by-hand.md node1 '^pcs quorum device add '
+	step "the witness gets a disk" follow doc/reference/by-hand.md node1 '^qarbctl disk init '
+	step "pcs adds the quorum device" follow doc/reference/by-hand.md node1 '^pcs quorum device add '
 	recovers
 }

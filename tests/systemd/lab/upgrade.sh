@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For scenarios that upgrade a running cluster of $release to today's packages, with the commands of doc/upgrading.md.
+# For scenarios that upgrade a running cluster of $release to today's packages, with the commands of upgrading.md.
 
 : "${lab:?}" "${release:?}"
 [ -d "$lab/trees/$release" ] || skip "release $release is not in the history of this repository"
 . "${here:?}/lab/change.sh"
 . "$here/lab/archive.sh"
 
-page() { told follow doc/upgrading.md "$@"; }
+page() { told follow doc/operate/upgrading.md "$@"; }
 
 # ---- the cluster of the release, made as its own manual says
 
@@ -105,7 +105,7 @@ upgrade_cluster() {
 
 set_rest() {
 	local command
-	command=$(grep -m 1 -o 'qarbctl set rest_ms=[0-9]\+' "$lab/trees/qarb/doc/upgrading.md") &&
+	command=$(grep -m 1 -o 'qarbctl set rest_ms=[0-9]\+' "$lab/trees/qarb/doc/operate/upgrading.md") &&
 		told on node1 sh -c "$command --yes"
 }
 

@@ -16,8 +16,8 @@ step "it has the vote" within 90 votes node3
 step "Pacemaker takes it" within 120 is_online node3
 steady
 step "its cluster stops" on node3 sh -c 'systemctl stop pacemaker && systemctl stop qarbd qarb-fence-bridge corosync'
-step "one command removes it" typed doc/procedures.md '^qarbctl node remove '
-step "Pacemaker forgets it" follow doc/procedures.md node1 '^crm_node --remove '
+step "one command removes it" typed doc/operate/procedures.md '^qarbctl node remove '
+step "Pacemaker forgets it" follow doc/operate/procedures.md node1 '^crm_node --remove '
 # crm_node disconnects without waiting for the controller. If that misses the request, the next DC adds node3 again.
 spend_cluster
 step "nothing of the change is left over" is_finished

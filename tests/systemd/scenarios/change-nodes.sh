@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Without pcs and crmsh, a node with two votes is added and removed, as doc/procedures.md says. No member loses quorum.
+# Without pcs and crmsh, a node with two votes is added and removed, as procedures.md says. No member loses quorum.
 # Needs: own-cluster
 
 . "${here:?}/lab/nodes.sh"
@@ -23,7 +23,7 @@ step "only its corosync stops" on node3 sh -c 'systemctl disable corosync && cor
 step "nor is a node whose qarbd runs" within 30 answers 4 'node3 is not off' node1 node remove --yes node3
 step "its qarbd stops" on node3 systemctl disable --now qarbd
 no_loss node1 node2
-step "one command removes it" typed doc/procedures.md '^qarbctl node remove '
+step "one command removes it" typed doc/operate/procedures.md '^qarbctl node remove '
 step "the pair has its old file and its old votes" within 10 all has_settings pair
 
 switch_off node2 1

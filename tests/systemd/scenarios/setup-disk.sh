@@ -11,7 +11,7 @@ step "only node1 has the disk" give_disk node1
 step "setup refuses that" not change setup /dev/disk/by-id/san1
 step "nothing has changed" as_before
 step "node2 has the disk, too" give_disk node2
-step "a node gets its command" typed doc/install.md '^qarbctl setup DEVICE'
+step "a node gets its command" typed doc/start/install.md '^qarbctl setup DEVICE'
 arrived /dev/
 
 step "the witness gets its command" add_witness arbiter

@@ -19,5 +19,5 @@ step "node1 starts" on node1 pcs cluster start
 recovers
 
 step "a new record of quorum begins" both forget_quorum
-step "one command removes qarb" typed doc/moving.md '^qarbctl remove'
+step "one command removes qarb" typed doc/start/moving.md '^qarbctl remove'
 left_for_qdevice

@@ -7,7 +7,7 @@
 
 colleague_adds_node3() {
 	prepare_node node3 && reconfigure 's/^nodelist {/&\n    node {\n        ring0_addr: 10.77.0.7\n        name: node3\n        nodeid: 3\n    }/' &&
-		follow doc/procedures.md node1 '^scp ' && on node3 systemctl start corosync qarbd && within 90 votes node3
+		follow doc/operate/procedures.md node1 '^scp ' && on node3 systemctl start corosync qarbd && within 90 votes node3
 }
 
 answer_late() {

@@ -27,14 +27,14 @@ step "Pacemaker ignores quorum" on node1 crm_attribute --name no-quorum-policy -
 step "the plan warns of that" plan_has '^warning: Pacemaker (no-quorum-ignore)' setup witness:arbiter.example.org
 step "Pacemaker heeds quorum again" on node1 crm_attribute --name no-quorum-policy --delete
 step "the plan has measured the line" plan_has '^note: node2: .* answers in ' setup witness:arbiter.example.org
-step "a node gets its command" typed doc/moving.md '^qarbctl setup witness:'
+step "a node gets its command" typed doc/start/moving.md '^qarbctl setup witness:'
 has_one
 step "both nodes have a copy of the old file" both has_copy
 step "the link and the group have stayed" both has_link
 
-step "one command sets a key" typed doc/procedures.md '^qarbctl set cold_start'
+step "one command sets a key" typed doc/operate/procedures.md '^qarbctl set cold_start'
 step "corosync has the key" both has_key all
-step "one command takes that back" typed doc/procedures.md '^qarbctl undo'
+step "one command takes that back" typed doc/operate/procedures.md '^qarbctl undo'
 step "corosync has the old value" both has_key last
 has_one
 
@@ -43,7 +43,7 @@ step "corosync-qnetd stops" on arbiter systemctl stop corosync-qnetd
 step "remove refuses" exits 1 change remove
 step "nothing has changed" as_before
 step "corosync-qnetd starts" on arbiter systemctl start corosync-qnetd
-step "one command removes qarb" typed doc/moving.md '^qarbctl remove'
+step "one command removes qarb" typed doc/start/moving.md '^qarbctl remove'
 left_for_qdevice
 step "the link and the group have stayed" both has_link
 step "corosync.conf is a plain file again" both remove_link

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A new user types doc/tutorial.md: from corosync-qdevice to a failover, a failback and remove.
+# A new user types tutorial.md: from corosync-qdevice to a failover, a failback and remove.
 # Needs: own-cluster
 
 # shellcheck source=../lab/dropin.sh
@@ -13,7 +13,7 @@ transcript() {
 	awk -v wanted="$1" '
 		/^node[12]# / { inside = ++count == wanted }
 		/^```/ { inside = 0 }
-		inside' "${lab:?}/trees/qarb/doc/tutorial.md"
+		inside' "${lab:?}/trees/qarb/doc/start/tutorial.md"
 }
 
 # types PATTERN...: the next command of the page, with y for its question. Each pattern must match in its output, and

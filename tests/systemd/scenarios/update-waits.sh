@@ -19,7 +19,7 @@ step "they are not installed" on "$node" dpkg --remove pacemaker-dev
 step "the README's command refuses" refuses 1 told follow README.md "$node" 'setup/machine node'
 step "so does build-dep" refuses 4 told on "$node" sh -c 'cd ~/qarb && setup/qarb-apt build-dep -y ./'
 step "the node gets packages that were built elsewhere" put "$node" /root "$lab"/trees/packages/*
-step "it installs them" follow doc/install.md "$node" '^./qarb-apt install ' -y
+step "it installs them" follow doc/start/install.md "$node" '^./qarb-apt install ' -y
 step "it has qarb" on "$node" qarbctl --version
 step "nothing was updated or restarted" test "$before" = "$(cluster_of "$node")"
 steady

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A running cluster with a disk and `make install` of 0.1.0 is upgraded to packages by doc/upgrading.md.
+# A running cluster with a disk and `make install` of 0.1.0 is upgraded to packages by upgrading.md.
 # Needs: own-cluster packages release-0.1.0
 
 release=0.1.0

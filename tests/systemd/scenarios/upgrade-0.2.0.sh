@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A running cluster with a witness and the packages of 0.2.0 is upgraded by doc/upgrading.md.
+# A running cluster with a witness and the packages of 0.2.0 is upgraded by upgrading.md.
 # Needs: own-cluster packages release-0.2.0
 
 release=0.2.0

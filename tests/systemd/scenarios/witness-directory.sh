@@ -14,15 +14,15 @@ start() { on arbiter systemctl start qarb-witness; }
 
 step "the third machine boots" power_on arbiter
 step "the witness is installed" install_qarb arbiter
-step "a cluster is added" follow doc/install.md arbiter '^qarb-witness add '
+step "a cluster is added" follow doc/start/install.md arbiter '^qarb-witness add '
 step "a client gets the key" on arbiter install -D -m 600 $state/tls/cluster-lab.psk /etc/qarb/tls/keys.psk
 step "it makes a disk" client init --label w1 --cluster lab --nodes 1,2
 step "systemd has moved nothing" not was_moved
 
 step "the witness stops" on arbiter systemctl stop qarb-witness
-step "it is exported" follow doc/witness.md arbiter '^qarb-witness export '
+step "it is exported" follow doc/arbiters/witness.md arbiter '^qarb-witness export '
 step "the machine is like a new one" clear_witness arbiter
-step "the witness is imported" follow doc/witness.md arbiter '^qarb-witness import '
+step "the witness is imported" follow doc/arbiters/witness.md arbiter '^qarb-witness import '
 step "that has not started it" stopped arbiter qarb-witness
 before=$(owners)
 step "it starts" start
