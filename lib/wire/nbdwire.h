@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The messages of NBD that a witness receives and sends: the fixed newstyle handshake, requests and
- * simple replies. doc/proto.md of the NBD project specifies them. Integers are big-endian.
+ * simple replies. The NBD project's protocol specifies them. Integers are big-endian.
  */
 #ifndef QARB_WIRE_NBDWIRE_H
 #define QARB_WIRE_NBDWIRE_H
