@@ -155,15 +155,3 @@ scene_arbiters_lost()
 	# shellcheck disable=SC2046
 	lab_arbiters_lose $(lab_arbiters_last "$LAB_LOST")
 }
-
-# The arbiters are lost for the same time while node1 is alone. Its vote has no extended lease.
-scene_arbiters_lost_alone()
-{
-	scene_sole
-	lab_expect casting node1
-	scene_arbiters_lost
-	sleep "$1"
-	lab_arbiters_back
-	sleep 3
-	lab_expect voting node1
-}

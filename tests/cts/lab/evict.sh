@@ -77,12 +77,6 @@ lab_bridge_lines()
 
 lab_bridge_said() { (($(lab_bridge_lines "$1" "$2") > 0)); }
 
-# The time of the last such line, in ns; nothing if there is none.
-lab_bridge_said_at()
-{
-	grep -h -E "qarb-fence-bridge.*($2)" "$LAB_DIR/$1/log/syslog" | tail -n 1 | cut -d ' ' -f 1
-}
-
 # The requests to the fencer for a node, from any bridge.
 lab_requests_for()
 {

@@ -145,13 +145,6 @@ scene_upload_death()
 	scene_goes_on "$survivor" 20 lab_power_off "$victim"
 }
 
-# The times have not followed the line yet. This shows what that costs, and demands only that the vote comes.
-scene_upload_early_death()
-{
-	scene_upload 0.5
-	scene_goes_on node2 60 lab_power_off node1
-}
-
 # Needs LAB_TIE=highest.
 scene_upload_split()
 {

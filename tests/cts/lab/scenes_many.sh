@@ -120,7 +120,6 @@ scene_last_man()
 }
 
 # Search a node's log from a line number on: scene_logged_since NODE LINE PATTERN
-scene_log_length() { wc -l <"$LAB_DIR/$1/log/syslog"; }
 scene_logged_since() { tail -n "+$(($2 + 1))" "$LAB_DIR/$1/log/syslog" | grep -q -i -E "$3"; }
 
 scene_is_out() { lab_ended_by_itself "$1" || lab_was_fenced "$1"; }

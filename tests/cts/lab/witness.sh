@@ -148,17 +148,6 @@ lab_witness_restart()
 	lab_witness_await witness
 }
 
-lab_witness_snapshot() { lab_in witness cp -a "$LAB_WITNESS_STATE" /run/lab/snapshot; }
-
-# The machine boots from that snapshot, so the files are written in place.
-lab_witness_restore()
-{
-	lab_power_off witness
-	lab_power_on witness
-	lab_in witness find /run/lab/snapshot -maxdepth 1 -type f -exec cp {} "$LAB_WITNESS_STATE" ';'
-	lab_witness_start witness
-}
-
 # The machines boot, their services start, and every node gets the keys.
 lab_witness_up()
 {

@@ -5,6 +5,7 @@ SCENARIO_ALONE=yes
 scene_patient_times
 LAB_PACEMAKER=no
 LAB_FENCING=no
+LAB_BRIDGE=yes
 
 # How long the main loop of node1's corosync has run or waited for a CPU, in ms.
 wanted_ms()

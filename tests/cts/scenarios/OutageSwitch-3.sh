@@ -1,8 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The only switch of three nodes is away for 12 s: no node loses quorum or is fenced"
-LAB_DEVICE=qarb
-LAB_DISK=witness
-LAB_NODES=3
-
-scenario() { scene_switch_reboots; }

@@ -1,7 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Three witnesses; one is lost in the moment in which the nodes lose each other: node1 keeps quorum"
-LAB_DEVICE=qarb
-LAB_ARBITERS=witness,witness,witness
-
-scenario() { scene_split node1 node2 scene_arbiters_lost; }

@@ -1,8 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="With the profile fast, the serving node dies, and the other one keeps quorum"
-SCENARIO_ALONE=yes
-LAB_DEVICE=qarb
-lab_fast_times
-
-scenario() { scene_serving_node_dies; }

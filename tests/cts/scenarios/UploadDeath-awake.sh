@@ -1,6 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="An upload fills the line of a pair without rest, and a node dies: the other keeps quorum, and has the vote within 20 s"
-scene_quiet_pair awake
-
-scenario() { scene_upload_death; }

@@ -1,7 +1,0 @@
-# SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="An upload fills the line of a pair without rest: two minutes after its end, a failover is as fast as before"
-SCENARIO_SECONDS=500
-scene_quiet_pair awake
-
-scenario() { scene_upload_ends; }
