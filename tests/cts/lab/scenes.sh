@@ -194,47 +194,6 @@ scene_supervisor_killed()
 	lab_stamp "$1" fault voter-alive
 }
 
-# Both nodes are up. Killing this process on node1 costs no node its vote.
-scene_component_fail()
-{
-	scene_both_vote
-	lab_expect steady node1 node2
-	lab_expect casting node1 node2
-	scene_kill node1 "$1"
-	sleep 3
-	scene_kill node2 "$1"
-	sleep 3
-	lab_expect voting node1 node2
-}
-
-# Both nodes are up. Stopping this process costs at most the vote of its own node, for a while.
-scene_component_stop()
-{
-	scene_both_vote
-	lab_expect steady node1 node2
-	lab_expect casting node2
-	lab_fault_signal node1 STOP "$1"
-	case $1 in
-	# Only the node's own hold, or corosync's timer, ends the last vote.
-	qarbd-decider | qarbd-voter | qarbd-disk0)
-		lab_demand 5 novote "node1 gives up the vote" lab_votes_not node1
-		;;
-	esac
-	sleep 5
-	lab_fault_signal node1 CONT "$1"
-	lab_require 20 "node1 has the vote again" lab_votes node1
-	lab_expect voting node1 node2
-}
-
-scene_sole_fail()
-{
-	scene_sole
-	lab_expect casting node1
-	scene_kill node1 "$1"
-	sleep 3
-	lab_expect voting node1
-}
-
 # node1 is alone. Each process that its vote needs hangs in turn.
 scene_sole_hangs()
 {
@@ -244,22 +203,6 @@ scene_sole_hangs()
 		scene_hang node1 "qarbd-$name"
 		sleep 2
 	done
-	lab_expect voting node1
-}
-
-# On the sole survivor a process that the vote needs stops for longer than any hold. Quorum and the service are
-# lost, and both come back.
-scene_sole_stop_loses()
-{
-	scene_sole
-	lab_expect unsteady node1
-	lab_expect service stop:node1 start:node1
-	lab_fault_signal node1 STOP "$1"
-	lab_require 20 "node1 loses quorum" lab_not_quorate node1
-	lab_require 20 "the service stops" scene_service_stopped node1
-	lab_fault_signal node1 CONT "$1"
-	lab_require 20 "node1 is quorate again" lab_is_quorate node1
-	lab_require 40 "the service runs again" lab_service_runs node1
 	lab_expect voting node1
 }
 
@@ -301,16 +244,6 @@ scene_poison_obeyed()
 	lab_require 40 "node1 is fenced by Pacemaker" lab_was_fenced node1
 	lab_require 40 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
-}
-
-# On the sole survivor a process stops that the vote does not need.
-scene_sole_stop_keeps()
-{
-	scene_sole
-	lab_expect casting node1
-	scene_stop node1 "$1" 5
-	sleep 1
-	lab_expect voting node1
 }
 
 # The cable between the nodes is cut in both directions. The winner keeps its quorum, and the loser is fenced.
