@@ -31,7 +31,6 @@ declare -A UNREAD=(
 	[model]="$pages $tools $clusters lib qarbd witness tests/fuzz tests/golden tests/lint tests/pairsim tests/sim tests/unit"
 	[cts]="$prose $no_cluster $outcomes $systemd $machines"
 	[pairs]="$prose $no_cluster $outcomes $systemd $machines"
-	[two-faults]="$pages $no_cluster $cts $outcomes $systemd $machines"
 	[outcomes]="$pages $no_cluster $cts $systemd $machines"
 	[systemd]="$prose $no_cluster $cts $outcomes $machines"
 	[machines]="$prose $no_cluster $cts $outcomes $systemd"
