@@ -30,7 +30,7 @@ declare -A UNREAD=(
 	[msan]="$pages $tools $clusters tests/pairsim tests/model tests/unit"
 	[model]="$pages $tools $clusters lib qarbd witness tests/fuzz tests/golden tests/lint tests/pairsim tests/sim tests/unit"
 	[cts]="$prose $no_cluster $outcomes $systemd $machines"
-	[pairs]="$prose $no_cluster $outcomes $systemd $machines"
+	[cts-old]="$prose $no_cluster $outcomes $systemd $machines"
 	[outcomes]="$pages $no_cluster $cts $systemd $machines"
 	[systemd]="$prose $no_cluster $cts $outcomes $machines"
 	[machines]="$prose $no_cluster $cts $outcomes $systemd"
@@ -39,6 +39,13 @@ declare -A UNREAD=(
 	[firewalld]="$prose $no_cluster $cts $outcomes $systemd $machines"
 	[install]="$prose $simulators $cts $outcomes $systemd $machines"
 	[distros]="$prose $simulators $cts $outcomes $systemd $machines"
+)
+
+# These slow tiers have one subject, and run again only when one of these files changes. `pairs` tests the scenarios,
+# and `killed` the order in which a command changes a cluster.
+declare -A SUBJECT=(
+	[pairs]="$cts tests/cts/lab tests/cts/run tests/cts/without.conf"
+	[killed]="qarbctl/change qarbctl/manage qarbctl/node tests/systemd/lab $systemd/killed-*"
 )
 
 # With these variables a tier tests less, or something else. Its row shows them.
