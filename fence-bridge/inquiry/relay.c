@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/relay.h"
+#include "fence-bridge/inquiry/relay.h"
 
 #include <corosync/cpg.h>
 #include <grp.h>
@@ -15,7 +15,7 @@
 #include "client/peer.h"
 #include "fence-bridge/fencetrial.h"
 #include "fence-bridge/ocfquery.h"
-#include "fence-bridge/readiness.h"
+#include "fence-bridge/inquiry/readiness.h"
 #include "model/node.h"
 #include "sys/child.h"
 

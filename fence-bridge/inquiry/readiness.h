@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds what would keep this node from taking over, and what no other node can see. */
-#ifndef QARB_FENCE_BRIDGE_READINESS_H
-#define QARB_FENCE_BRIDGE_READINESS_H
+#ifndef QARB_FENCE_BRIDGE_INQUIRY_READINESS_H
+#define QARB_FENCE_BRIDGE_INQUIRY_READINESS_H
 
 #include <stdint.h>
 

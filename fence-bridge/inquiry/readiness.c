@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "fence-bridge/readiness.h"
+#include "fence-bridge/inquiry/readiness.h"
 
 #include <unistd.h>
 
