@@ -11,10 +11,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cib/cibxml.h"
 #include "client/inquiry.h"
 #include "client/peer.h"
-#include "fence-bridge/fencetrial.h"
-#include "fence-bridge/ocfquery.h"
 #include "fence-bridge/inquiry/readiness.h"
 #include "model/node.h"
 #include "sys/child.h"
@@ -52,7 +51,7 @@ static void relay_listen(void)
 		(void)close(fd);
 }
 
-/* Root and the group haclient may use Pacemaker's fencer anyway. */
+/* Root and the group haclient may read the status of qarbd too. */
 static bool relay_may_ask(int fd)
 {
 	const struct group *haclient;
@@ -98,8 +97,6 @@ static _Noreturn void relay_answer(const char *question)
 	answer = readiness_answer(question, relay.own_node_id);
 	if (write(STDOUT_FILENO, answer, strlen(answer)) < 0)
 		_exit(1);
-	(void)alarm(RELAY_CHILD_S + OCFQUERY_FINISH_S);
-	ocfquery_finish();
 	_exit(0);
 }
 
@@ -236,7 +233,7 @@ void relay_start(void)
 	(void)prctl(PR_SET_NAME, INQUIRY_NAME);
 	/* systemctl would report its exit status there, and systemd would log a refusal. */
 	(void)unsetenv("NOTIFY_SOCKET");
-	if (getppid() != parent || !fencetrial_init() || !ocfquery_init())
+	if (getppid() != parent)
 		_exit(1);
 	if (socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, ends) != 0)
 		_exit(1);

@@ -98,16 +98,14 @@ static bool remove_reported(const struct cibusage_cluster *c, xmlNode *n, struct
 {
 	const char *numbers = cibvalue_after(cibxml_id(n), REPORTED_PREFIX);
 	unsigned long kind;
-	char *rest;
 
 	if (numbers == NULL)
 		return false;
-	kind = strtoul(numbers, &rest, 10);
+	kind = strtoul(numbers, NULL, 10);
 	if (kind >= OBSTACLE_KINDS || !cibobstacle_clear(c, n, REPORTED_PREFIX))
 		return false;
 	cibobstacle_describe(o, (enum cibobstacle_kind)kind, cibxml_attribute(n, "rsc"),
 			     cibxml_attribute(n, "node"));
-	o->node_id = (uint32_t)cibvalue_number(cibvalue_after(rest, "-"), 0);
 	return true;
 }
 

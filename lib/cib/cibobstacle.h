@@ -16,7 +16,7 @@ enum cibobstacle_kind {
 	OBSTACLE_SETTING,    /* `name` is an attribute of `owner`, or a cluster property */
 	OBSTACLE_CONSTRAINT, /* `name` is its id */
 	OBSTACLE_MASKED,     /* its unit is masked on `owner` */
-	OBSTACLE_UNREADY,    /* `owner` misses something that the start needs */
+	OBSTACLE_UNREADY,    /* its unit or a parameter is invalid on `owner` */
 	OBSTACLE_CAPACITY,   /* the utilization of the nodes */
 };
 
@@ -26,7 +26,6 @@ struct cibobstacle {
 	enum cibobstacle_kind kind;
 	char name[CIBUSAGE_ID_SIZE]; /* a resource, unless noted above */
 	char owner[CIBUSAGE_ID_SIZE];
-	uint32_t node_id; /* of `owner`, if that node has reported the obstacle */
 };
 
 /* Some of the obstacles of a CIB. They are numbered from 0, faults before deliberate limits. */

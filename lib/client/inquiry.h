@@ -3,20 +3,18 @@
  * How `qarbctl health` asks all nodes whether they could take over. It talks to this node's fence
  * bridge, which passes questions and answers on through corosync. Each message is a text:
  *
- *   ask TAG AGE_MS[ TESTER:TARGET]...  node TESTER tries its fence devices for node TARGET, unless
- *                                      it has a result of at most that age; 0 stands for all nodes
- *   members [ID ]...                   only these nodes can answer
- *   answer TAG ID                      of one node, followed by lines:
- *     fences ID                          a device has worked for that target
- *     cannot-fence ID REASON
- *     lacks RESOURCE                     its agent or its software is not installed
- *     masks RESOURCE                     its unit is masked
- *     has RESOURCE THING                 it runs here, and no other resource provides that thing
- *     misses RESOURCE THING              this counts only if another node has the same thing
- *     problem CODE TEXT                  see `qarbctl own-problems`
- *     unchecked REASON                   the answer is incomplete
+ *   ask TAG AGE_MS         only release 0.5.0 reads the age. It runs resource agents, unless it has
+ *                          results of at most that age
+ *   members [ID ]...       only these nodes can answer
+ *   answer TAG ID          of one node, followed by lines:
+ *     lacks RESOURCE         its agent or its software is not installed
+ *     masks RESOURCE         its unit is masked
+ *     rejects RESOURCE       its unit cannot be loaded, or its probe found an invalid parameter
+ *     problem CODE TEXT      see `qarbctl own-problems`
+ *     unchecked REASON       the answer is incomplete
  *
- * Nodes may run different releases, so unknown messages and lines are ignored.
+ * Nodes may run different releases, so unknown messages and lines are ignored, and so is the rest
+ * of a question.
  */
 #ifndef QARB_CLIENT_INQUIRY_H
 #define QARB_CLIENT_INQUIRY_H

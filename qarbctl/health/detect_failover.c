@@ -34,12 +34,10 @@ static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
 	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
 }
 
-/* in: line, which begins with a resource.  returns: as ban_missing(). */
-static uint64_t ban(const struct cibusage_cluster *c, enum cibobstacle_kind kind, const char *line,
+/* returns: as ban_missing(). */
+static uint64_t ban(const struct cibusage_cluster *c, enum cibobstacle_kind kind, const char *id,
 		    uint32_t node_id)
 {
-	const char *id = status_text("%.*s", (int)strcspn(line, " "), line);
-
 	if (c != NULL)
 		cibobstacle_add_reported(c, kind, id, node_id);
 	return cibsim_digest(status_text("%d %u %s", (int)kind, node_id, id));
@@ -59,7 +57,7 @@ static uint64_t ban_missing(const struct health *h, const struct cibusage_cluste
 			digest += ban(c, OBSTACLE_MISSING, line, node_id);
 		for (at = answer; (line = inquiry_next_line(&at, "masks ")) != NULL;)
 			digest += ban(c, OBSTACLE_MASKED, line, node_id);
-		for (at = answer; (line = inquiry_next_miss(&at)) != NULL;)
+		for (at = answer; (line = inquiry_next_line(&at, "rejects ")) != NULL;)
 			digest += ban(c, OBSTACLE_UNREADY, line, node_id);
 	}
 	return digest;
@@ -117,24 +115,8 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	cibloss_close(&cluster);
 }
 
-static const char *unready_text(const struct health *h, const struct cibobstacle *o)
-{
-	FOR_EACH_SLOT (i, h->members) {
-		const char *at = inquiry_known()->answer[i], *line;
-
-		while (h->node[i].node_id == o->node_id &&
-		       (line = inquiry_next_miss(&at)) != NULL) {
-			const char *thing = cibvalue_after(line, status_text("%s ", o->name));
-
-			if (thing != NULL)
-				return status_text("on %s, %s lacks %s", o->owner, o->name, thing);
-		}
-	}
-	return NULL;
-}
-
 /* returns: NULL if there is nothing to add to the sentence of its problem. */
-static const char *obstacle_text(const struct health *h, const struct cibobstacle *o)
+static const char *obstacle_text(const struct cibobstacle *o)
 {
 	switch (o->kind) {
 	case OBSTACLE_FAILURE:
@@ -144,7 +126,8 @@ static const char *obstacle_text(const struct health *h, const struct cibobstacl
 	case OBSTACLE_MASKED:
 		return status_text("the unit of %s is masked on %s", o->name, o->owner);
 	case OBSTACLE_UNREADY:
-		return unready_text(h, o);
+		return status_text("the unit or a parameter of %s is invalid on %s", o->name,
+				   o->owner);
 	case OBSTACLE_SETTING:
 		if (o->owner[0] == 0)
 			return status_text("the cause is the setting %s", o->name);
@@ -179,7 +162,7 @@ static void raise_loss(struct health *h, const struct health_node *n, const stru
 	};
 	const struct cibobstacle *o = &cause->obstacle;
 	struct problem_facts facts = {
-		.node = n, .what = o->name, .value = cause->names, .detail = obstacle_text(h, o)
+		.node = n, .what = o->name, .value = cause->names, .detail = obstacle_text(o)
 	};
 	enum problem_id id = problem_of[o->kind];
 
@@ -219,7 +202,7 @@ static void check_outage(struct health *h)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
 	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
 		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
-			      .detail = obstacle_text(h, &answers.obstacle));
+			      .detail = obstacle_text(&answers.obstacle));
 	/* The simulations leave maintenance mode out. */
 	if (answers.starting[0] != 0 && !h->s->arb.evict.maintenance)
 		PROBLEM_RAISE(h, RESOURCE_STARTING, .what = answers.starting,

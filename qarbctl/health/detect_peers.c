@@ -74,28 +74,10 @@ static void check_answer(struct health *h, const struct inquiry *p, uint8_t i)
 		PROBLEM_RAISE(h, NODE_UNCHECKED, .node = n, .detail = gap);
 }
 
-static void check_fencing(struct health *h, const struct inquiry *p, uint8_t i)
-{
-	const struct health_node *n = &h->node[i];
-	uint64_t failed = inquiry_testers(p, n, false);
-	const char *at;
-
-	if (failed == 0 || failed != (p->asked & ~slot_bit(i)))
-		return;
-	at = p->answer[slot_first(failed)];
-	PROBLEM_RAISE(h, FENCE_TRIAL_FAILED, .node = n, .nodes = failed,
-		      .detail = inquiry_next_line(&at,
-						  status_text("cannot-fence %u ", n->node_id)));
-	health_depends_on(slot_bit(i));
-	h->exposed = true;
-}
-
 void detect_peers(struct health *h)
 {
 	const struct inquiry *p = inquiry_await(h);
 
-	FOR_EACH_SLOT (i, p->asked) {
+	FOR_EACH_SLOT (i, p->asked)
 		check_answer(h, p, i);
-		check_fencing(h, p, i);
-	}
 }

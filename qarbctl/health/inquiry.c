@@ -7,14 +7,9 @@
 #include "cib/cibxml.h"
 #include "client/inquiry.h"
 #include "client/peer.h"
-#include "qarbctl/health/accept.h"
 #include "sys/clock.h"
 
-/* Monitoring tries a device as often as the monitor that pcs gives it. */
-enum { INQUIRY_TRIAL_AGE_MS = 60000 };
-
 static struct inquiry inquiry;
-static uint32_t trial_age_ms = INQUIRY_TRIAL_AGE_MS;
 static uint64_t keep_until_ms;
 
 static struct {
@@ -23,11 +18,6 @@ static struct {
 	char tag[48];
 	uint64_t deadline_ms;
 } question;
-
-void inquiry_demand_trials(bool always)
-{
-	trial_age_ms = always ? 0 : INQUIRY_TRIAL_AGE_MS;
-}
 
 const struct inquiry *inquiry_known(void)
 {
@@ -45,57 +35,7 @@ const char *inquiry_next_line(const char **at, const char *words)
 	return NULL;
 }
 
-const char *inquiry_next_miss(const char **at)
-{
-	const char *miss;
-
-	while ((miss = inquiry_next_line(at, "misses ")) != NULL) {
-		const char *line = status_text("\nhas %s\n", miss);
-
-		FOR_EACH_SLOT (i, inquiry.asked)
-			if (inquiry.answer[i] != NULL && strstr(inquiry.answer[i], line) != NULL)
-				return miss;
-	}
-	return NULL;
-}
-
-uint64_t inquiry_testers(const struct inquiry *p, const struct health_node *target, bool works)
-{
-	const char *line = status_text(works ? "\nfences %u\n" : "\ncannot-fence %u ",
-				       target->node_id);
-	uint64_t testers = 0;
-
-	FOR_EACH_SLOT (i, p->asked)
-		if (p->answer[i] != NULL && strstr(p->answer[i], line) != NULL)
-			testers |= slot_bit(i);
-	return testers;
-}
-
 /* ---- the question ---- */
-
-static bool tries_devices(const struct health *h)
-{
-	return h->s->arb.evict.fencing_enabled && !accept_covers(PROBLEM_FENCE_TRIAL_FAILED);
-}
-
-/* A device allows few sessions, so only the next node tries it, unless the target is in doubt. */
-static void write_question(const struct health *h, uint64_t doubted, FILE *out)
-{
-	/* The trials for the first question also serve the second one. */
-	uint32_t age_ms = max_u32(trial_age_ms, doubted != 0 ? INQUIRY_WAIT_MS : 0);
-
-	(void)fprintf(out, "ask %s %u", question.tag, age_ms);
-	if (!tries_devices(h))
-		return;
-	FOR_EACH_SLOT (i, inquiry.asked) {
-		uint8_t next = slot_next(inquiry.asked, i);
-		uint32_t tester = h->node[next < NODES_MAX ? next : slot_first(inquiry.asked)]
-					  .node_id;
-
-		(void)fprintf(out, " %u:%u", (doubted & slot_bit(i)) != 0 ? 0 : tester,
-			      h->node[i].node_id);
-	}
-}
 
 static int connect_to_bridge(void)
 {
@@ -110,18 +50,14 @@ static int connect_to_bridge(void)
 	return -1;
 }
 
-static void send_question(const struct health *h, uint64_t doubted)
+static void send_question(const struct health *h)
 {
-	static char text[INQUIRY_SIZE];
 	static uint32_t count;
-	FILE *out = fmemopen(text, sizeof(text), "w");
+	const char *text;
 
-	if (out == NULL)
-		abort();
 	(void)snprintf(question.tag, sizeof(question.tag), "%u.%d.%u", h->s->arb.node_id,
 		       (int)getpid(), ++count);
-	write_question(h, doubted, out);
-	(void)fclose(out);
+	text = status_text("ask %s %u", question.tag, UINT32_MAX);
 	question.pending = true;
 	question.deadline_ms = clock_now_ms() + INQUIRY_WAIT_MS;
 	question.fd = connect_to_bridge();
@@ -129,7 +65,7 @@ static void send_question(const struct health *h, uint64_t doubted)
 		(void)send(question.fd, text, strlen(text), MSG_NOSIGNAL);
 }
 
-/* returns: the members that run Pacemaker, or 0 if a trial could hold up a real fencing. */
+/* returns: the members that run Pacemaker, or 0 if corosync may hold the question back. */
 static uint64_t nodes_to_ask(const struct health *h)
 {
 	bool unsettled = health_unfenced(h) != 0 || h->voters != h->members;
@@ -166,7 +102,7 @@ void inquiry_ask(struct health *h)
 		forget_answers();
 	inquiry.asked = nodes;
 	if (nodes != 0)
-		send_question(h, 0);
+		send_question(h);
 }
 
 /* ---- the answers ---- */
@@ -217,31 +153,11 @@ static void receive_answers(const struct health *h)
 	(void)close(question.fd);
 }
 
-/* returns: the targets that their tester cannot fence, if there are other nodes to try it. */
-static uint64_t find_doubted(const struct health *h)
-{
-	uint64_t doubted = 0;
-
-	if (__builtin_popcountll(inquiry.bridges) <= 2)
-		return 0;
-	FOR_EACH_SLOT (i, inquiry.asked)
-		if (inquiry_testers(&inquiry, &h->node[i], false) != 0)
-			doubted |= slot_bit(i);
-	return doubted;
-}
-
 const struct inquiry *inquiry_await(const struct health *h)
 {
-	uint64_t doubted;
-
 	if (!question.pending)
 		return &inquiry;
 	receive_answers(h);
-	doubted = find_doubted(h);
-	if (doubted != 0) {
-		send_question(h, doubted);
-		receive_answers(h);
-	}
 	keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	return &inquiry;
 }

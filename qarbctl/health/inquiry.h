@@ -12,8 +12,6 @@ struct inquiry {
 	char *answer[NODES_MAX]; /* or NULL */
 };
 
-/* Whether later questions try the fence devices, however recent the last trial is. */
-void inquiry_demand_trials(bool always);
 /* Send the question, so that the nodes work while the other detectors do. */
 void inquiry_ask(struct health *h);
 /* returns: the answers to the last question that was awaited. */
@@ -22,9 +20,5 @@ const struct inquiry *inquiry_await(const struct health *h);
 /* Find the next line that begins with these words.  in and out: at, an answer or NULL.
  * returns: the rest of the line, as status_text(); or NULL. */
 const char *inquiry_next_line(const char **at, const char *words);
-/* Like inquiry_next_line(), for the lines "misses" whose thing another node has. */
-const char *inquiry_next_miss(const char **at);
-/* returns: the nodes that have found a working fence device for the target, or that have not. */
-uint64_t inquiry_testers(const struct inquiry *p, const struct health_node *target, bool works);
 
 #endif

@@ -5,7 +5,6 @@
 
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/health.h"
-#include "qarbctl/health/inquiry.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/show/show.h"
 #include "sys/clock.h"
@@ -96,13 +95,9 @@ int health_main(int argc, char **argv)
 	}
 	end_ms = wait ? clock_now_ms() + 1000 * seconds : 0;
 	/* Monitoring calls --check again and again. */
-	if (!check) {
+	if (!check)
 		ctl_wake();
-		inquiry_demand_trials(true);
-	}
 	h = look(&reply);
-	/* A device can lock its account after many wrong passwords. */
-	inquiry_demand_trials(false);
 	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
 		status_text_release(mark);
 		clock_sleep_ms(WAIT_POLL_MS);

@@ -2,6 +2,7 @@
 /* `qarbctl health` with the real crm_simulate. */
 #include "fixture_health.h"
 #include "fixture_scheduler.h"
+#include "qarbctl/health/accept.h"
 #include "qarbctl/health/health.h"
 
 #define FAILED_START(node, rsc)                                                                    \
@@ -217,6 +218,16 @@ static void an_accepted_problem_hides_no_other_one_and_no_lost_quorum(void **sta
 	free(l);
 }
 
+static void a_retired_code_is_still_accepted(void **state)
+{
+	const char *retired = "no-fencing,fence-trial-failed", *unknown = "fence-trial";
+
+	(void)state;
+	assert_int_equal(problem_find("fence-trial-failed"), PROBLEM_NONE);
+	assert_null(accept_next_mistake(&retired));
+	assert_non_null(accept_next_mistake(&unknown));
+}
+
 #define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
 
 static void each_cause_is_a_problem_with_its_own_services(void **state)
@@ -357,6 +368,7 @@ int main(void)
 		cmocka_unit_test(an_accepted_problem_hides_no_other_one_and_no_lost_quorum),
 		cmocka_unit_test(each_cause_is_a_problem_with_its_own_services),
 		cmocka_unit_test(a_service_that_is_not_up_yet_is_not_healthy),
+		cmocka_unit_test(a_retired_code_is_still_accepted),
 		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};

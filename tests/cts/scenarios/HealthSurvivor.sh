@@ -12,26 +12,12 @@ without_file()
 	lab_in node2 umount --lazy "$1"
 }
 
-reports_an_earlier_trial() { [[ $(lab_in node1 "$LAB_QARBCTL" health --check || :) == *'in an earlier trial'* ]]; }
-
-password_changes()
-{
-	lab_bmc_fail node1
-	LAB_BMC_PASSWORD=other lab_bmc_repair node1
-	scene_health 'UNPROTECTED.* problem: node2 could not fence node1: fence-node1 fails .*not survive: the loss of node1 ' node1
-	lab_demand 90 reported "monitoring marks a result that it has kept" reports_an_earlier_trial
-	lab_bmc_fail node1
-	lab_bmc_repair node1
-}
-
 scenario()
 {
 	scene_bridges
 	scene_both_vote
 	lab_expect steady node1 node2
 	scene_health ': HEALTHY survives' node1
-	password_changes
-	without_file /usr/sbin/fence_ipmilan 'UNPROTECTED.* problem: node2 could not fence node1'
 	without_file /usr/lib/ocf/resource.d/qarbtest/stamp \
 		'UNPROTECTED.* problem: without node1, service would stay down: service is not installed on node2'
 	lab_in node2 sed -i '$a }' /etc/corosync/corosync.conf

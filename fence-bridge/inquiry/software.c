@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "fence-bridge/inquiry/software.h"
+
+#include <unistd.h>
+
+#include "cib/cibsim.h"
+#include "client/inquiry.h"
+
+#define OCF_AGENTS "/usr/lib/ocf/resource.d"
+
+static bool software_lacks_agent(const xmlNode *agent)
+{
+	const char *type = cibxml_attribute(agent, "type");
+	const char *provider = cibxml_attribute(agent, "provider");
+	char path[PATH_MAX];
+
+	if (type == NULL)
+		return false;
+	if (cibxml_has(agent, "class", "lsb") && type[0] != '/')
+		(void)snprintf(path, sizeof(path), "/etc/init.d/%s", type);
+	else if (provider != NULL && access(OCF_AGENTS "/pacemaker", F_OK) == 0)
+		(void)snprintf(path, sizeof(path), OCF_AGENTS "/%s/%s", provider, type);
+	else
+		return false;
+	return access(path, X_OK) != 0;
+}
+
+static bool software_mounts_filesystem(const xmlNode *resources)
+{
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+		if (cibxml_has(n, "type", "Filesystem") || cibxml_has(n, "type", "ZFS"))
+			return true;
+	return false;
+}
+
+/* Since Pacemaker 2.1.3 the scheduler takes two results of a probe for "stopped", because a
+ * filesystem may bring the software along.  returns: the first word of a line, or NULL. */
+static const char *software_probe_fault(const xmlNode *history)
+{
+	const char *fault = NULL;
+
+	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
+		if (!cibxml_has(op, "operation", "monitor"))
+			return NULL;
+		if (cibxml_has(op, "rc-code", "5")) /* not installed */
+			fault = "lacks";
+		else if (cibxml_has(op, "rc-code", "2")) /* invalid parameter */
+			fault = "rejects";
+		else
+			return NULL;
+	}
+	return fault;
+}
+
+/* returns: as software_probe_fault(). */
+static const char *software_unit_fault(const char *unit)
+{
+	const char *const argv[] = { "systemctl", "show", "--property=LoadState", "--value", "--",
+				     unit,	  NULL };
+	char *state = cibsim_output_of(argv, INQUIRY_WAIT_MS);
+	const char *fault = NULL;
+
+	if (cibvalue_is(state, "not-found\n"))
+		fault = "lacks";
+	else if (cibvalue_is(state, "masked\n"))
+		fault = "masks";
+	else if (cibvalue_is(state, "bad-setting\n") || cibvalue_is(state, "error\n"))
+		fault = "rejects";
+	free(state);
+	return fault;
+}
+
+static const char *software_agent_fault(const xmlNode *agent)
+{
+	const char *type = cibxml_attribute(agent, "type");
+
+	if (type != NULL && cibxml_has(agent, "class", "systemd"))
+		return software_unit_fault(type);
+	return software_lacks_agent(agent) ? "lacks" : NULL;
+}
+
+static void software_print(const char *fault, const xmlNode *rsc, FILE *out)
+{
+	if (fault != NULL)
+		(void)fprintf(out, "%s %s\n", fault, cibxml_id(rsc));
+}
+
+void software_report(const struct cibusage_cluster *c, const xmlNode *state, FILE *out)
+{
+	const xmlNode *resources = cibxml_child(c->configuration, "resources");
+
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+		if (cibxml_is(n, "primitive") && !cibxml_is(n->parent, "bundle"))
+			software_print(software_agent_fault(cibxml_agent(c->ids, n)), n, out);
+	if (software_mounts_filesystem(resources))
+		return;
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
+		software_print(software_probe_fault(history), history, out);
+}
