@@ -9,6 +9,7 @@
 #include "client/ipc.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
+#include "qarbctl/health/accept.h"
 #include "qarbctl/health/winner.h"
 #include "qarbctl/node/node.h"
 #include "rules/timing.h"
@@ -80,6 +81,9 @@ static const struct health *require_health(void)
 
 		/* A drill in which nobody is fenced is the harmless one. */
 		if (p->id == PROBLEM_NO_FENCING || p->id == PROBLEM_MAINTENANCE)
+			continue;
+		/* A heuristic may pass only on the primary. The plan heeds its result. */
+		if (p->id == PROBLEM_NOT_FIT && accept_covers(p->id))
 			continue;
 		if (health_verdict_of(h, p) != HEALTH_HEALTHY)
 			COMMAND_FAIL(COMMAND_UNSAFE, "a drill needs a healthy cluster: %s",

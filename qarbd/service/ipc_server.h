@@ -55,8 +55,4 @@ void ipc_bridge_closed(const qb_ipcs_connection_t *connection);
 /* Ask the bridge to sync if the orders or the vote have changed. */
 void ipc_bridge_wake(void);
 
-/* rolecheck.c: count one check in role_score and check_is_broken. */
-void rolecheck_add(struct ipc_status *s, const struct check_config *c,
-		   const struct check_state *state);
-
 #endif

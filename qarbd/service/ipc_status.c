@@ -16,7 +16,7 @@ static const struct check_config *find_check(const struct heuristics *h, const c
 	return NULL;
 }
 
-static void fill_fitness(const struct shm *m, struct ipc_status *s, const struct heuristics *h)
+static void fill_fitness(const struct shm *m, struct ipc_status *s)
 {
 	struct check_states states;
 	size_t at = 0;
@@ -31,12 +31,6 @@ static void fill_fitness(const struct shm *m, struct ipc_status *s, const struct
 		if (!states.check[i].passes)
 			at += (size_t)snprintf(s->failing + at, sizeof(s->failing) - at, "%s%s",
 					       at == 0 ? "" : ", ", states.check[i].name);
-	for (uint32_t i = 0; i < states.count; i++) {
-		const struct check_config *c = find_check(h, states.check[i].name);
-
-		if (c != NULL)
-			rolecheck_add(s, c, &states.check[i]);
-	}
 }
 
 /* The write and the read of a heartbeat travel to a witness together. A disk gets them in turn. */
@@ -111,7 +105,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
 	if (atomic_load(&m->fences_off) && !config->evict_action_is_set)
 		s->arb.policy.evict_action = FENCE_OFF;
-	fill_fitness(m, s, &config->heuristics);
+	fill_fitness(m, s);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;
 	for (uint32_t i = 0; i < config->nodes.count; i++) {

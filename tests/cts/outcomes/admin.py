@@ -87,7 +87,7 @@ class Admin:
 
     def ask(self) -> Health:
         self.sit_down()
-        return Health(self.c.run(self.desk, "qarbctl", "health", timeout=30)[1])
+        return Health(self.c.health(self.desk, 30))
 
     def await_calm(self) -> Health:
         health, since, end = self.ask(), time.monotonic(), time.monotonic() + PATIENCE_SECONDS
@@ -171,7 +171,7 @@ class Admin:
     def has_missed_a_change(self) -> bool:
         """`health` on another node knows it."""
         others = [n for n in self.story.nodes if n != self.desk and self.c.runs(n, "corosync")]
-        said = (self.c.run(n, "qarbctl", "health", timeout=30)[1] for n in others)
+        said = (self.c.health(n, 30) for n in others)
         return any(re.search(rf"^node{self.desk} .* has the old corosync.conf", text, re.M) for text in said)
 
     def named_nodes(self, text: str) -> list[int]:

@@ -113,6 +113,11 @@ class Cluster:
     def has_qarbd(self, node: int) -> bool:
         return not self.control and node != self.story.stock
 
+    def health(self, node: int, timeout: float) -> str:
+        """The owner knows that the standby fails a heuristic which asks for the primary."""
+        accepted = ["--accept=not-fit"] if self.story.heuristic == "primary" else []
+        return self.run(node, "qarbctl", "health", *accepted, timeout=timeout)[1]
+
     def arbiter(self, index: int) -> str:
         """The lab's name of an arbiter; empty if it does not exist."""
         return self.arbiters[index] if index < len(self.arbiters) else ""

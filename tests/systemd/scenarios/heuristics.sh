@@ -54,7 +54,7 @@ start_qdevice() {
 next_run() { on node1 rm -f /run/seen && within 60 on node1 test -e /run/seen; }
 record_run() { next_run && told on node1 cat /run/seen >"${lab:?}/seen" && grep '|north pole|yes|' "$lab/seen"; }
 sees_the_same() { next_run && on node1 cat /run/seen | diff "$lab/seen" -; }
-is_only_advised() { told on "$1" qarbctl health | grep -z ': HEALTHY.*passes only on the primary'; }
+is_only_unfit() { told on "$1" qarbctl health --accept=not-fit | grep -z ': HEALTHY.*is not fit'; }
 has_no_error() { ! on "$1" journalctl -q -t qarbd -p err | grep .; }
 rests() { on "$1" qarbctl status --output-as=prometheus | grep -x 'qarb_resting 1'; }
 
@@ -68,7 +68,7 @@ is_confined() {
 nothing_has_changed() {
 	step "the heuristic sees the same" sees_the_same
 	step "both nodes have the vote" both votes
-	step "health has only an advice" within 60 both is_only_advised
+	step "health names only the heuristic" within 60 both is_only_unfit
 	step "no error is logged" both has_no_error
 }
 
