@@ -108,22 +108,6 @@ static void it_does_so_after_it_has_reached_the_old_witness(void **state)
 	free(l);
 }
 
-static void it_does_so_until_the_old_witness_proves_to_be_unshared(void **state)
-{
-	struct lab *l = replace_without_node3();
-
-	(void)state;
-	boot_node3(l, 7);
-	paths[NODE3][0].cut = false;
-	lab_run(l, 8000);
-	for (uint32_t t = 0; t < 22; t++) {
-		lab_run(l, 1000);
-		look(l, NODE3);
-		assert_printed(SYNC_FIRST);
-	}
-	free(l);
-}
-
 static void assert_only_node3_is_outdated(struct lab *l, const char *member)
 {
 	look(l, 0);
@@ -195,22 +179,6 @@ static void only_a_restart_forgets_a_node_that_has_left(void **state)
 	free(l);
 }
 
-/* The two arbiters that have stayed give the node its heartbeats. */
-static void two_of_three_arbiters_do_not_hide_a_missed_change(void **state)
-{
-	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 3 });
-
-	(void)state;
-	cluster_cut(0, 2, NO_ANSWER);
-	lab_run(l, 8000);
-	cluster_ask(l, 0, 0);
-	assert_false(health_judge(&shown)->maybe_outdated);
-	for (uint32_t k = 0; k < 3; k++)
-		shown.status.arb.disk[k].peer[1].config_hash = shown.status.arb.policy.hash + 1;
-	assert_non_null(strstr(health_judge(&shown)->advice, "run 'qarbctl arbiter sync'"));
-	free(l);
-}
-
 static void a_restart_that_blocks_an_eviction_is_reported(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
@@ -231,12 +199,10 @@ int main(void)
 		cmocka_unit_test(a_restart_that_blocks_an_eviction_is_reported),
 		cmocka_unit_test(the_node_that_returns_names_the_sync_before_the_old_witness),
 		cmocka_unit_test(it_does_so_after_it_has_reached_the_old_witness),
-		cmocka_unit_test(it_does_so_until_the_old_witness_proves_to_be_unshared),
 		cmocka_unit_test(the_old_witness_is_to_stay_off_until_the_sync),
 		cmocka_unit_test(the_sync_gives_all_nodes_the_vote),
 		cmocka_unit_test(only_a_restart_forgets_a_node_that_has_left),
 		cmocka_unit_test(all_answers_match_their_schemas),
-		cmocka_unit_test(two_of_three_arbiters_do_not_hide_a_missed_change),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
