@@ -145,26 +145,35 @@ static const char *condition_of_recovery(const struct health *h)
 	return ", if its DC has the vote";
 }
 
-const char *health_foresee(const struct health *h)
+/* Each answer over a slow line renews a long lease. */
+static bool lease_is_renewed(const struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
 	bool slow = health_has(h, PROBLEM_WITNESS_SLOW) || health_has(h, PROBLEM_BUCKET_SLOW) ||
 		    health_has(h, PROBLEM_QNETD_SLOW);
-	/* Each answer over a slow line renews a long lease. */
-	bool renewed = slow && status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
+
+	return slow && status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
+}
+
+const char *health_foresee(const struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+	bool lease_runs_out = !status_current(h->s) && !lease_is_renewed(h);
+	bool votes_by_lease = status_has_vote(h->s) && !a->alone;
+	bool corosync_waits = a->publication.answer == ANSWER_SILENT && a->quorate;
 	bool loses_quorum = h->members == h->self && !health_has(h, PROBLEM_ALONE);
 	const char *next;
 
-	if (a->evict.watchdog_ms != 0 && !status_current(h->s) && !renewed)
+	if (a->evict.watchdog_ms != 0 && lease_runs_out)
 		return "the watchdog will reset this node, unless the arbiters answer soon";
 	if (a->alone && health_unfenced(h) == 0)
 		return "'qarbctl alone' keeps the vote until it is no longer needed, or a member "
 		       "leaves or reboots";
-	if (status_has_vote(h->s) && !status_current(h->s) && !renewed && !a->alone)
+	if (votes_by_lease && lease_runs_out)
 		return status_text("this node will lose the vote%s in %s",
 				   loses_quorum ? " and quorum" : "",
 				   status_time(status_left(h->s, a->publication.until_ms)));
-	if (a->publication.answer == ANSWER_SILENT && a->quorate && !status_current(h->s))
+	if (corosync_waits && !status_current(h->s))
 		return status_text("corosync and Pacemaker wait for the arbiter, and without it "
 				   "this node will lose the vote%s in %s",
 				   loses_quorum ? " and quorum" : "",
