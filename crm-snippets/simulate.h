@@ -54,8 +54,7 @@ struct colocation {
 struct colocation *simulate_colocations(const struct cluster_config *cfg, const char *cib,
 					xmlNode *rsc);
 
-/* transition.c: reads the transition that the scheduler has planned, and writes its results into a
- * copy of the CIB. */
+/* transition.c: the operations of the transition that the scheduler has planned. */
 
 struct operation {
 	const char *task;     /* such as "start"; for a fencing, its action */
@@ -68,14 +67,10 @@ struct operation {
 
 /* returns: an array with the operations that can be run, in a valid order. */
 struct operation *transition_read(const struct cluster_config *cfg, const xmlNode *graph);
-/* Does it change where a resource runs, or in which role? A monitor does not, for example. */
-bool transition_changes(const struct operation *op);
 /* Does it take a resource or its promoted role from a node? */
 bool transition_interrupts(const struct operation *op);
 /* returns: a text such as "start web on node1". */
 const char *transition_text(const struct operation *op);
-/* Record the success of an operation for which transition_changes() is true. */
-void transition_record(xmlNode *cib, const struct operation *op);
 
 /* scores.c: the scores that location constraints give each resource on each node. crm_simulate
  * computes them, so rules, tags, sets, templates and opt-in clusters are all handled. */

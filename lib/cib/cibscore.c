@@ -7,27 +7,19 @@
  */
 enum { CIBSCORE_NOTICE_MS = 15000 };
 
-static xmlNode *cibscore_add(xmlNode *parent, const char *element, const char *id)
-{
-	xmlNode *n = xmlNewChild(parent, NULL, (const xmlChar *)element, NULL);
-
-	cibxml_set(n, "id", id);
-	return n;
-}
-
 void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
 {
 	xmlNode *transient = cibxml_child(state, "transient_attributes");
 	xmlNode *pair = cibusage_score_in(transient, cibxml_id(rsc));
 
 	if (transient == NULL)
-		transient = cibscore_add(state, "transient_attributes", cibxml_id(state));
+		transient = cibxml_add(state, "transient_attributes", cibxml_id(state));
 	if (pair == NULL) {
 		char name[sizeof("master-") + CIBUSAGE_ID_SIZE];
 
 		(void)snprintf(name, sizeof(name), "master-%s", cibxml_id(rsc));
-		pair = cibscore_add(cibscore_add(transient, "instance_attributes", name), "nvpair",
-				    name);
+		pair = cibxml_add(cibxml_add(transient, "instance_attributes", name), "nvpair",
+				  name);
 		cibxml_set(pair, "name", name);
 	}
 	cibxml_set(pair, "value", score);

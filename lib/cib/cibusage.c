@@ -5,9 +5,6 @@
 
 #include "base/util.h"
 
-/* Exit codes of OCF agents. */
-enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
-
 /* ---- the configuration ---- */
 
 const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
@@ -186,8 +183,8 @@ static enum role cibusage_role_after(const xmlNode *op)
 		return ROLE_UNKNOWN; /* cancelled, or without effect */
 	if (cibxml_has(op, "operation", "monitor"))
 		return pending ? ROLE_UNKNOWN : cibusage_monitored(op, rc);
-	/* qarb-crm records a simulated promotion as a reload. */
-	if (cibvalue_after(cibxml_id(op), "qarb-simulation") != NULL && rc == OCF_PROMOTED)
+	/* cibgraph.c records a simulated promotion as a reload. */
+	if (cibvalue_after(cibxml_id(op), CIBUSAGE_SIMULATED) != NULL && rc == OCF_PROMOTED)
 		return ROLE_PROMOTED;
 	if (!pending && rc != OCF_OK)
 		return ROLE_FAILED;

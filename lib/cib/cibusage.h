@@ -50,6 +50,12 @@ struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *sta
 
 enum { CIBUSAGE_ID_SIZE = 256 };
 
+/* The id of a simulated operation, without its call-id. */
+#define CIBUSAGE_SIMULATED "qarb-simulation-call-"
+
+/* Exit codes of OCF agents. */
+enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
+
 enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
 
 /* cibusage.c */

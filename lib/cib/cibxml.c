@@ -192,6 +192,15 @@ void cibxml_free(xmlNode *root)
 		xmlFreeDoc(root->doc);
 }
 
+xmlNode *cibxml_add(xmlNode *parent, const char *name, const char *id)
+{
+	xmlNode *n = xmlNewChild(parent, NULL, (const xmlChar *)name, NULL);
+
+	if (id != NULL)
+		cibxml_set(n, "id", id);
+	return n;
+}
+
 void cibxml_set(xmlNode *n, const char *name, const char *value)
 {
 	(void)xmlSetProp(n, (const xmlChar *)name, (const xmlChar *)value);

@@ -72,6 +72,8 @@ xmlNode *cibxml_parse(const char *text);
 xmlNode *cibxml_copy(const xmlNode *root);
 void cibxml_free(xmlNode *root);
 
+/* Append an element. in: id, or NULL. */
+xmlNode *cibxml_add(xmlNode *parent, const char *name, const char *id);
 void cibxml_set(xmlNode *n, const char *name, const char *value);
 void cibxml_remove(xmlNode *n);
 
