@@ -85,6 +85,13 @@ void cibactive_open(struct cibactive *a, xmlNode *cib)
 			cibactive_add_host(a, state);
 }
 
+void cibactive_reread(struct cibactive *a)
+{
+	free(a->instance);
+	cibusage_close(&a->c);
+	cibactive_open(a, a->cib);
+}
+
 void cibactive_close(struct cibactive *a)
 {
 	free(a->instance);

@@ -30,6 +30,8 @@ struct cibactive {
 
 /* in: cib, or NULL. cibactive_close() frees it. */
 void cibactive_open(struct cibactive *a, xmlNode *cib);
+/* Call this after a change of a->cib. */
+void cibactive_reread(struct cibactive *a);
 void cibactive_close(struct cibactive *a);
 /* How many instances of a resource have at least this role? rsc may be from another CIB. */
 uint32_t cibactive_count(const struct cibactive *a, const xmlNode *rsc, enum role role);

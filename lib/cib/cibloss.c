@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "cib/cibdrbd.h"
-#include "cib/ciblean.h"
+#include "cib/cibgraph.h"
 #include "cib/cibsim.h"
 #include "sys/clock.h"
 
@@ -40,7 +40,6 @@ void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_
 	*l = (struct cibloss_cluster){ .deadline_ms = clock_now_ms() + timeout_ms };
 	cibactive_open(&l->live, cibxml_parse(text));
 	cibxml_set(l->live.cib, "have-quorum", "1");
-	ciblean_prepare(&l->live);
 	all = l->live.c.properties;
 	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n))
 		if (cibxml_has(n, "name", "maintenance-mode"))
@@ -242,15 +241,21 @@ static void cibloss_name(const struct suspects *s, char names[CIBLOSS_NAMES_SIZE
 /* ---- the simulations ---- */
 
 /* Advance by one transition. If that fails, a->cib becomes NULL.
- * returns: whether the transition had any action. */
+ * returns: whether the transition has changed what runs. */
 static bool cibloss_step(struct cibloss_cluster *l, struct cibactive *a)
 {
-	xmlNode *next = cibsim_next(a->cib, l->deadline_ms, &l->failure);
-	bool same = cibxml_has(next, "num_updates", cibxml_attribute(a->cib, "num_updates"));
+	xmlNode *graph = cibsim_plan(a->cib, l->deadline_ms, &l->failure);
+	bool changed;
 
-	cibactive_close(a);
-	cibactive_open(a, next);
-	return next != NULL && !same;
+	if (graph == NULL) {
+		cibactive_close(a);
+		return false;
+	}
+	changed = cibgraph_record_all(a->cib, graph);
+	cibxml_free(graph);
+	if (changed)
+		cibactive_reread(a);
+	return changed;
 }
 
 static void cibloss_settle(struct cibloss_cluster *l)

@@ -9,9 +9,9 @@
 void cibsim_prepare_child(void);
 /* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
 char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms);
-/* Simulate one transition. in: deadline_ms, by clock_now_ms().
- * returns: the resulting CIB, which the caller frees; or NULL, with a sentence in *failure. */
-xmlNode *cibsim_next(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
+/* Run the scheduler once. in: deadline_ms, by clock_now_ms().
+ * returns: the transition graph, which the caller frees; or NULL, with a sentence in *failure. */
+xmlNode *cibsim_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
 
 /* Mark a node as just returned or as safely down. In both cases nothing runs on it. */
 void cibsim_set_state(xmlNode *state, bool up);

@@ -2,7 +2,7 @@
 /* Finds the nodes whose loss Pacemaker would not make good: the scheduler would leave a service
  * down, or the fence device has failed. */
 #include "cib/cibdevice.h"
-#include "cib/cibeach.h"
+#include "cib/cibloss.h"
 #include "cib/cibsim.h"
 #include "qarbctl/health/inquiry.h"
 #include "sys/clock.h"
@@ -10,6 +10,11 @@
 enum {
 	FAILOVER_WAIT_MS = 15000,  /* for all simulations together */
 	FAILOVER_RETRY_MS = 60000, /* after a simulation has failed */
+};
+
+struct node_answer {
+	struct cibloss loss;
+	struct cibloss_causes causes;
 };
 
 /* The answers for one CIB and one state of DRBD. `monitor` asks each second. */
@@ -25,7 +30,7 @@ static struct answers {
 	char starting[CIBUSAGE_ID_SIZE]; /* a service that is not up yet, or empty */
 	enum role starting_role;
 	/* These two are in the order of `asked`. */
-	struct cibeach_answer node[NODES_MAX];
+	struct node_answer node[NODES_MAX];
 	char failed_device[NODES_MAX][CIBUSAGE_ID_SIZE];
 } answers;
 
@@ -81,6 +86,16 @@ static void note_starting(const struct cibinstance *i)
 	answers.starting_role = i->role;
 }
 
+static void ask_about_each(struct cibloss_cluster *cluster, const struct members *nodes)
+{
+	for (uint32_t k = 0; k < nodes->count; k++) {
+		struct cibloss_question q = { .causes = &answers.node[k].causes };
+
+		(void)members_add(&q.nodes, nodes->node_id[k]);
+		answers.node[k].loss = cibloss_of(cluster, &q);
+	}
+}
+
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
 	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL), drbd_digest;
@@ -97,7 +112,7 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 		return;
 	}
 	(void)ban_missing(h, &cluster.live.c);
-	cibeach_ask(&cluster, nodes, answers.node);
+	ask_about_each(&cluster, nodes);
 	for (uint32_t k = 0; k < nodes->count; k++)
 		copy_id(answers.failed_device[k],
 			cibdevice_find_failed(&cluster.live.c, nodes->node_id[k]));
@@ -178,7 +193,7 @@ static void raise_unchecked(struct health *h, const char *why)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
 }
 
-static void check_node(struct health *h, uint32_t i, const struct cibeach_answer *a,
+static void check_node(struct health *h, uint32_t i, const struct node_answer *a,
 		       const char *failed_device)
 {
 	if (failed_device[0] != 0) {

@@ -52,13 +52,22 @@
 
 enum { SCHEDULER_WAIT_MS = 600000 };
 
+/* Let Pacemaker play a transition itself, so that the history is not of our own making. */
 static inline xmlNode *scheduler_start(xmlNode *cib)
 {
-	const char *failure = NULL;
-	xmlNode *next = cibsim_next(cib, clock_now_ms() + SCHEDULER_WAIT_MS, &failure);
+	char path[] = "/tmp/qarb-scheduler.XXXXXX";
+	const char *const argv[] = { "crm_simulate", "--quiet",	      "--xml-file", path,
+				     "--simulate",   "--save-output", path,	    NULL };
+	char *output;
+	xmlNode *next;
 
-	if (next == NULL)
-		fail_msg("%s", failure);
+	assert_int_equal(close(mkstemp(path)), 0);
+	assert_true(xmlSaveFile(path, cib->doc) > 0);
+	output = cibsim_output_of(argv, SCHEDULER_WAIT_MS);
+	next = cibxml_read(path);
+	assert_int_equal(unlink(path), 0);
+	assert_non_null(output);
+	free(output);
 	cibxml_free(cib);
 	return next;
 }

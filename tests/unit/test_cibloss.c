@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What is lost with node1, according to the real crm_simulate. */
-#include "cib/cibeach.h"
+#include "cib/cibloss.h"
 #include "fixture_scheduler.h"
 
 #define NO_PING "attribute='ping' operation='eq' value='0'"
@@ -332,55 +332,31 @@ static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
 	}
 }
 
-static void either_process_finds_the_loss_and_its_cause(void **state)
+static void a_sound_failover_takes_one_pass_without_a_replay(void **state)
 {
-	static const char *const edit[] = { BAN("no2", "db-clone", "2"),
-					    BAN("no3", "db-clone", "3"), NULL };
-	static const struct members orders[] = { { 3, { 1, 2, 3 } }, { 3, { 2, 3, 1 } } };
+	static const char *const edits[] = { WEB, "/cib", "validate-with=pacemaker-3.2", NULL };
+	const struct cibloss_question nothing = { 0 }, node1 = { .nodes = { 1, { 1 } } };
+	struct cibloss_cluster l;
+	struct cibloss r;
 
 	(void)state;
 	skip_without_scheduler();
-	for (size_t i = 0; i < ARRAY_SIZE(orders); i++) {
-		struct cibeach_answer answers[3] = { 0 };
-		struct cibloss_cluster cluster;
-
-		cibloss_open(&cluster, scheduler_text(scheduler_cib(3, edit)), SCHEDULER_WAIT_MS);
-		cibeach_ask(&cluster, &orders[i], answers);
-		cibloss_close(&cluster);
-		for (uint32_t k = 0; k < 3; k++) {
-			assert_true(answers[k].loss.known);
-			assert_int_equal(answers[k].loss.primary, orders[i].node_id[k] == 1);
-			assert_int_equal(answers[k].causes.count, orders[i].node_id[k] == 1);
-		}
-	}
-}
-
-#define MONITORED (ID("app")), "<operations><op id='m' name='monitor' interval='10s'/></operations>"
-
-static void only_a_monitor_that_has_failed_is_simulated(void **state)
-{
-	(void)state;
-	skip_without_scheduler();
-	for (int failed = 0; failed < 2; failed++) {
-		const char *const edits[] = { MONITORED, THEN,
-					      "//lrm_rsc_op[@id='app_monitor_10000']",
-					      failed ? "rc-code=1" : "rc-code=0", NULL };
-		struct cibloss_cluster l;
-
-		cibloss_open(&l, scheduler_text(scheduler_cib(2, edits)), SCHEDULER_WAIT_MS);
-		assert_int_equal(cibxml_has(cibxml_find(l.live.c.ids, "m"), "enabled", "false"),
-				 !failed);
-		assert_int_equal(strstr(scheduler_text(cibxml_copy(l.live.cib)),
-					"app_monitor_10000") != NULL,
-				 failed);
-		cibloss_close(&l);
-	}
+	cibloss_open(&l, scheduler_text(scheduler_cib(2, edits)), SCHEDULER_WAIT_MS);
+	(void)cibloss_of(&l, &nothing);
+	/* This script fails for a replay, for a CIB without a schema, and when it runs again. */
+	scheduler_replace("case $* in *--simulate*) exit 78 ;; esac\n"
+			  "/bin/grep -q 'validate-with=.pacemaker' $3 || exit 78\n"
+			  "echo 'exit 78' >$0; exec /usr/sbin/crm_simulate \"$@\"");
+	r = cibloss_of(&l, &node1);
+	scheduler_replace(NULL);
+	assert_string_equal(answer_text(&r), "");
+	assert_true(r.some_move);
+	cibloss_close(&l);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(either_process_finds_the_loss_and_its_cause),
 		cmocka_unit_test(without_an_answer_nothing_is_known),
 		cmocka_unit_test(constraints_and_states_keep_services_down),
 		cmocka_unit_test(promotion_scores_count_as_their_agents_mean_them),
@@ -389,7 +365,7 @@ int main(void)
 		cmocka_unit_test(guest_nodes_and_bundles),
 		cmocka_unit_test(node_states_may_hold_times),
 		cmocka_unit_test(node2_is_banned_if_obstacles_keep_all_services_away),
-		cmocka_unit_test(only_a_monitor_that_has_failed_is_simulated),
+		cmocka_unit_test(a_sound_failover_takes_one_pass_without_a_replay),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
