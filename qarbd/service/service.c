@@ -198,7 +198,6 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 
 	(void)revents;
 	shm_drain(fd);
-	atomic_fetch_add(&s->m->rounds[PROC_SERVICE], 1);
 	service_write_log(s);
 	service_mark_left_out(s->m);
 	recorder_take();

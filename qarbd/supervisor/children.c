@@ -131,14 +131,8 @@ bool children_start_missing(struct children *c)
 	return waiting;
 }
 
-static void children_end_hang(struct children *c, uint32_t id, enum hang_kind kind)
+static void children_end_hang(struct children *c, uint32_t id)
 {
-	static const char *const words[] = {
-		[HANG_STOPPED] = "stopped",
-		[HANG_BLOCKED] = "blocked",
-		[HANG_LOOPING] = "looping",
-	};
-
 	/* corosync may crash if it answers the registration of a dead voter. */
 	if (id == PROC_VOTER && atomic_load(&c->m->registering) != 0) {
 		(void)kill(c->pid[id], SIGCONT);
@@ -146,8 +140,8 @@ static void children_end_hang(struct children *c, uint32_t id, enum hang_kind ki
 	}
 	(void)kill(c->pid[id], SIGKILL);
 	c->killed[id] = true;
-	log_warning("process=%s pid=%d hangs (%s): killed", children_proc_name(id), (int)c->pid[id],
-		    words[kind]);
+	log_warning("process=%s pid=%d hangs (stopped): killed", children_proc_name(id),
+		    (int)c->pid[id]);
 }
 
 uint64_t children_repair(struct children *c, const struct policy *policy)
@@ -156,13 +150,10 @@ uint64_t children_repair(struct children *c, const struct policy *policy)
 	uint64_t due_ms = UINT64_MAX;
 
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		enum hang_kind kind;
-
 		if (c->pid[i] == 0 || c->killed[i])
 			continue;
-		kind = hang_look(&c->hang[i], c->m, i, c->pid[i], limit_ms);
-		if (kind != HANG_NONE && RULE(a_hung_process_is_killed))
-			children_end_hang(c, i, kind);
+		if (hang_look(&c->hang[i], c->pid[i], limit_ms) && RULE(a_hung_process_is_killed))
+			children_end_hang(c, i);
 		due_ms = min_u64(due_ms, c->hang[i].due_ms);
 	}
 	return due_ms;

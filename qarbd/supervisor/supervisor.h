@@ -32,7 +32,7 @@ struct children {
 /* Start the processes that are needed and not running. A process that keeps dying is started once
  * per second.  returns: whether a process is still missing. */
 bool children_start_missing(struct children *c);
-/* Kill the processes that hang.  returns: when to call this again. */
+/* Kill the processes that stay stopped.  returns: when to call this again. */
 uint64_t children_repair(struct children *c, const struct policy *policy);
 /* If `stopping` is set, the daemon is shutting down, and the exits are not logged. */
 void children_reap(struct children *c, bool stopping);

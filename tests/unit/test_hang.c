@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which children the supervisor restarts. The processes are real. The test moves the clock, and
- * their CPU time counts tenfold. */
+/* Which children the supervisor restarts. The processes are real. The test moves the clock. */
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -18,78 +17,20 @@
 #include "qarbd/supervisor/supervisor.h"
 #include "sys/clock.h"
 
-enum { CPU_SPEED = 10, MANY_LOOKS = 30, PATIENCE_LOOKS = 60000 };
+enum { MANY_LOOKS = 30 };
 
 static const struct policy policy = { .interval_ms = 280 };
 static struct children children;
 static struct shm *m;
 static uint64_t now_ms = 1000;
-static uint32_t id;
 static pid_t pid;
 
 uint64_t __wrap_clock_now_ms(void);
-long __real_sysconf(int name);
-long __wrap_sysconf(int name);
 
 uint64_t __wrap_clock_now_ms(void)
 {
 	return now_ms;
 }
-
-long __wrap_sysconf(int name)
-{
-	return __real_sysconf(name) / (name == _SC_CLK_TCK ? CPU_SPEED : 1);
-}
-
-/* ---- what a child does, again and again ---- */
-
-static void waits(void)
-{
-	(void)pause();
-}
-
-static void loops(void)
-{
-}
-
-static void blocks_in_a_round(void)
-{
-	atomic_store(&m->deciding_pid, getpid());
-	waits();
-}
-
-static void computes_and_sleeps(void)
-{
-	for (uint64_t until_us = clock_now_us() + 2000; clock_now_us() < until_us;)
-		continue;
-	clock_sleep_ms(1);
-}
-
-static void is_flooded(void)
-{
-	uint64_t count;
-
-	if (read(m->wake_fd[id], &count, sizeof(count)) > 0)
-		atomic_fetch_add(&m->rounds[id], 1);
-}
-
-static void *run_loop(void *user)
-{
-	for (;;)
-		loops();
-	return user;
-}
-
-static void answers_beside_a_looping_thread(void)
-{
-	static bool started;
-
-	started = started || proc_start_thread(run_loop, NULL, 1 << 20);
-	atomic_fetch_add(&m->rounds[id], 1);
-	clock_sleep_ms(1);
-}
-
-/* ---- the supervisor's side ---- */
 
 static int begin(void **state)
 {
@@ -109,14 +50,13 @@ static int end(void **state)
 	return 0;
 }
 
-static void start(uint32_t as, void (*behave)(void))
+static void start(uint32_t id)
 {
 	(void)end(NULL);
-	id = as;
 	pid = fork();
 	assert_true(pid >= 0);
 	while (pid == 0)
-		behave();
+		(void)pause();
 	children.pid[id] = pid;
 }
 
@@ -153,16 +93,16 @@ static uint64_t expect_killed(const char *words)
 	struct log_record line;
 
 	for (int i = 0; !look(); i++)
-		assert_true(i < PATIENCE_LOOKS);
+		assert_true(i < MANY_LOOKS);
 	(void)queue_take(&m->log_lines[PROC_SUPERVISOR].queue, &line, sizeof(line));
 	assert_non_null(strstr(line.text, words));
 	assert_int_equal(await(WEXITED).si_status, SIGKILL);
 	return now_ms - since_ms;
 }
 
-static void expect_spared(uint64_t cpu_ms)
+static void expect_spared(void)
 {
-	for (int i = 0; i < MANY_LOOKS || clock_cpu_ms(pid) * CPU_SPEED < cpu_ms; i++)
+	for (int i = 0; i < MANY_LOOKS; i++)
 		assert_false(look());
 }
 
@@ -170,8 +110,8 @@ static void each_child_may_wait_but_not_stay_stopped(void **state)
 {
 	(void)state;
 	for (uint32_t i = 0; i < PROC_COUNT; i++) {
-		start(i, waits);
-		expect_spared(0);
+		start(i);
+		expect_spared();
 		stop();
 		assert_int_equal(expect_killed("hangs (stopped)"), 1000);
 	}
@@ -181,59 +121,22 @@ static void a_fragile_quorum_leaves_only_an_interval(void **state)
 {
 	(void)state;
 	atomic_store(&m->quorum_is_fragile, true);
-	start(PROC_VOTER, waits);
+	start(PROC_VOTER);
 	stop();
 	assert_int_equal(expect_killed("process=qarbd-voter"), policy.interval_ms);
-}
-
-static void no_child_and_no_thread_may_loop(void **state)
-{
-	(void)state;
-	for (uint32_t i = 0; i <= PROC_DISK0; i++) {
-		start(i, i == PROC_SERVICE ? answers_beside_a_looping_thread : loops);
-		(void)expect_killed("hangs (looping)");
-	}
-}
-
-static void the_successor_of_a_looping_child_gets_more_time(void **state)
-{
-	(void)state;
-	start(PROC_DISK0, loops);
-	(void)expect_killed("hangs (looping)");
-	start(PROC_DISK0, loops);
-	(void)expect_killed("hangs (looping)");
-	assert_true(clock_cpu_ms(pid) * CPU_SPEED >= 4000);
-}
-
-static void a_busy_child_does_not_hang(void **state)
-{
-	(void)state;
-	start(PROC_VOTER, computes_and_sleeps);
-	expect_spared(3000);
-	start(PROC_SERVICE, is_flooded);
-	expect_spared(4000);
-}
-
-static void the_decider_must_not_sleep_within_a_round(void **state)
-{
-	(void)state;
-	start(PROC_DECIDER, blocks_in_a_round);
-	(void)expect_killed("hangs (blocked)");
-	start(PROC_DECIDER, waits);
-	expect_spared(0);
 }
 
 static void a_pause_of_the_whole_daemon_is_no_hang(void **state)
 {
 	(void)state;
-	start(PROC_VOTER, waits);
+	start(PROC_VOTER);
 	for (int i = 0; i < 3; i++) {
 		stop();
 		assert_false(look());
 		now_ms += 60000;
 		assert_false(look());
 		assert_int_equal(kill(pid, SIGCONT), 0);
-		expect_spared(0);
+		expect_spared();
 	}
 }
 
@@ -243,9 +146,9 @@ static void a_voter_that_registers_is_only_continued(void **state)
 
 	(void)state;
 	atomic_store(&m->registering, 1);
-	start(PROC_VOTER, waits);
+	start(PROC_VOTER);
 	stop();
-	expect_spared(0);
+	expect_spared();
 	assert_int_equal(waitid(P_PID, (id_t)pid, &info, WCONTINUED | WNOHANG), 0);
 	assert_int_equal(info.si_pid, pid);
 }
@@ -267,7 +170,7 @@ static void a_child_that_a_debugger_holds_is_spared(void **state)
 	int status;
 
 	(void)state;
-	start(PROC_DECIDER, blocks_in_a_round);
+	start(PROC_DECIDER);
 	tracer = fork();
 	assert_true(tracer >= 0);
 	if (tracer == 0)
@@ -288,10 +191,6 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(each_child_may_wait_but_not_stay_stopped),
 		TEST(a_fragile_quorum_leaves_only_an_interval),
-		TEST(no_child_and_no_thread_may_loop),
-		TEST(the_successor_of_a_looping_child_gets_more_time),
-		TEST(a_busy_child_does_not_hang),
-		TEST(the_decider_must_not_sleep_within_a_round),
 		TEST(a_pause_of_the_whole_daemon_is_no_hang),
 		TEST(a_voter_that_registers_is_only_continued),
 		TEST(a_child_that_a_debugger_holds_is_spared),
