@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <pthread.h>
@@ -27,6 +26,8 @@ enum {
 	/* corosync's dispatch functions keep a message of 1 MiB on the stack. */
 	PROC_STACK_LIMIT = 2048 * 1024,
 	PROC_STACK_TOUCHED = 192 * 1024,
+	/* No code of qarbd's libraries is this large, but libxml2 may bring 30 MiB of Unicode. */
+	PROC_HUGE_TABLE = 16 * 1024 * 1024,
 	PROC_IOPRIO_WHO = 1,		/* IOPRIO_WHO_PROCESS */
 	PROC_IOPRIO_RT = (1 << 13) | 0, /* class real-time, highest level */
 };
@@ -168,27 +169,10 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 			    instead);
 }
 
-/* Libraries that are not locked. Any other is, so an unknown one cannot make a process wait.
- * No process with locked memory calls these. They come with libxml2 and libsystemd. */
-#define PROC_UNUSED "icu*|stdc++|m|gcrypt|gpg-error|cap|lz4|lzma|zstd"
-/* Only the worker of a witness calls these, or searches them for a symbol of the loader. */
-#define PROC_WITNESS "systemd|ffi|idn2|unistring|tasn1|nettle|hogweed|gmp|z"
-/* The same, but the pages that were used to load these stay locked. Those have the hash tables that
- * are searched before that of the C library, and the handlers that run after a fork. */
-#define PROC_LOADED "nbd|gnutls|p11-kit|xml2"
-
-/* in: names, a pattern for the part after "lib". */
-static bool proc_maps_library(const char *line, const char *names)
-{
-	char pattern[128];
-
-	(void)snprintf(pattern, sizeof(pattern), "*/lib@(%s)[.-]*([!/])", names);
-	return fnmatch(pattern, line, FNM_EXTMATCH) == 0;
-}
-
-/* Skip shared mappings, such as buffers and corosync's IPC rings, because they would lock megabytes
- * that this process never uses. */
-void proc_lock_mappings(bool witness)
+/* mlockall() locks a page only at its first use, which may have to wait for the system disk. So
+ * this reads the pages in advance, except for those that would waste megabytes: shared mappings,
+ * such as corosync's IPC rings, and huge tables. */
+void proc_lock_mappings(void)
 {
 	FILE *f = PROC_MAY_LOCK ? fopen("/proc/self/maps", "re") : NULL;
 	char line[PATH_MAX];
@@ -200,10 +184,7 @@ void proc_lock_mappings(bool witness)
 		if (sscanf(line, "%lx-%lx %7s", &from, &to, rights) != 3 || rights[0] != 'r' ||
 		    rights[3] != 'p')
 			continue;
-		if (proc_maps_library(line, PROC_UNUSED) ||
-		    (!witness && proc_maps_library(line, PROC_WITNESS)))
-			(void)munlock((void *)from, to - from);
-		else if (witness || !proc_maps_library(line, PROC_LOADED))
+		if (rights[1] == 'w' || to - from < PROC_HUGE_TABLE)
 			(void)mlock((void *)from, to - from);
 	}
 	if (f != NULL)
@@ -218,7 +199,7 @@ void proc_lock_memory(_Atomic uint32_t *warned)
 		log_warning("memory cannot be locked (%s): paging may delay the vote",
 			    strerror(errno));
 	proc_touch_stack();
-	proc_lock_mappings(false);
+	proc_lock_mappings();
 }
 
 void proc_realtime(const struct config *c, _Atomic uint32_t *warned)

@@ -25,9 +25,9 @@ void proc_small_stack(void);
 
 /* Lock memory and fault in the pages that will be used. A child does not inherit the lock. */
 void proc_lock_memory(_Atomic uint32_t *warned);
-/* The part of that which locks the program, its data, and the libraries that it calls.
- * in: witness, whether these include libnbd and GnuTLS. */
-void proc_lock_mappings(bool witness);
+/* The part of that which locks the program, its data and its libraries. Repeat it after dlopen().
+ */
+void proc_lock_mappings(void);
 
 /* Lock memory, and set the configured scheduling class, the real-time I/O class and the lowest OOM
  * score. A setting that is not permitted is logged once for the whole daemon.

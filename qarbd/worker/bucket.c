@@ -242,7 +242,7 @@ static bool start(struct bucket_link *c)
 		if (!store_open(s, c->device))
 			return false;
 		/* libcurl has brought more libraries. */
-		proc_lock_mappings(true);
+		proc_lock_mappings();
 		c->bucket.again = try_again;
 		c->bucket.must_end = bucket_link_must_end;
 		c->bucket.context = c;

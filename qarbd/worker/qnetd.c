@@ -296,7 +296,6 @@ void qnetd_worker_run(struct shm *m, uint32_t arbiter_index)
 				   .fd = -1 };
 	shm_keep_buffers(m, 0, ARBITERS_MAX);
 	proc_realtime(&c->config, &m->warned);
-	proc_lock_mappings(true);
 	(void)LATEST_GET(&c->diskio->trouble, &c->trouble);
 	memcpy(c->qnetd.address, c->trouble.address, sizeof(c->qnetd.address));
 	lookup_remember(&c->qnetd.lookup, c->qnetd.address);

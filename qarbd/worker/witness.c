@@ -365,7 +365,6 @@ static bool witness_worker_start(struct worker *w)
 {
 	static struct witness_link state;
 
-	proc_lock_mappings(true);
 	w->state = &state;
 	state = (struct witness_link){
 		.name = { .node_id = w->latest.own_node_id, .start = w->m->start },

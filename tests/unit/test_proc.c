@@ -104,9 +104,10 @@ static void expect_locked(const char *library, bool all)
 		fail_msg("%s: %u mappings are locked, and %u are not", library, count, others);
 }
 
-static void only_the_libraries_that_are_called_are_locked(void **state)
+static void all_libraries_are_locked_but_no_huge_table(void **state)
 {
-	unsigned others;
+	enum { TABLE_SIZE = 30 * 1024 * 1024 };
+	int fd;
 
 	(void)state;
 #ifdef __SANITIZE_ADDRESS__
@@ -117,21 +118,15 @@ static void only_the_libraries_that_are_called_are_locked(void **state)
 	/* ENOMEM means that the user's limit for locked memory is too low. */
 	if (mlockall(MCL_CURRENT | MCL_ONFAULT) != 0)
 		skip_without("the right to lock memory", errno == ENOMEM ? EPERM : errno);
-	proc_lock_mappings(false);
-	assert_int_equal(locked("/libtasn1.", &others), 0);
-	/* qarbd links libxml2, so its hash table is searched before that of the C library. */
-	assert_int_not_equal(locked("/libxml2.", &others), 0);
 	assert_int_equal(munlockall(), 0);
-	proc_lock_mappings(false);
+	fd = memfd_create("table", MFD_CLOEXEC);
+	assert_int_equal(ftruncate(fd, TABLE_SIZE), 0);
+	assert_true(mmap(NULL, TABLE_SIZE, PROT_READ, MAP_PRIVATE, fd, 0) != MAP_FAILED);
+	proc_lock_mappings();
 	expect_locked("/test_proc", true);
-	expect_locked("/libcmocka.", true);
-	expect_locked("/libnbd.", false);
-	expect_locked("/libgnutls.", false);
-	expect_locked("/libxml2.", false);
-	proc_lock_mappings(true);
 	expect_locked("/libnbd.", true);
 	expect_locked("/libgnutls.", true);
-	assert_int_equal(locked("/libicudata.", &others), 0);
+	expect_locked("/memfd:table", false);
 	assert_int_equal(munlockall(), 0);
 }
 
@@ -202,7 +197,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(what_the_starting_program_ignored_or_blocked_is_undone),
-		cmocka_unit_test(only_the_libraries_that_are_called_are_locked),
+		cmocka_unit_test(all_libraries_are_locked_but_no_huge_table),
 		cmocka_unit_test(a_hangup_that_nohup_has_ignored_stays_so),
 		cmocka_unit_test(a_single_processor_changes_only_the_default_priority),
 		cmocka_unit_test(a_refused_priority_gives_way_to_the_lowest),
