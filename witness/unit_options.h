@@ -3,13 +3,15 @@
 #ifndef QARB_WITNESS_UNIT_OPTIONS_H
 #define QARB_WITNESS_UNIT_OPTIONS_H
 
-enum { UNIT_OPTIONS_FILE_SIZE = 16384, UNIT_OPTIONS_MAX = 64 };
+#include "sys/envfile.h"
+
+enum { UNIT_OPTIONS_MAX = 64 };
 
 struct unit_options {
 	/* As for main(). argv[0] is empty. */
 	int argc;
 	char *argv[UNIT_OPTIONS_MAX + 2];
-	char words[UNIT_OPTIONS_FILE_SIZE];
+	char words[ENVFILE_SIZE];
 };
 
 /* returns: 0 or an errno. EFBIG: the file is too long. E2BIG: it has too many options. */

@@ -15,6 +15,8 @@
 #include "config/duration.h"
 #include "rules/timing.h"
 #include "sys/child.h"
+#include "sys/envfile.h"
+#include "sys/smallfile.h"
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
@@ -47,19 +49,12 @@ struct sbdfile {
 	bool has_disk_option; /* SBD_OPTS names a disk, which is not in `devices` */
 };
 
-/* Copy the value without its quotes, if the line sets the variable.  in: name, with its `=`. */
-static void sbdfile_take(const char *line, const char *name, char value[SBDFILE_LINE_SIZE])
+static void sbdfile_take(const char *text, const char *name, char value[SBDFILE_LINE_SIZE])
 {
-	const char *at = line + strspn(line, " \t");
-	size_t length, quotes;
+	char whole[ENVFILE_SIZE];
 
-	if (strncmp(at, name, strlen(name)) != 0)
-		return;
-	at += strlen(name);
-	for (length = strlen(at); length != 0 && strchr(" \t\r\n", at[length - 1]) != NULL;)
-		length--;
-	quotes = length > 1 && strchr("\"'", at[0]) != NULL && at[length - 1] == at[0];
-	(void)snprintf(value, SBDFILE_LINE_SIZE, "%.*s", (int)(length - 2 * quotes), at + quotes);
+	envfile_find(text, name, whole);
+	(void)snprintf(value, SBDFILE_LINE_SIZE, "%.*s", SBDFILE_LINE_SIZE - 1, whole);
 }
 
 /* With disks, sbd uses the header of the first disk that it can read, and ignores the timeout in
@@ -156,28 +151,25 @@ static void sbdfile_take_options(struct sbdfile *s)
 /* in: path, NULL for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
 static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 {
-	char line[SBDFILE_LINE_SIZE];
-	enum rc rc;
-	FILE *f;
+	char text[ENVFILE_SIZE] = "";
+	ssize_t length;
 
 	if (path == NULL)
 		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
 							     : "/etc/sysconfig/sbd";
 	*s = (struct sbdfile){ .path = path, .timeout_key = "SBD_WATCHDOG_TIMEOUT" };
-	f = fopen(path, "re");
-	if (f == NULL)
+	if (access(path, R_OK) != 0)
 		return RC_NOTFOUND;
-	while (fgets(line, sizeof(line), f) != NULL) {
-		s->has_lines = true;
-		sbdfile_take(line, "SBD_WATCHDOG_TIMEOUT=", s->timeout);
-		sbdfile_take(line, "SBD_DEVICE=", s->devices);
-		sbdfile_take(line, "SBD_OPTS=", s->options);
-	}
+	length = smallfile_read(AT_FDCWD, path, 0, text, sizeof(text));
+	if (length < 0 || length == (ssize_t)sizeof(text))
+		return RC_IO;
+	s->has_lines = length != 0;
+	sbdfile_take(text, "SBD_WATCHDOG_TIMEOUT", s->timeout);
+	sbdfile_take(text, "SBD_DEVICE", s->devices);
+	sbdfile_take(text, "SBD_OPTS", s->options);
 	sbdfile_take_options(s);
 	s->has_disk = s->devices[strspn(s->devices, "; \t")] != 0;
-	rc = ferror(f) != 0 ? RC_IO : RC_OK;
-	(void)fclose(f);
-	return rc;
+	return RC_OK;
 }
 
 enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,

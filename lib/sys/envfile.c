@@ -72,6 +72,17 @@ bool envfile_next(const char **text, char assignment[ENVFILE_SIZE])
 	return false;
 }
 
+void envfile_find(const char *text, const char *name, char value[ENVFILE_SIZE])
+{
+	char assignment[ENVFILE_SIZE];
+	size_t length = strlen(name);
+
+	value[0] = 0;
+	while (envfile_next(&text, assignment))
+		if (strncmp(assignment, name, length) == 0 && assignment[length] == '=')
+			(void)stpcpy(value, assignment + length + 1);
+}
+
 const char *envfile_of_qdevice(void)
 {
 	static const char of_debian[] = "/etc/default/corosync-qdevice";

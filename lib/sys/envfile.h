@@ -10,6 +10,8 @@ enum { ENVFILE_SIZE = 16384 };
 /* in and out: text, which is shorter than ENVFILE_SIZE.  out: assignment, as NAME=value.
  * returns: false at the end of the text. */
 bool envfile_next(const char **text, char assignment[ENVFILE_SIZE]);
+/* out: value, of the last assignment to the variable; empty if there is none. */
+void envfile_find(const char *text, const char *name, char value[ENVFILE_SIZE]);
 /* returns: the file that the unit of corosync-qdevice reads. It may be missing. */
 const char *envfile_of_qdevice(void);
 

@@ -41,6 +41,8 @@ static void a_watchdog_that_does_not_outlast_a_decision_is_warned_of(void **stat
 		{ "# SBD_WATCHDOG_TIMEOUT=6\n", 5000, 1 },
 		{ "MY_SBD_WATCHDOG_TIMEOUT=6\n", 5000, 1 },
 		{ "SBD_WATCHDOG_TIMEOUT=\"60\" \n", 30000, 0 },
+		{ "SBD_WATCHDOG_TIMEOUT = 3\n", 4000, 1 },
+		{ "SBD_OPTS=\"-v \\\n-1 3\"\n", 4000, 1 },
 		/* sbd's own 5 s. */
 		{ "SBD_WATCHDOG_TIMEOUT=\n", 30000, 1 },
 		{ "SBD_DEVICE=\"\"\n", 5000, 1 },

@@ -56,14 +56,14 @@ static void the_file_is_read_as_systemd_reads_it(void **state)
 
 static void too_much_is_an_error(void **state)
 {
-	static char text[UNIT_OPTIONS_FILE_SIZE + 1] = "OPTIONS=";
+	static char text[ENVFILE_SIZE + 1] = "OPTIONS=";
 	static struct unit_options u;
 
 	(void)state;
-	for (size_t i = strlen(text); i < UNIT_OPTIONS_FILE_SIZE; i++)
+	for (size_t i = strlen(text); i < ENVFILE_SIZE; i++)
 		text[i] = i % 2 == 0 ? 'x' : ' ';
 	assert_int_equal(read_text(text, &u), EFBIG);
-	text[UNIT_OPTIONS_FILE_SIZE - 1] = 0;
+	text[ENVFILE_SIZE - 1] = 0;
 	assert_int_equal(read_text(text, &u), E2BIG);
 }
 

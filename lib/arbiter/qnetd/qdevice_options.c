@@ -13,18 +13,6 @@
 
 #define OPTIONS_VARIABLE "COROSYNC_QDEVICE_OPTIONS"
 
-/* The last assignment counts. */
-static void options_find_variable(const char *at, char value[ENVFILE_SIZE])
-{
-	static const char wanted[] = OPTIONS_VARIABLE "=";
-	char assignment[ENVFILE_SIZE];
-
-	value[0] = 0;
-	while (envfile_next(&at, assignment))
-		if (strncmp(assignment, wanted, strlen(wanted)) == 0)
-			(void)stpcpy(value, assignment + strlen(wanted));
-}
-
 /* returns: NULL for a setting that does not apply. */
 static char *options_member(struct qdevice_options *o, const char *name)
 {
@@ -85,7 +73,7 @@ const char *qdevice_options_parse(const char *text, struct qdevice_options *o)
 	*o = (struct qdevice_options){ .nssdb_dir = "/etc/corosync/qdevice/net/nssdb",
 				       .nickname = "Cluster Cert",
 				       .server_name = "Qnetd Server" };
-	options_find_variable(text, value);
+	envfile_find(text, OPTIONS_VARIABLE, value);
 	if (strchr(value, 'S') == NULL)
 		return NULL;
 	fault = argwords_split(value, buffer, sizeof(buffer), word);
