@@ -49,7 +49,6 @@ SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.js
 define files.node
 $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
-$(call $1,$(unitdir)/corosync.service.d,644,systemd/corosync.service.d/qarbd.conf,$(FILL))
 $(call $1,$(mandir)/man5,644,$(wildcard doc/man/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
 $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*/*.md doc/*/*.svg),$(LINKS))
@@ -60,6 +59,9 @@ $(call $1,$(pkgdatadir),644,$(QDEVICE_DROPIN),$(FILL),corosync-qdevice.conf)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarbctl)
 $(call $1,$(completionsdir),644,completion/qarb.bash,,qarb-crm)
 endef
+
+# Earlier releases had a drop-in for corosync.
+outdated.node = $(call remove,$(unitdir)/corosync.service.d,,qarbd.conf)
 
 define files.pacemaker
 $(call $1,$(sbindir),755,$(PACEMAKER_PROGRAMS:%=$(BUILD)/release/%))

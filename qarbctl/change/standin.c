@@ -6,7 +6,6 @@
  *                     SIGTERM. Where qarbd cannot serve, it becomes corosync-qdevice with OPTIONs
  *   update            is for an installation or upgrade: a running unit becomes the stand-in
  *   leave             is for the removal of a package: the unit runs corosync-qdevice again
- *   resume            is for the start of corosync, if a disabled qarbd was stopped with it
  *   end-alone         is the process of the unit qarb-alone
  *
  * The messages go to standard output, because the original unit discards standard error.
@@ -216,6 +215,9 @@ static bool standin_update(void)
 {
 	const struct standin_file *f = standin_read();
 
+	/* The drop-in that earlier releases had for corosync.service read these. */
+	(void)unlink("/var/lib/qarb/left-out");
+	(void)unlink("/run/qarb/resume");
 	if (!unit_update_whole())
 		return false;
 	if (!unit_is_standin())
@@ -284,16 +286,6 @@ static int standin_may_remove(void)
 	return COMMAND_DONE;
 }
 
-/* With a qnetd, the unit of corosync-qdevice chooses which of the two programs runs. */
-static bool standin_resume(void)
-{
-	const struct standin_file *f = standin_read();
-
-	if (f->suits_qdevice || !config_has_device(&f->conf.items))
-		return true;
-	return CHANGE_RUN("systemctl", "--no-block", "start", "qarbd");
-}
-
 int standin_main(int argc, char **argv)
 {
 	(void)setvbuf(stdout, NULL, _IOLBF, 0);
@@ -303,8 +295,6 @@ int standin_main(int argc, char **argv)
 		return standin_update() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "leave") == 0)
 		return standin_leave() ? COMMAND_DONE : COMMAND_FAILED;
-	if (argc == 2 && strcmp(argv[1], "resume") == 0)
-		return standin_resume() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "end-alone") == 0)
 		return reunion_run();
 	if (argc == 2 && strcmp(argv[1], "may-remove") == 0)

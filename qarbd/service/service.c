@@ -9,7 +9,6 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
-#include "sys/leftout.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
 #include "qarbd/service/machine.h"
@@ -180,18 +179,6 @@ static void service_write_log(struct service *s)
 	service_write_counts(s, false);
 }
 
-/* The supervisor must not touch the disk, so it waits for this before the node leaves. */
-static void service_mark_left_out(struct shm *m)
-{
-	if (atomic_load(&m->self_wanted) != SELF_LEAVE || atomic_load(&m->left_out_marked))
-		return;
-	if (!leftout_mark())
-		log_sink_write(LEVEL_WARNING,
-			       LEFTOUT_PATH " cannot be written: corosync may start at boot");
-	atomic_store(&m->left_out_marked, true);
-	shm_wake(m, PROC_SUPERVISOR);
-}
-
 static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 {
 	struct service *s = user;
@@ -199,7 +186,6 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 	(void)revents;
 	shm_drain(fd);
 	service_write_log(s);
-	service_mark_left_out(s->m);
 	recorder_take();
 	service_set_timer(s);
 	ipc_server_report_ready();

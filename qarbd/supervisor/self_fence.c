@@ -20,7 +20,6 @@ enum {
 	SELF_FENCE_SIGNAL_MS = 5000, /* SIGTERM is repeated, in case it was lost */
 	SELF_FENCE_METHOD_MS = 1000, /* after this time the next method is tried */
 	SELF_FENCE_AGAIN_MS = 10000, /* pause after all methods have failed */
-	SELF_FENCE_MARK_MS = 3000,   /* the local disk may hang */
 	/* A power-off shuts the devices down. That can stop the watchdog and then hang. So the
 	 * reboot follows before the shortest watchdog_timeout_ms has passed. */
 	SELF_FENCE_OFF_MS = 4000,
@@ -118,14 +117,6 @@ bool self_fence_contained(void)
 	return stat("/proc/self/ns/pid", &st) == 0 && st.st_ino != first;
 }
 
-enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c, bool marked,
-				    uint64_t now_ms)
-{
-	if (s->mark_until_ms == 0)
-		s->mark_until_ms = now_ms + SELF_FENCE_MARK_MS;
-	return marked || now_ms >= s->mark_until_ms ? c->policy.on_poison : SELF_NOTHING;
-}
-
 void self_fence_prefer_off(struct self_fence *s, const struct config *c)
 {
 	if (s->phase != SELF_FENCE_FENCE)
@@ -205,7 +196,6 @@ uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t 
 	}
 	switch (s->phase) {
 	case SELF_FENCE_NONE:
-		return s->mark_until_ms != 0 ? s->mark_until_ms : UINT64_MAX;
 	case SELF_FENCE_STOPPED:
 		return UINT64_MAX;
 	case SELF_FENCE_PACEMAKER:

@@ -84,8 +84,7 @@ struct self_fence {
 	uint64_t since_ms;
 	uint64_t next_ms; /* when to send the next signal or try the next method */
 	uint32_t tried;
-	bool off_is_due;	/* try to switch the node off before it is rebooted */
-	uint64_t mark_until_ms; /* the end of the wait for the mark; 0: there was none */
+	bool off_is_due; /* try to switch the node off before it is rebooted */
 };
 
 /* Does this process run in a container? There, /proc/sysrq-trigger would reboot the host with all
@@ -94,10 +93,6 @@ bool self_fence_contained(void);
 /* Open /proc/sysrq-trigger in advance, because open() may hang once the storage has failed.
  * in: sysrq, the path of the trigger; NULL in a container, where only reboot(2) may be used. */
 void self_fence_open(struct self_fence *s, const char *sysrq);
-/* For SELF_LEAVE: give the service some time to store the mark of sys/leftout.h.
- * returns: the action to begin now. */
-enum self_act self_fence_await_mark(struct self_fence *s, const struct config *c, bool marked,
-				    uint64_t now_ms);
 /* Call this before self_fence_begin() if poison is the cause, and Pacemaker's action is "off". */
 void self_fence_prefer_off(struct self_fence *s, const struct config *c);
 /* Begin self-fencing, or escalate a stop to a reboot. Any other call has no effect. */

@@ -98,20 +98,6 @@ static const char *triggered(void)
 	return text;
 }
 
-static void a_node_leaves_even_if_its_mark_is_never_stored(void **state)
-{
-	static const struct config c = { .policy.on_poison = SELF_STOP };
-	struct self_fence s;
-
-	(void)state;
-	self_fence_open(&s, "/nonexistent/sysrq-trigger");
-	assert_int_equal(self_fence_await_mark(&s, &c, false, 1000), SELF_NOTHING);
-	assert_int_equal(self_fence_step(&s, &c, 1000), 4000);
-	assert_int_equal(self_fence_await_mark(&s, &c, true, 1001), SELF_STOP);
-	assert_int_equal(self_fence_await_mark(&s, &c, false, 3999), SELF_NOTHING);
-	assert_int_equal(self_fence_await_mark(&s, &c, false, 4000), SELF_STOP);
-}
-
 static void without_a_trigger_nothing_is_asked(void **state)
 {
 	struct self_fence s;
@@ -452,7 +438,6 @@ static void a_power_off_that_hangs_becomes_a_reboot(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_node_leaves_even_if_its_mark_is_never_stored),
 		cmocka_unit_test(without_a_trigger_nothing_is_asked),
 		cmocka_unit_test_setup_teardown(
 			a_reboot_writes_to_the_trigger_and_tries_again_later, open_trigger,

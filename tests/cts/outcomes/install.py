@@ -248,7 +248,6 @@ def prepare_machines(c: Cluster) -> None:
     for source, name in ((DROPIN, "corosync-qdevice.conf"), (STANDIN, STANDIN)):
         text = (TOP / "systemd/standin" / source).read_text()
         (c.dir / "share/qarb" / name).write_text(text.replace("@sbindir@", "/usr/local/sbin"))
-    (c.dir / "corosync-dropin.conf").write_text((TOP / "systemd/corosync.service.d/qarbd.conf").read_text())
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(c.dir / "ssh_key")], check=True)
     (c.dir / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"10.77.0.{n} node{n}\n" for n in c.story.nodes))
     if c.story.router:

@@ -1,12 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# A qarbd that stops with corosync returns with it, even if it is not enabled, and keeps its settings if the file has a typo.
+# A qarbd that stops with corosync returns with it, and keeps its settings if the file has a typo.
 
 cycle() { on node2 sh -c 'systemctl stop corosync && systemctl start corosync'; }
 
 serve_on node1
 step "node2 stops Pacemaker" on node2 systemctl stop pacemaker
-step "its qarbd is not enabled" on node2 systemctl disable qarbd
 step "corosync stops and starts" cycle
 step "qarbd is back" within 30 votes node2
 
@@ -18,9 +17,7 @@ step "qarbd still does" within 30 votes node2
 step "it reports the typo" logged node2 qarbd 'the old one stays in force'
 
 step "qarbd is stopped" on node2 systemctl stop qarbd
-step "corosync stops and starts" cycle
-step "qarbd stays off" throughout 2 stopped node2 qarbd
-step "it is enabled and started" on node2 systemctl enable --now qarbd
+step "it is started" on node2 systemctl start qarbd
 step "that stop has ended the old settings" within 10 logged node2 qarbd 'waits for a correct one'
 step "the typo is corrected" restore_conf node2
 step "Pacemaker starts" on node2 systemctl start pacemaker
