@@ -22,11 +22,9 @@ static const struct command_choice main_commands[] = {
 #define COMMAND_GROUP(heading)
 #define COMMAND(name, help) { #name, name##_main },
 #include "qarbctl/commands.def"
-	{ "own-problems", own_problems_main },
-	{ "rehearse", rehearse_main },
-	{ "standin", standin_main },
-	{ "step", step_main },
-	{ NULL, NULL },
+	{ "own-problems", own_problems_main }, { "rehearse", rehearse_main },
+	{ "standin", standin_main },	       { "step", step_main },
+	{ "unit-hook", unithook_main },	       { NULL, NULL },
 };
 
 int main(int argc, char **argv)

@@ -78,6 +78,7 @@ uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word);
 #include "qarbctl/commands.def"
 int rehearse_main(int argc, char **argv);     /* internal: within the copy of a unit */
 int standin_main(int argc, char **argv);      /* internal: the unit corosync-qdevice */
+int unithook_main(int argc, char **argv);     /* internal: the unit qarbd */
 int own_problems_main(int argc, char **argv); /* internal: for the fence bridge */
 int step_main(int argc, char **argv);	      /* internal: one task of a change */
 

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What qarbd.service does around the start and the stop, with the answers of a mock systemctl. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "qarbctl/node/node.h"
+
+#define CONF(line) "quorum {\ndevice {\nqarb {\n" line "\n}\n}\n}\n"
+
+static const struct machine {
+	const char *state;
+	const char *corosync_job, *qarbd_job;
+	const char *marks;
+	const char *conf;
+	uint64_t wait_ms;
+} * machine;
+static const char *marks;
+static uint64_t waited_ms;
+
+bool __wrap_change_run(const char *const argv[], bool report);
+bool __wrap_node_mark(const char *path, bool present);
+char *__wrap_node_load_conf(const char *path);
+void __wrap_clock_sleep_ms(uint64_t ms);
+
+bool __wrap_change_run(const char *const argv[], bool report)
+{
+	const char *job;
+
+	(void)report;
+	if (strcmp(argv[1], "is-system-running") == 0) {
+		change_output = status_text("%s", machine->state);
+		return strcmp(machine->state, "running") == 0;
+	}
+	job = strcmp(argv[3], "corosync.service") == 0 ? machine->corosync_job : machine->qarbd_job;
+	change_output = job != NULL ? status_text("412 %s %s waiting", argv[3], job)
+				    : status_text("%s", "");
+	return true;
+}
+
+bool __wrap_node_mark(const char *path, bool present)
+{
+	assert_true(present);
+	marks = status_text("%s%s", marks, strrchr(path, '/'));
+	return true;
+}
+
+char *__wrap_node_load_conf(const char *path)
+{
+	(void)path;
+	return machine->conf != NULL ? strdup(machine->conf) : NULL;
+}
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	waited_ms += ms;
+}
+
+static int run(const char *word)
+{
+	char *argv[] = { status_text("unit-hook"), status_text("%s", word), NULL };
+
+	marks = "";
+	waited_ms = 0;
+	return unithook_main(2, argv);
+}
+
+static void an_unknown_word_is_refused(void **state)
+{
+	(void)state;
+	assert_int_equal(run("stop"), COMMAND_USAGE);
+}
+
+static void a_stop_is_marked_with_its_reason(void **state)
+{
+	static const struct machine cases[] = {
+		{ "running", NULL, NULL, .marks = "" },
+		{ "running", NULL, "stop", .marks = "" },
+		{ "degraded", NULL, "restart", .marks = "/restarting" },
+		{ "running", "start", "restart", .marks = "/restarting" },
+		{ "running", "stop", "stop", .marks = "/with-corosync" },
+		{ "running", "restart", "restart", .marks = "/with-corosync" },
+		{ "stopping", "stop", "stop", .marks = "/halting/with-corosync" },
+		{ "stopping", NULL, "stop", .marks = "/halting" },
+	};
+
+	(void)state;
+	for (machine = cases; machine < cases + ARRAY_SIZE(cases); machine++) {
+		assert_int_equal(run("stopping"), COMMAND_DONE);
+		assert_string_equal(marks, machine->marks);
+	}
+}
+
+static void only_a_boot_with_a_watchdog_delays_pacemaker(void **state)
+{
+	static const struct machine cases[] = {
+		{ "starting", .conf = NULL },
+		{ "starting", .conf = CONF("watchdog: off") },
+		{ "starting", .conf = CONF("# watchdog: /dev/watchdog") },
+		{ "starting", .conf = CONF("watchdog_timeout_ms: 5000") },
+		{ "starting", .conf = CONF("watchdog: /dev/watchdog"), .wait_ms = 10000 },
+		{ "initializing", .conf = CONF("watchdog: /dev/watchdog"), .wait_ms = 10000 },
+		{ "degraded", .conf = CONF("watchdog: /dev/watchdog") },
+	};
+
+	(void)state;
+	for (machine = cases; machine < cases + ARRAY_SIZE(cases); machine++) {
+		assert_int_equal(run("started"), COMMAND_DONE);
+		assert_int_equal(waited_ms, machine->wait_ms);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(an_unknown_word_is_refused),
+		cmocka_unit_test(a_stop_is_marked_with_its_reason),
+		cmocka_unit_test(only_a_boot_with_a_watchdog_delays_pacemaker),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
