@@ -11,6 +11,7 @@ docdir         ?= $(prefix)/share/doc/qarb
 pkgdatadir     ?= $(prefix)/share/qarb
 schemadir      ?= $(pkgdatadir)/schema
 completionsdir ?= $(prefix)/share/bash-completion/completions
+sysusersdir    ?= $(prefix)/lib/sysusers.d
 optionsdir     ?= /etc/default
 privatetmp     ?= $(if $(wildcard /etc/debian_version),yes,no)
 ocfdir         ?= /usr/lib/ocf
@@ -24,7 +25,7 @@ XSLTPROC       ?= xsltproc
 # DESTDIR may have a "~", because rpm puts the package's version into it.
 bad-path = $(shell LC_ALL=C; case '$(subst ','\'',$1)' in (*[!A-Za-z0-9/._+:=-]* | [!/]*) echo bad ;; esac)
 ifneq ($(filter install% uninstall%,$(MAKECMDGOALS)),)
-$(foreach v,sbindir unitdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir firewalldir, \
+$(foreach v,sbindir unitdir sysusersdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir firewalldir, \
 	$(if $(call bad-path,$($v)),$(error $v=$($v): must be an absolute path of letters, digits and . _ + : = -)))
 $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must consist of letters, digits and / . _ + : = - ~))
 endif
@@ -49,6 +50,7 @@ SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.js
 define files.node
 $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
+$(call $1,$(sysusersdir),644,systemd/sysusers.conf,,qarb.conf)
 $(call $1,$(mandir)/man5,644,$(wildcard doc/man/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
 $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*/*.md doc/*/*.svg),$(LINKS))

@@ -103,10 +103,9 @@ static void proc_touch_stack(void)
 		stack[i] = 0;
 }
 
-/* A setting that is not permitted fails in every process, but only the first one logs it. */
-static bool proc_first_warning(_Atomic uint32_t *warned, uint32_t bit)
+bool proc_first_warning(_Atomic uint32_t *warned, enum proc_warning what)
 {
-	return (atomic_fetch_or(warned, bit) & bit) == 0;
+	return (atomic_fetch_or(warned, 1U << what) & 1U << what) == 0;
 }
 
 static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
@@ -114,7 +113,7 @@ static void proc_avoid_oom_kill(_Atomic uint32_t *warned)
 	int fd = open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC);
 	bool done = fd >= 0 && write(fd, "-1000", 5) == 5;
 
-	if (!done && proc_first_warning(warned, 8))
+	if (!done && proc_first_warning(warned, PROC_WARN_OOM))
 		log_warning(
 			"oom_score_adj -1000 not permitted: the kernel may kill this process when "
 			"memory is short");
@@ -163,7 +162,7 @@ void proc_schedule(const struct config *c, _Atomic uint32_t *warned)
 	error = errno;
 	/* RLIMIT_RTPRIO may allow less, and any real-time priority ranks above ordinary load. */
 	instead = proc_set_scheduler(policy, LOWEST_PRIORITY) ? "with priority 1" : "without it";
-	if (proc_first_warning(warned, 2))
+	if (proc_first_warning(warned, PROC_WARN_SCHEDULER))
 		log_warning("scheduler %s, priority %u not permitted (%s): continuing %s",
 			    config_key_word(KEY_scheduler, c->scheduler), priority, strerror(error),
 			    instead);
@@ -195,7 +194,8 @@ void proc_lock_memory(_Atomic uint32_t *warned)
 {
 	if (!PROC_MAY_LOCK)
 		return;
-	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 && proc_first_warning(warned, 1))
+	if (mlockall(MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT) != 0 &&
+	    proc_first_warning(warned, PROC_WARN_MEMORY))
 		log_warning("memory cannot be locked (%s): paging may delay the vote",
 			    strerror(errno));
 	proc_touch_stack();
@@ -209,7 +209,7 @@ void proc_realtime(const struct config *c, _Atomic uint32_t *warned)
 		proc_schedule(c, warned);
 	proc_lock_memory(warned);
 	if (syscall(SYS_ioprio_set, PROC_IOPRIO_WHO, 0, PROC_IOPRIO_RT) != 0 &&
-	    proc_first_warning(warned, 4))
+	    proc_first_warning(warned, PROC_WARN_IO))
 		log_warning("real-time I/O priority not permitted (%s): continuing without it",
 			    strerror(errno));
 	proc_avoid_oom_kill(warned);

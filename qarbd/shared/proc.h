@@ -23,6 +23,19 @@ void proc_default_signals(void);
 /* Limit the stack size of this process and of its future children. */
 void proc_small_stack(void);
 
+enum proc_warning {
+	PROC_WARN_MEMORY,
+	PROC_WARN_SCHEDULER,
+	PROC_WARN_IO,
+	PROC_WARN_OOM,
+	PROC_WARN_FILTER,
+	PROC_WARN_USER,
+	PROC_WARN_GUARD,
+};
+
+/* A setting that is not permitted fails in every process, but only the first one logs it. */
+bool proc_first_warning(_Atomic uint32_t *warned, enum proc_warning what);
+
 /* Lock memory and fault in the pages that will be used. A child does not inherit the lock. */
 void proc_lock_memory(_Atomic uint32_t *warned);
 /* The part of that which locks the program, its data and its libraries. Repeat it after dlopen().

@@ -10,6 +10,7 @@
 
 #include "base/mutant.h"
 #include "base/util.h"
+#include "model/kind.h"
 #include "qarbd/checks/checker.h"
 #include "qarbd/decider/decider.h"
 #include "qarbd/service/service.h"
@@ -46,6 +47,15 @@ static const char *children_proc_name(uint32_t id)
 	return name;
 }
 
+static bool children_uses_network(const struct shm *m, uint32_t id)
+{
+	struct config config;
+
+	if (id < PROC_DISK0 || LATEST_GET(&m->config, &config) == 0)
+		return false;
+	return kind_of(config.arbiter[id - PROC_DISK0].device)->is_remote;
+}
+
 static _Noreturn void children_run_child(struct children *c, uint32_t id)
 {
 	c->after_fork();
@@ -57,8 +67,10 @@ static _Noreturn void children_run_child(struct children *c, uint32_t id)
 	(void)signal(SIGPIPE, SIG_IGN);
 	proc_name(children_proc_name(id));
 	log_init(c->m, id);
-	if (id != PROC_CHECKS)
-		confine_process();
+	if (children_uses_network(c->m, id))
+		confine_network_worker(c->m);
+	else if (id != PROC_CHECKS)
+		confine_process(c->m);
 	if (id < PROC_DISK0)
 		children_procs[id].run(c->m);
 	else

@@ -129,7 +129,14 @@ void watchdog_feed(const struct watchdog *w);
  * process opens it again in time. */
 RC_MUST_CHECK enum rc watchdog_disarm(struct watchdog *w);
 
-/* confine.c: give up for good the capabilities that qarbd itself never uses. */
-void confine_process(void);
+/* confine.c: a child gives up for good the rights that it does not need. A step that this machine
+ * does not allow is logged and left out, because it must not cost the vote. */
+
+/* Call this once, before the first fork. */
+void confine_prepare(struct shm *m);
+/* The process stays root with fewer capabilities, and cannot start or trace programs. */
+void confine_process(struct shm *m);
+/* The same, but it also leaves root, and cannot change m->guarded. It can still read all files. */
+void confine_network_worker(struct shm *m);
 
 #endif
