@@ -3,7 +3,7 @@
 #
 # deps.sh [GROUP...]: install these groups of tests/deps/packages, or all groups, and change nothing else on the
 # machine. No service is started or enabled. Files in an existing /etc/corosync stay as they are.
-# On a running cluster node it installs nothing.
+# On a running cluster node it installs nothing. Without dpkg it leaves it to the build and the tests to name what is missing.
 #
 # If a run is killed, its notes stay in /var/lib/qarb-deps and the next run cleans up. DEPS_ROOT is for the
 # tests: the directory whose usr/, etc/ and var/ replace those of the machine.
@@ -156,6 +156,10 @@ for group; do
 	grep -q "^$group:" "$list" || die "$list has no group $group"
 done
 wanted=$(sed -nE "s/#.*//;s/^($(echo "${*:-[a-z]+}" | tr ' ' '|'))://p" "$list" | xargs -n 1 | sort -u)
+if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
+	report "without dpkg and apt, nothing is installed. If something is missing, see ${*:-all groups} in tests/deps/packages"
+	exit 0
+fi
 missing=$(missing_packages)
 if [ -z "$missing" ] && [ ! -e "$notes" ] && [ ! -e "$saved" ]; then
 	exit 0
@@ -169,7 +173,6 @@ tidy
 # Another run may have done the work while this one waited.
 missing=$(missing_packages)
 [ -n "$missing" ] || exit 0
-command -v apt-get >/dev/null || die "apt-get is missing; install the equivalent of these Debian packages: $missing"
 LAB_ANYWAY='' "$here/host-free" 2>/dev/null ||
 	die "corosync runs here, and apt could upgrade it. Use another machine, which needs: $missing"
 
