@@ -3,8 +3,22 @@
 #
 # Shared by the scenarios of `qarbctl alone`.
 
-# shellcheck disable=SC2034 # for the scenarios
-LAB_VOTE_TAKING_RELEASE=8b056953 # 0.5.0, the last one whose `alone` edits corosync.conf
+# These nodes start with 0.5.0, the last release whose `alone` edits corosync.conf. Call this where a scenario sets its
+# variables: lab_vote_taking_cluster NODE...
+# shellcheck disable=SC2034,SC2317
+lab_vote_taking_cluster()
+{
+	LAB_DEVICE=qarb LAB_DISK=witness LAB_PACEMAKER=no LAB_FENCING=no
+	LAB_EARLIER=8b056953 LAB_VOTE_TAKERS=$*
+	scenario_prepare() { lab_earlier_build; }
+	scenario_boot()
+	{
+		local n
+		for n in $LAB_VOTE_TAKERS; do
+			lab_install "$n" earlier
+		done
+	}
+}
 
 scene_declare() { lab_answers "$1" 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes; }
 

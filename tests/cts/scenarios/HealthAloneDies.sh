@@ -1,15 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A node dies under qarbctl alone of 0.5.0: on its peer, health warns of two quorums before it advises the boot"
-LAB_DEVICE=qarb
-LAB_DISK=witness
-LAB_PACEMAKER=no
-LAB_FENCING=no
 SCENARIO_SECONDS=900
-LAB_EARLIER=$LAB_VOTE_TAKING_RELEASE
-
-scenario_prepare() { lab_earlier_build; }
-scenario_boot() { lab_install node1 earlier; }
+lab_vote_taking_cluster node1
 
 scenario()
 {

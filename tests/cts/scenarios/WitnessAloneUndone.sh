@@ -1,16 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="Two of three nodes return after qarbctl alone of 0.5.0, and the witness does not: after --undo, every node has quorum"
-LAB_DEVICE=qarb
-LAB_DISK=witness
-LAB_NODES=3
-LAB_PACEMAKER=no
-LAB_FENCING=no
 SCENARIO_SECONDS=900
-LAB_EARLIER=$LAB_VOTE_TAKING_RELEASE
-
-scenario_prepare() { lab_earlier_build; }
-scenario_boot() { lab_install node1 earlier; }
+lab_vote_taking_cluster node1
+LAB_NODES=3
 
 scenario()
 {
