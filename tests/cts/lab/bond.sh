@@ -9,8 +9,6 @@ LAB_PLEDGE=/var/lib/qarb/pledge
 scene_pair_of_0_5()
 {
 	scene_fenced_pair witness
-	# The earlier release is built first.
-	SCENARIO_SECONDS=900
 	LAB_EARLIER=8b056953
 	scenario_prepare() { lab_earlier_build; }
 	scenario_boot()

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A node of 0.5.0 has tenure by a pledge alone, and is cut off: its upgraded peer obeys that. After they have met, the old node has the short wait"
+SCENARIO_SECONDS=900
 scene_pair_of_0_5
 
 scenario()

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A pair of 0.5.0 is upgraded while one node has tenure and the other a pledge: the service stays, and a failover works"
+SCENARIO_SECONDS=900
 scene_pair_of_0_5
 
 scenario()
