@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Feeds systemd's watchdog unless the bridge is stopped or loops. A thread does this, because the
+ * Feeds systemd's watchdog unless the bridge is stopped. A thread does this, because the
  * main loop may wait for Pacemaker or syslog for any time, and a new bridge would wait as well.
  */
 #ifndef QARB_FENCE_BRIDGE_ALIVE_H
@@ -8,7 +8,5 @@
 
 /* If the thread cannot be created, the watchdog stays off. */
 void alive_start(void);
-/* Call this in each round of the main loop. */
-void alive_note_round(void);
 
 #endif
