@@ -83,6 +83,10 @@ static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, ui
 	e->since_ms = min_u64(given_ms, now_ms);
 	e->failed_count = 0;
 	e->next_ms = 0;
+	/* These targets read their poison, and reboot. The fencer would go on waiting for one that
+	 * got its query and died without an answer (ring.h). */
+	if ((o->why == EVICT_ADMIN || o->why == EVICT_UNFIT) && RULE(the_fencer_needs_no_hung_node))
+		e->next_ms = e->since_ms + BRIDGE_POISON_MS;
 	bridge_set_phase(e, BRIDGE_WAITING, now_ms, "");
 }
 
@@ -161,7 +165,6 @@ void bridge_lose_qarbd(struct bridge *b)
 void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 {
 	b->fencer = connected;
-	memset(b->verification, 0, sizeof(b->verification));
 	bridge_reread_history(b);
 	if (!connected)
 		pending_lose_fencer(&b->pending);
@@ -339,22 +342,20 @@ static const char *bridge_obstacle(const struct bridge *b, const struct cibnode 
 		return "the node's controller has left the cluster";
 	if (!b->fencer)
 		return "Pacemaker's fencer is not available";
-	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (devices_are_awaited(&b->verification[i], now_ms))
-			return "a fence device is being verified";
 	return NULL;
 }
 
-/* A silent member must leave the ring if the fencer would wait for it. So must one that fencing may
+/* A silent member must leave the ring if the fencer may wait for it. So must one that fencing may
  * leave running: if its Pacemaker recovered within the ring, sbd would not reset it. */
 static bool bridge_must_expel(const struct bridge *b, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < b->answer.node_count; i++) {
 		if (b->answer.node[i].node_id != node_id)
 			continue;
-		if (b->devices.leave_running)
+		if (b->cib.leaves_running)
 			return b->answer.node[i].silent;
-		return contact_is_lost(&b->contact[i]) && devices_are_missing(&b->verification[i]);
+		/* After a new ring, the first echo can overtake an answer. */
+		return b->contact[i].misses > 1 && RULE(the_fencer_needs_no_hung_node);
 	}
 	return false;
 }
@@ -411,19 +412,6 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 	}
 }
 
-/* May the fencer get no answer from answer.node[i]? A target that is not silent reads its poison,
- * and reboots. */
-static bool bridge_doubts_answer(const struct bridge *b, uint32_t i)
-{
-	const struct evict_orders *orders = &b->answer.orders;
-
-	for (const struct evict_order *o = orders->order; o < orders->order + orders->count; o++)
-		if (o->node_id == b->answer.node[i].node_id && o->why != EVICT_DEAD)
-			return true;
-	/* After a new ring, the first echo can overtake an answer. */
-	return b->contact[i].misses > 1;
-}
-
 struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 {
 	struct bridge_action a = { .type = BRIDGE_NOTHING };
@@ -436,12 +424,6 @@ struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms)
 		a.type = BRIDGE_ASK_HISTORY;
 		a.token = ++b->token;
 		return a;
-	}
-	for (uint32_t i = 0; i < b->answer.node_count && b->fencer && b->qarbd; i++) {
-		if (bridge_doubts_answer(b, i) && RULE(the_fencer_needs_no_hung_node) &&
-		    devices_begin(&b->devices, b->answer.node[i].node_id, &b->verification[i],
-				  now_ms))
-			return (struct bridge_action){ .type = BRIDGE_VERIFY, .token = i };
 	}
 	for (uint32_t i = 0; i < BRIDGE_ENTRIES && a.type == BRIDGE_NOTHING; i++)
 		if (b->entry[i].phase != BRIDGE_FREE)

@@ -14,7 +14,6 @@
 
 #include "cib/cluster_state.h"
 #include "fence-bridge/evict/contact.h"
-#include "fence-bridge/evict/devices.h"
 #include "wire/evictwire.h"
 
 /*
@@ -73,7 +72,8 @@ enum {
 	BRIDGE_PAUSE_MS_MAX = 8000,
 	BRIDGE_ANSWER_MS = 15000, /* how long to wait for the fencer beyond its own timeout */
 	BRIDGE_ORPHAN_MS = PENDING_AGENT_MS,
-	BRIDGE_NAME_MS = 5000, /* how long to wait for Pacemaker to know a node's name */
+	BRIDGE_POISON_MS = 1000, /* for a target to read its poison: a few heartbeats */
+	BRIDGE_NAME_MS = 5000,	 /* how long to wait for Pacemaker to know a node's name */
 };
 
 /* Each phase of an order, with its words in the log and the progress that qarbd is told. */
@@ -110,7 +110,7 @@ struct bridge_seen {
 	struct fencing_seen fencing; /* node_id is set when it is reported */
 };
 
-/* Initialise it to zero. The caller keeps `cib` and `devices` up to date. */
+/* Initialise it to zero. The caller keeps `cib` up to date. */
 struct bridge {
 	bool fencer;	      /* the fencer is connected */
 	bool qarbd;	      /* qarbd has answered */
@@ -126,9 +126,7 @@ struct bridge {
 	struct pending_fencings pending;
 	/* By index of answer.node: the node's newest finished fencing, if that has failed. */
 	struct failed_fencing failed[NODES_MAX];
-	struct contact contact[NODES_MAX];	     /* by the same index */
-	struct verification verification[NODES_MAX]; /* likewise */
-	struct devices devices;
+	struct contact contact[NODES_MAX]; /* by the same index */
 };
 
 enum bridge_action_type {
@@ -136,7 +134,6 @@ enum bridge_action_type {
 	BRIDGE_ASK_HISTORY, /* read the history of `name`, or of all nodes if it is empty; then call
 			       bridge_take_fencing() for each entry, and bridge_history() */
 	BRIDGE_ASK_FENCE,   /* pass the answer to bridge_result() */
-	BRIDGE_VERIFY,	    /* verify the devices that are started on answer.node[token] */
 };
 
 struct bridge_action {

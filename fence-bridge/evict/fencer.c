@@ -146,64 +146,6 @@ void fencer_fence(const struct bridge_action *a)
 			(void *)(uintptr_t)a->token, "qarb_fence", fencer_on_result);
 }
 
-/* A call's user data is the node's index times DEVICES_MAX, plus the device's index. */
-static struct verification *fencer_verification_of(const stonith_callback_data_t *data)
-{
-	return &fencer_bridge->verification[(uintptr_t)data->userdata / DEVICES_MAX];
-}
-
-static void fencer_on_action(stonith_t *st, stonith_callback_data_t *data)
-{
-	(void)st;
-	if (data->rc == pcmk_ok)
-		fencer_verification_of(data)->device[(uintptr_t)data->userdata % DEVICES_MAX].ok =
-			true;
-}
-
-static void fencer_on_last_action(stonith_t *st, stonith_callback_data_t *data)
-{
-	struct verification *v = fencer_verification_of(data);
-
-	fencer_on_action(st, data);
-	if (v->open != 0)
-		v->open--;
-}
-
-/* Some agents have no action "list", and some no "status". Success in either one is enough. The
- * fencer runs them in turn, so only the second is awaited. returns: whether an answer will come. */
-static bool fencer_verify_device(const char *id, const char *port, uintptr_t user)
-{
-	const int timeout_s = DEVICES_ANSWER_MS / 1000;
-	int call;
-
-	if (!fencer_connected() || fencer_answer_overdue)
-		return false;
-	call = fencer_api->cmds->list(fencer_api, st_opt_none, id, NULL, timeout_s);
-	if (call > 0)
-		(void)fencer_api->cmds->register_callback(fencer_api, call, timeout_s, st_opt_none,
-							  (void *)user, "qarb_list",
-							  fencer_on_action);
-	call = fencer_api->cmds->status(fencer_api, st_opt_none, id, port, timeout_s);
-	if (call > 0)
-		(void)fencer_api->cmds->register_callback(fencer_api, call, timeout_s, st_opt_none,
-							  (void *)user, "qarb_status",
-							  fencer_on_last_action);
-	return call > 0;
-}
-
-void fencer_verify(uint32_t index)
-{
-	const struct evict_node *n = &fencer_bridge->answer.node[index];
-	const struct devices *d = &fencer_bridge->devices;
-	struct verification *v = &fencer_bridge->verification[index];
-
-	for (uint32_t i = 0; i < d->count; i++)
-		if (d->started[i].node_id == n->node_id &&
-		    !fencer_verify_device(d->started[i].id, n->name,
-					  (uintptr_t)index * DEVICES_MAX + i))
-			v->open--;
-}
-
 /* returns: the time of day at which a fencing ended, or INT64_MAX if it is pending. */
 static int64_t fencer_end_ns(const stonith_history_t *h)
 {

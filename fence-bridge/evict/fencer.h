@@ -25,9 +25,6 @@ void fencer_disconnect(void);
 /* Request a fencing. on_result() gets the answer, even if the request fails. */
 void fencer_fence(const struct bridge_action *a);
 
-/* Verify the devices that are started on the node with this index (devices.h). */
-void fencer_verify(uint32_t index);
-
 /* Report every fencing of a node (empty name: of all nodes) to the bridge, the oldest first.
  * returns: RC_OK | RC_AGAIN. */
 RC_MUST_CHECK enum rc fencer_history(const char *name);

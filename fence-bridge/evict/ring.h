@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Takes a hung node out of corosync's ring, so that the fencer does not wait for it (devices.h). */
+/*
+ * Takes a hung node out of corosync's ring, so that the fencer does not wait for it.
+ *
+ * The fencer first asks all members which devices they can use. It acts before the last answer only
+ * if a device has already worked on a node that answers. Otherwise it waits for 1.2 times
+ * stonith-timeout, even if the missing member leaves meanwhile.
+ */
 #ifndef QARB_FENCE_BRIDGE_EVICT_RING_H
 #define QARB_FENCE_BRIDGE_EVICT_RING_H
 

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "cib/cibfence.h"
 #include "cib/cibpatch.h"
 
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
@@ -212,6 +213,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 		f->disabled = "fencing is disabled in Pacemaker (stonith-enabled=false)";
 	f->fences_off = cluster_state_says_off(&c, "fencing-action") ||
 			cluster_state_says_off(&c, "stonith-action");
+	f->leaves_running = c.ids != NULL && cibfence_leaves_running(c.ids, c.configuration);
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
 	policy = cluster_state_property(&c, "no-quorum-policy");
 	f->quorum_ignored = cibvalue_is(policy, "ignore");

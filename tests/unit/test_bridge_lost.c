@@ -119,91 +119,38 @@ static void a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs(void **stat
 	}
 }
 
-#define RESOURCE(id, class, operation, rc)                                                         \
-	"<lrm_resource id='" id "' class='" class "'><lrm_rsc_op id='" id                          \
-						  "_last_0' operation='" operation                 \
-						  "' rc-code='" rc "'/></lrm_resource>"
-#define STARTED RESOURCE("power", "stonith", "start", "0")
-#define STATE(id, all)                                                                             \
-	"<node_state id='" id "'><lrm><lrm_resources>" all "</lrm_resources></lrm></node_state>"
-#define STARTING RESOURCE("starting", "stonith", "start", "193")
-#define MOVED RESOURCE("moved", "stonith", "start", "0")
-#define STOPPED RESOURCE("moved", "stonith", "stop", "0")
-#define SERVICE RESOURCE("db", "ocf", "start", "0")
-
-static void the_request_waits_a_while_for_the_devices_of_a_hung_node(void **state)
+static void only_a_target_that_misses_pings_is_expelled(void **state)
 {
-	xmlNode *cib = parse("<cib><status>" STATE("2", STARTED STARTING STOPPED SERVICE)
-				     STATE("3", MOVED) "</status></cib>");
-
-	(void)state;
-	devices_read(cib, &bridge.devices);
-	cibxml_free(cib);
-	answer.node[BETA].silent = true;
-	(void)watch(10, true, true);
-	assert_nothing();
-	order(2, LIFE);
-	(void)watch(3, false, true);
-	assert_int_equal(next().type, BRIDGE_VERIFY);
-	assert_int_equal(bridge.verification[BETA].open, 2);
-	assert_nothing();
-	pass(DEVICES_ANSWER_MS);
-	(void)asks("beta");
-}
-
-#define DEVICE(id) "<primitive id='" id "' class='stonith' type='fence_apc'/>"
-#define LEVEL(devices) "<fencing-level target='beta' devices='" devices "'/>"
-
-static void read_devices(const char *levels, const char *states)
-{
-	char text[2048];
-	xmlNode *cib;
-
-	(void)snprintf(text, sizeof(text),
-		       "<cib><configuration><nodes><node id='1' uname='alpha'/>"
-		       "<node id='2' uname='beta'/></nodes><resources>%s</resources>"
-		       "<fencing-topology>%s</fencing-topology></configuration>"
-		       "<status>%s</status></cib>",
-		       DEVICE("power") DEVICE("moved"), levels, states);
-	cib = parse(text);
-	devices_read(cib, &bridge.devices);
-	cibxml_free(cib);
-}
-
-static void only_a_lost_target_that_stalls_the_fencer_is_expelled(void **state)
-{
-	static const char both[] = STATE("2", STARTED MOVED);
-	static const char apart[] = STATE("2", STARTED STOPPED) STATE("1", MOVED);
-	static const char cloned[] = STATE("2", STARTED) STATE("1", STARTED);
 	static const struct {
-		const char *levels, *states;
 		uint32_t silent_s;
-		bool power_works, expelled;
+		bool answers, expelled;
 	} cases[] = {
-		{ "", both, 6, false, true },
-		{ "", both, 3, false, false },
-		{ "", both, 6, true, false },
-		{ "", apart, 6, false, false },
-		{ LEVEL("power") LEVEL("moved"), apart, 6, false, true },
-		{ LEVEL("power") LEVEL("moved"), apart, 6, true, false },
-		{ LEVEL("power,moved"), both, 6, true, true },
-		{ LEVEL("moved"), apart, 6, false, false },
-		{ LEVEL("power"), cloned, 6, false, false },
+		{ 6, false, true },
+		{ 3, false, true },
+		{ 2, false, false },
+		{ 6, true, false },
 	};
 
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		(void)setup(state);
-		read_devices(cases[i].levels, cases[i].states);
 		answer.node[BETA].silent = true;
-		(void)watch(cases[i].silent_s, false, true);
-		assert_int_equal(next().type, BRIDGE_VERIFY);
-		bridge.verification[BETA].device[0].ok = cases[i].power_works;
-		bridge.verification[BETA].open = 0;
+		(void)watch(cases[i].silent_s, cases[i].answers, true);
 		assert_nothing();
 		order(2, LIFE);
 		pass(1);
 		assert_int_equal(asks("beta").expel_id, cases[i].expelled ? 2 : 0);
 	}
+}
+
+static void a_live_target_gets_time_for_its_poison_and_keeps_its_corosync(void **state)
+{
+	(void)state;
+	order(2, LIFE);
+	answer.orders.order[0].why = EVICT_ADMIN;
+	pass(BRIDGE_POISON_MS - 1);
+	assert_nothing();
+	pass(1);
+	assert_int_equal(asks("beta").expel_id, 0);
 }
 
 static void a_silent_target_of_sbd_is_expelled_although_its_controller_is_back(void **state)
@@ -214,7 +161,8 @@ static void a_silent_target_of_sbd_is_expelled_although_its_controller_is_back(v
 			     "</resources></configuration></cib>");
 
 	(void)state;
-	devices_read(cib, &bridge.devices);
+	cluster_state_read(cib, &bridge.cib);
+	bridge.cib.node[BETA].controller_left = false;
 	cibxml_free(cib);
 	answer.node[BETA].silent = true;
 	(void)watch(6, true, true);
@@ -235,10 +183,9 @@ int main(void)
 				       setup),
 		cmocka_unit_test_setup(a_silent_dc_is_lost_if_it_lacks_the_quorum_that_it_needs,
 				       setup),
-		cmocka_unit_test_setup(the_request_waits_a_while_for_the_devices_of_a_hung_node,
-				       setup),
-		cmocka_unit_test_setup(only_a_lost_target_that_stalls_the_fencer_is_expelled,
-				       setup),
+		cmocka_unit_test_setup(
+			a_live_target_gets_time_for_its_poison_and_keeps_its_corosync, setup),
+		cmocka_unit_test_setup(only_a_target_that_misses_pings_is_expelled, setup),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -262,6 +262,7 @@ lab_pacemaker_signal()
 # Of the cluster's daemons on a node, only corosync goes on.
 lab_hang()
 {
+	lab_expect mayexpel "$1"
 	lab_pacemaker_signal "$1" STOP
 	lab_daemon_signal "$1" STOP
 }

@@ -257,6 +257,7 @@ rounds_do()
 	daemon-kill)
 		lab_stamp "$n" fault voter-dead
 		lab_fault_signal "$n" KILL qarbd
+		lab_expect mayexpel "$n"
 		lab_pacemaker_signal "$n" STOP
 		;;
 	daemon-crash)

@@ -17,6 +17,7 @@ scenario()
 		lab_fault_signal node1 KILL qarbd
 		lab_require 10 "qarbd on node1 ends" lab_not_running node1 qarbd-decider
 		if [[ $LAB_AGAIN == no ]]; then
+			lab_expect mayexpel node1
 			lab_pacemaker_signal node1 STOP
 			break
 		fi

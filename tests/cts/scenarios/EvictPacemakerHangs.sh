@@ -14,6 +14,7 @@ reports_the_hang()
 scenario()
 {
 	scene_bridges
+	lab_place_device node1 node1
 	lab_expect steady node2
 	lab_demand 20 reported "health reports no hang yet" eval '! reports_the_hang'
 	lab_pacemaker_signal node1 STOP
@@ -21,5 +22,5 @@ scenario()
 	lab_expect fenced node1
 	lab_expect service start:node2
 	lab_answers node2 0 '' "$LAB_QARBCTL" evict node1
-	lab_require 40 "node2 serves" lab_service_runs node2
+	lab_demand 40 late "node2 serves" lab_service_runs node2
 }
