@@ -10,11 +10,10 @@
 #include <unistd.h>
 
 #include "cib/cibdrbd.h"
-#include "cib/cibsim.h"
 #include "sys/child.h"
 
-/* How often the digest of an unchanged CIB is renewed, for rules with a date. */
-enum { FORECAST_DIGEST_MS = 10000 };
+/* A rule with a date can change its result at any time. It counts as a change this often. */
+enum { FORECAST_DATE_MS = 60000 };
 
 struct forecast_reply {
 	struct cibloss answer;
@@ -23,22 +22,26 @@ struct forecast_reply {
 
 _Static_assert(sizeof(struct forecast_reply) <= PIPE_BUF, "the child writes its answer at once");
 
-void forecast_set_cib(struct forecast *f, xmlNode *cib)
+void forecast_note_change(struct forecast *f)
 {
-	xmlBuffer *buffer = xmlBufferCreate();
+	f->version++;
+}
 
-	free(f->cib);
-	f->cib = NULL;
-	if (cib != NULL && xmlNodeDump(buffer, cib->doc, cib, 0, 0) > 0)
-		f->cib = strdup((const char *)xmlBufferContent(buffer));
-	xmlBufferFree(buffer);
-	f->digest = 0;
-	f->quorate = cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 1;
+static void forecast_note_date(struct forecast *f, uint64_t now_ms)
+{
+	const xmlNode *all = cibxml_child(f->cib(), "configuration");
+
+	if (now_ms - f->date_ms < FORECAST_DATE_MS)
+		return;
+	f->date_ms = now_ms;
+	for (const xmlNode *n = all; n != NULL; n = cibxml_walk(all, n))
+		if (cibxml_is(n, "date_expression"))
+			forecast_note_change(f);
 }
 
 static bool forecast_matches_cib(const struct forecast *f, const struct forecast_item *item)
 {
-	return item->digest == f->digest && item->answer.known;
+	return item->version == f->version && item->answer.known;
 }
 
 /* ---- the child ---- */
@@ -91,13 +94,16 @@ static _Noreturn void forecast_child(const struct forecast *f, const struct fore
 {
 	struct forecast_reply reply = { .answer.known = true };
 	struct cibloss_cluster cluster;
+	xmlChar *text;
+	int size;
 
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)signal(SIGTERM, SIG_DFL);
 	(void)signal(SIGINT, SIG_DFL);
 	(void)dup2(fd, STDOUT_FILENO);
 	child_close_from(STDERR_FILENO + 1);
-	cibloss_open(&cluster, f->cib, FORECAST_TIMEOUT_MS);
+	xmlDocDumpMemory(f->cib()->doc, &text, &size);
+	cibloss_open(&cluster, (const char *)text, FORECAST_TIMEOUT_MS);
 	if (item == &f->own && f->borrows_data)
 		reply = forecast_borrower(f, &cluster);
 	else if (item == &f->own)
@@ -126,7 +132,7 @@ static void forecast_start(struct forecast *f, struct forecast_item *item, uint6
 	f->child.pid = pid;
 	f->child.fd = ends[0];
 	f->child.item = item;
-	f->child.digest = f->digest;
+	f->child.version = f->version;
 }
 
 static void forecast_cancel(struct forecast *f, const struct forecast_item *item)
@@ -189,7 +195,7 @@ static void forecast_collect(struct forecast *f, uint64_t now_ms)
 	forecast_log(f, item, &reply.answer);
 	item->answer = reply.answer;
 	item->drbd_digest = reply.drbd_digest;
-	item->digest = f->child.digest;
+	item->version = f->child.version;
 	item->current_ms = now_ms;
 	item->next_ms = now_ms + forecast_pause_ms(f, item, &used);
 }
@@ -246,7 +252,7 @@ static bool forecast_is_certain(const struct forecast_item *item, uint64_t now_m
  * for a promoted role. */
 static void forecast_report(const struct forecast_item *item, uint64_t now_ms, struct node_facts *n)
 {
-	bool fresh = item->digest != 0 && now_ms - item->current_ms <= FORECAST_STALE_MS;
+	bool fresh = item->version != 0 && now_ms - item->current_ms <= FORECAST_STALE_MS;
 	bool usable = n->lost || forecast_is_certain(item, now_ms);
 
 	n->successor_unknown = !item->wanted || !fresh || !usable;
@@ -275,7 +281,7 @@ static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const str
 		if (!item->wanted)
 			item->wanted_ms = now_ms;
 		item->wanted = a->node[i].candidate || older;
-		if (item->digest == f->digest && item->drbd_digest == 0)
+		if (f->cib() != NULL && item->version == f->version && item->drbd_digest == 0)
 			item->current_ms = now_ms;
 		forecast_report(item, now_ms, n);
 		n->no_successor = n->no_successor || (older && n->successor_unknown);
@@ -298,7 +304,7 @@ static void forecast_update_own(struct forecast *f, const struct evict_answer *a
 	if (!asks)
 		return;
 	f->own.node_id = a->own_node_id;
-	f->own.wanted = f->quorate;
+	f->own.wanted = cibvalue_truth(cibxml_attribute(f->cib(), "have-quorum")) == 1;
 	if (f->own.answer.total)
 		facts->unable = UNABLE_BANNED;
 }
@@ -328,15 +334,12 @@ void forecast_update(struct forecast *f, uint64_t now_ms, const struct evict_ans
 {
 	struct forecast_item *next;
 
-	if (f->cib != NULL && (f->digest == 0 || now_ms - f->digest_ms >= FORECAST_DIGEST_MS)) {
-		f->digest = cibsim_digest(f->cib);
-		f->digest_ms = now_ms;
-	}
+	forecast_note_date(f, now_ms);
 	f->own_node_id = a->own_node_id;
 	forecast_collect(f, now_ms);
 	forecast_update_nodes(f, now_ms, a, facts);
 	forecast_update_own(f, a, own, facts);
 	next = forecast_next(f, facts->count, now_ms);
-	if (next != NULL && f->cib != NULL && f->child.pid == 0)
+	if (next != NULL && f->cib() != NULL && f->child.pid == 0)
 		forecast_start(f, next, now_ms);
 }

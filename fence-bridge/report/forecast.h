@@ -28,19 +28,19 @@ struct forecast_item {
 	uint64_t wanted_ms; /* since when, with this question */
 	struct cibloss_question question;
 	struct cibloss answer;
-	uint64_t digest;      /* of the CIB that the answer is for; 0: there is no answer */
+	uint64_t version;     /* of the CIB that the answer is for; 0: there is no answer */
 	uint64_t drbd_digest; /* of DRBD's state; 0: the answer depends only on the CIB */
 	uint64_t current_ms;  /* when the answer arrived, or last matched the CIB */
 	uint64_t next_ms;     /* it is not asked again before then */
 };
 
-/* Initialise it to zero, except for `log`. */
+/* Initialise it to zero, except for `log` and `cib`. */
 struct forecast {
 	__attribute__((format(printf, 2, 3))) void (*log)(int level, const char *format, ...);
-	char *cib; /* or NULL */
-	uint64_t digest, digest_ms;
-	bool quorate;
-	bool borrows_data; /* `own` is about a DRBD primary, not about an idle node */
+	const xmlNode *(*cib)(void); /* returns: the root element of the current CIB, or NULL */
+	uint64_t version;	     /* counts the changes of the CIB */
+	uint64_t date_ms;	     /* when rules with a date last counted as a change */
+	bool borrows_data;	     /* `own` is about a DRBD primary, not about an idle node */
 	uint32_t own_node_id;
 	struct forecast_item node[NODES_MAX]; /* by index of evict_answer.node */
 	struct forecast_item own;	      /* only answer.total is used */
@@ -48,12 +48,12 @@ struct forecast {
 		pid_t pid; /* 0: none runs */
 		int fd;
 		struct forecast_item *item; /* NULL if the answer is no longer needed */
-		uint64_t digest;
+		uint64_t version;
 	} child;
 };
 
-/* in: cib, the root element, or NULL if the CIB is gone. */
-void forecast_set_cib(struct forecast *f, xmlNode *cib);
+/* The CIB has come, changed or gone. */
+void forecast_note_change(struct forecast *f);
 /* Collect an answer, and start the next question. Call this about twice a second.
  * in: a, qarbd's last answer; own, of this node.
  * out: facts, whose nodes are those of `a`: no_successor, successor_unknown and unable. */

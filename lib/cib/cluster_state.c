@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "cib/cibfence.h"
-#include "cib/cibpatch.h"
 
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {
@@ -237,33 +236,4 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 			cibnode_read(&c, n, &f->node[f->node_count++]);
 	}
 	cibusage_close(&c);
-}
-
-/* Does a change begin a shutdown, or decide whether services outlast one? */
-static bool cluster_state_is_urgent(const xmlNode *notice)
-{
-	static const char *const names[] = { "shutdown", "maintenance", "maintenance-mode",
-					     "is-managed" };
-
-	for (const xmlNode *n = notice; n != NULL; n = cibxml_walk(notice, n))
-		for (size_t i = 0; i < ARRAY_SIZE(names); i++)
-			if (cibxml_has(n, "name", names[i]))
-				return true;
-	return false;
-}
-
-void cluster_state_follow(xmlNode *cib, const xmlNode *notice, struct cluster_state *f)
-{
-	struct cluster_state now;
-
-	cibpatch_apply(cib, notice);
-	if (!cluster_state_is_urgent(notice))
-		return;
-	cluster_state_read(cib, &now);
-	for (struct cibnode *node = f->node; node < f->node + f->node_count; node++) {
-		const struct cibnode *changed = cluster_state_find(&now, node->name);
-
-		if (changed != NULL)
-			node->serving = changed->serving;
-	}
 }

@@ -57,9 +57,6 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 
 /* in: cib, the root element. out: f; known is false unless cib is a CIB with a configuration. */
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f);
-/* A shutdown can be over before the CIB is read again, so follow each notification until then.
- * in, out: cib, a copy of the CIB that f was read from; f, of which only `serving` is renewed. */
-void cluster_state_follow(xmlNode *cib, const xmlNode *notice, struct cluster_state *f);
 /* returns: the node of this name, or NULL. */
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
 

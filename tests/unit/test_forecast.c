@@ -35,11 +35,25 @@ __attribute__((format(printf, 2, 3))) static void record(int level, const char *
 	va_end(list);
 }
 
+static xmlNode *current;
+
+static const xmlNode *current_cib(void)
+{
+	return current;
+}
+
+static void use(xmlNode *cib)
+{
+	cibxml_free(current);
+	current = cib;
+	forecast_note_change(&forecast);
+}
+
 static int reset(void **state)
 {
 	(void)state;
-	forecast_set_cib(&forecast, NULL);
-	forecast = (struct forecast){ .log = record };
+	use(NULL);
+	forecast = (struct forecast){ .log = record, .cib = current_cib };
 	answer = (struct evict_answer){
 		.has_follow = true, .has_suspects = true, .own_node_id = 2, .node_count = 3
 	};
@@ -51,12 +65,6 @@ static int reset(void **state)
 	}
 	answer.node[0].candidate = true;
 	return 0;
-}
-
-static void use(xmlNode *cib)
-{
-	forecast_set_cib(&forecast, cib);
-	cibxml_free(cib);
 }
 
 static void update(uint64_t later_ms)
