@@ -83,11 +83,9 @@ bench_options()
 #	@sbd=S    sbd without a disk is the only fencing, with this watchdog timeout
 #	@ping     the time for the links that qarb.conf(5) recommends for a small token
 #	@patient  the profile fast-patient of qarbctl timing
-# All clusters have the transition-delay that qarb-crm advises, because it helps all of them.
 bench_words()
 {
 	local word name ms
-	echo LAB_TRANSITION_DELAY=100ms
 	for word in ${bench_settings[$1]/@patient/@patient @dead=1500}; do
 		case $word in
 		@dead=*)
