@@ -33,7 +33,7 @@ endif
 # sed scripts. FILL fills in @sbindir@ and the like. The pages are installed in one directory, because messages name
 # them without a folder. So LINKS turns links to other sources into text, and takes the folder out of the rest.
 FILL  = $(foreach v,sbindir docdir optionsdir privatetmp pkgdatadir,s,@$v@,$($v),g;) s,@version@,$(VERSION),g;s,@commit@,$(COMMIT),g
-LINKS = s,\[\([^][]*\)]([./]*\(tests\|witness\|fence-bridge\|crm-snippets\|monitoring\)/[^()]*),\1,g;s,]([a-z./]*/,](,g
+LINKS = s,](doc/README.md,](index.md,g;s,\[\([^][]*\)]([./]*\(tests\|witness\|fence-bridge\|crm-snippets\|monitoring\)/[^()]*),\1,g;s,]([a-z./]*/,](,g
 
 AGENTS := workload health
 AGENT_MANUAL_DATE := November 23, 2026
@@ -54,6 +54,7 @@ $(call $1,$(sysusersdir),644,systemd/sysusers.conf,,qarb.conf)
 $(call $1,$(mandir)/man5,644,$(wildcard doc/man/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))
 $(call $1,$(docdir),644,$(wildcard *.md) LICENSE $(wildcard doc/*/*.md doc/*/*.svg),$(LINKS))
+$(call $1,$(docdir),644,doc/README.md,$(LINKS),index.md)
 $(call $1,$(docdir)/monitoring,644,monitoring/qarb.rules.yml monitoring/qarb-witness.rules.yml monitoring/qarb-dashboard.json)
 $(call $1,$(schemadir),644,$(SCHEMAS))
 $(call $1,$(pkgdatadir),644,systemd/standin/corosync-qdevice.service,$(FILL))

@@ -7,6 +7,7 @@ import re
 import textwrap
 from collections.abc import Iterator
 
+INDEX = "doc/README.md"
 # What a user reads, apart from the manual pages.
 FOR_USERS = ["README.md", "NEWS.md", *sorted(p for p in glob.glob("doc/*/*.md") if not p.startswith("doc/internals/"))]
 # These show the commands and files of other products, or the commands of benchmarks.
@@ -14,7 +15,7 @@ WITH_OTHER_CODE = {"ansible.md", "bucket.md", "databases.md", "drbd.md", "measur
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
 FOR_ADMINISTRATORS = [*(page for page in FOR_USERS if os.path.basename(page) not in WITH_OTHER_CODE),
                       *sorted(glob.glob("doc/man/*"))]
-PAGES = sorted({*FOR_ADMINISTRATORS, *glob.glob("doc/*/*.md"), *glob.glob("tests/*/README.md")})
+PAGES = sorted({*FOR_ADMINISTRATORS, INDEX, *glob.glob("doc/*/*.md"), *glob.glob("tests/*/README.md")})
 
 
 def read(path: str) -> str:
@@ -51,7 +52,9 @@ def split(line: str) -> Iterator[list[str]]:
 
 
 def calls(page: str) -> Iterator[list[str]]:
-    """Each command between backticks or in a line of code."""
+    """Each command between backticks, in a line of code, or after a prompt."""
+    for line in re.findall(r"^(?:node\d|arbiter)# (.*)", read(page), re.M):
+        yield from split(line)
     for match in re.finditer(r"`([^`\n]+)`|^ {4,}([^`\n]*)$", markdown(page), re.M):
         yield from split(match[1] or match[2])
 

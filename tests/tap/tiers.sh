@@ -6,7 +6,7 @@
 # The words are pathspecs of git.
 
 # Many tests type the commands of the manual. Only lint and the quick tiers read these pages.
-prose='CONTRIBUTING.md NEWS.md SECURITY.md tests/*/README.md doc/codes doc/internals doc/reference/codes.md
+prose='CONTRIBUTING.md NEWS.md SECURITY.md tests/*/README.md doc/README.md doc/codes doc/internals doc/reference/codes.md
 	doc/reference/costs.md doc/reference/failover.svg doc/reference/measurements.md'
 pages="$prose README.md doc/*.md doc/man"
 tools='agents completion crm-snippets debian fence-bridge monitoring qarb-check qarbctl setup systemd'

@@ -92,7 +92,7 @@ static void the_healthy_status_of_the_manual_is_what_is_printed(void **state)
 	ask(l, 0, IPC_STATUS);
 	complete(&shown.status);
 	assert_int_equal(call(show, "show", NULL), 0);
-	read_page("doc/start/install.md", shown_there, sizeof(shown_there));
+	read_page("doc/reference/glossary.md", shown_there, sizeof(shown_there));
 	even_out(shown_there);
 	even_out(out);
 	assert_string_equal(shown_there, out);

@@ -29,7 +29,7 @@ static int read_pages(void **state)
 {
 	(void)state;
 	append_page("doc/reference/codes.md");
-	append_page("doc/operate/troubleshooting.md");
+	append_page("doc/reference/log.md");
 	return 0;
 }
 
@@ -39,8 +39,7 @@ static void assert_documented(const char *code)
 
 	(void)snprintf(quoted, sizeof(quoted), "`%s`", code);
 	if (strstr(pages, quoted) == NULL)
-		fail_msg("neither doc/reference/codes.md nor doc/operate/troubleshooting.md has %s",
-			 quoted);
+		fail_msg("neither doc/reference/codes.md nor doc/reference/log.md has %s", quoted);
 }
 
 static void every_problem_is_documented(void **state)

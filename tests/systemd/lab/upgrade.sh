@@ -105,7 +105,7 @@ upgrade_cluster() {
 
 set_rest() {
 	local command
-	command=$(grep -m 1 -o 'qarbctl set rest_ms=[0-9]\+' "$lab/trees/qarb/doc/operate/upgrading.md") &&
+	command=$(grep -m 1 -o 'qarbctl set rest_ms=[0-9]\+' "$lab/trees/qarb/doc/reference/earlier-releases.md") &&
 		told on node1 sh -c "$command --yes"
 }
 
