@@ -42,13 +42,6 @@ uint64_t clock_day_ms(void)
 	return day_us > after_us ? (day_us - after_us) / 1000U : 0;
 }
 
-uint64_t clock_cpu_ms(int32_t pid)
-{
-	clockid_t clock;
-
-	return clock_getcpuclockid(pid, &clock) == 0 ? clock_read_us(clock) / 1000U : 0;
-}
-
 void clock_sleep_ms(uint64_t ms)
 {
 	struct timespec t = { (time_t)(ms / 1000), (long)(ms % 1000) * 1000000 };

@@ -11,8 +11,6 @@ uint64_t clock_now_us(void);
 /* The offset from clock_now_ms() to the time of day, in ms since 1970. It is only used to show
  * times to people. It changes when the time of day is set, so no decision may depend on it. */
 uint64_t clock_day_ms(void);
-/* The CPU time of all threads of a process, or 0 if it is unknown. */
-uint64_t clock_cpu_ms(int32_t pid);
 /* Sleep for the whole time, even if a signal arrives. */
 void clock_sleep_ms(uint64_t ms);
 
