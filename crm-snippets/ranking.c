@@ -75,10 +75,12 @@ static void add_resource(struct ranking *r, struct place *const at[2], const xml
 static void add_reports(struct ranking *r, const xmlNode *cib)
 {
 	struct cibusage_cluster cluster;
+	struct cibweight_scale scale;
 
 	cibusage_open(&cluster, cib);
+	scale = cibweight_scale_of(&cluster);
 	for (size_t i = 0; i < r->count; i++) {
-		struct node_serving s = cibnode_serving(&cluster, r->node[i]->xml);
+		struct node_serving s = cibnode_serving(&scale, r->node[i]->xml);
 
 		/* A node without Pacemaker cannot run resources, unless some were left running. */
 		if (s.unable != UNABLE_NO || (s.phase == CIBNODE_UNJOINED && !s.detached))

@@ -113,11 +113,13 @@ bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service)
 {
 	struct cibusage_cluster c;
+	struct cibweight_scale scale;
 	int weight = -1;
 
 	cibusage_open(&c, cfg->cib);
+	scale = cibweight_scale_of(&c);
 	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
-		weight = MAX(weight, cibusage_weight(&c, x));
+		weight = MAX(weight, cibweight_of_service(&scale, x));
 	cibusage_close(&c);
 	if (!cfg->qarb || weight < 0)
 		return WORKLOAD_NEVER;

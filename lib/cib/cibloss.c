@@ -457,7 +457,7 @@ static bool cibloss_stays_stopped(const struct cibloss_cluster *l, const xmlNode
 {
 	const struct cibusage_cluster *c = &l->live.c;
 
-	if (!cibxml_is(rsc, "primitive") || cibusage_weight(c, rsc) < 0)
+	if (!cibxml_is(rsc, "primitive") || cibusage_service_role(c, rsc) == ROLE_UNKNOWN)
 		return false;
 	if (cibvalue_is(cibusage_meta(c, rsc, "target-role"), "Stopped") ||
 	    cibusage_unmanaged(c, rsc))

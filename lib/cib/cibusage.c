@@ -316,88 +316,10 @@ bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state
 	return false;
 }
 
-/* ---- the sum for a node ---- */
-
-/* Is the resource certainly stopped, a fence device, or an unpromoted instance?
- * in: rsc, NULL if it is not configured. */
-static bool cibusage_is_passive(const struct cibusage_cluster *c, const xmlNode *rsc,
-				const xmlNode *history)
-{
-	bool failed = false;
-	enum role role = cibusage_role(c, rsc, history, &failed);
-
-	if (cibxml_has(history, "class", "stonith"))
-		return true;
-	for (CIBXML_EACH(op, history, "lrm_rsc_op"))
-		if (cibusage_pending(op))
-			return false;
-	if (role == ROLE_STARTED && cibxml_is(rsc, "primitive"))
-		return cibusage_service_role(c, rsc) == ROLE_PROMOTED;
-	return role == ROLE_STOPPED;
-}
-
-/* Count one resource of a history. in: host, the node_state of the node that it counts for. */
-static void cibusage_add(const struct cibusage_cluster *c, const xmlNode *host,
-			 const xmlNode *history, struct cibusage *load)
-{
-	char guest[CIBUSAGE_ID_SIZE];
-	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
-	enum role role = rsc == NULL ? ROLE_STOPPED : cibusage_role(c, rsc, history, &load->failed);
-	enum role needed;
-
-	if (cibvalue_after(cibxml_id(history), CIBUSAGE_LOST_MARK) != NULL)
-		load->active = true;
-	if (!cibusage_is_passive(c, rsc, history))
-		load->busy = true;
-	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
-		return;
-	load->active = true;
-	needed = cibusage_service_role(c, rsc);
-	if (needed == ROLE_UNKNOWN || role < needed)
-		return;
-	load->running++;
-	load->unmanaged += cibusage_unmanaged(c, rsc);
-	load->tolerant += cibusage_is_set(c, rsc, "allow-unhealthy-nodes");
-	cibusage_weigh(c, host, rsc, needed, load);
-}
-
-/* Count the resources of a remote or guest node. A remote node can have guests of its own. */
-static void cibusage_add_attached(const struct cibusage_cluster *c, const xmlNode *host,
-				  const xmlNode *attached, struct cibusage *load)
-{
-	struct cibusage before = *load;
-
-	for (CIBXML_EACH(history, cibusage_histories(attached), "lrm_resource")) {
-		const xmlNode *guest = cibusage_attached(c, history);
-
-		cibusage_add(c, host, history, load);
-		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
-			cibusage_add(c, host, inner, load);
-	}
-	/* A failure there puts that node in standby, not its host. Likewise,
-	 * allow-unhealthy-nodes is about the health of that node. */
-	load->failed = before.failed;
-	load->tolerant = before.tolerant;
-}
-
-struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state)
-{
-	struct cibusage load = { 0 };
-
-	if (state != NULL && state == c->tie_winner)
-		load.weight = 1;
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		load.probed = true;
-		cibusage_add(c, state, history, &load);
-		cibusage_add_attached(c, state, cibusage_attached(c, history), &load);
-	}
-	return load;
-}
+/* ---- the cluster ---- */
 
 void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 {
-	const xmlNode *resources;
-
 	memset(c, 0, sizeof(*c));
 	c->configuration = cibxml_child(cib, "configuration");
 	c->properties = cibxml_child(c->configuration, "crm_config");
@@ -405,20 +327,6 @@ void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 	c->ids = cibxml_index(c->configuration);
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node"))
 		c->node_count += !cibxml_has(node, "type", "remote");
-	resources = cibxml_child(c->configuration, "resources");
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		enum role role = cibusage_service_role(c, n);
-
-		if (role == ROLE_UNKNOWN)
-			continue;
-		cibusage_note_priority(c, n, role);
-		c->unmanaged = c->unmanaged || cibusage_unmanaged(c, n);
-	}
-	if (!c->priorities)
-		return;
-	for (CIBXML_EACH(state, c->status, "node_state"))
-		cibusage_note_roles(c, state);
-	cibusage_break_ties(c);
 }
 
 void cibusage_close(struct cibusage_cluster *c)

@@ -15,38 +15,11 @@ struct cibusage_cluster {
 	xmlHashTable *ids;
 	const xmlNode *configuration, *properties, *status;
 	int node_count;
-	int top_role_priority;	   /* the highest priority of a promoted role */
-	int started_priority_sum;  /* of all instances of the other services */
-	bool priorities;	   /* a service has a positive priority */
-	bool all_count;		   /* a service without a priority weighs 1 all the same */
-	const xmlNode *tie_winner; /* the node_state that weighs 1 more, or NULL */
-	bool unmanaged;		   /* some service would keep running if Pacemaker stopped */
-};
-
-struct cibusage {
-	bool probed;	   /* the node has a history */
-	bool failed;	   /* an operation with on-fail=standby has failed */
-	bool active;	   /* a resource runs there, even if it is no service */
-	bool busy;	   /* more than fence devices and unpromoted instances may run there */
-	bool borrows_data; /* a primary there has a cibscore_data_source() */
-	uint32_t running;  /* services, also on its remote and guest nodes */
-	uint32_t unmanaged, tolerant; /* how many are unmanaged, or have allow-unhealthy-nodes */
-	uint32_t weight;	      /* the sum of their weights, at most UINT32_MAX */
-	uint32_t weightless;	      /* how many services weigh nothing */
-	uint32_t divisor;	      /* the greatest common divisor of their priorities */
 };
 
 /* in: cib, the root element. out: c, to be released with cibusage_close(). */
 void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
 void cibusage_close(struct cibusage_cluster *c);
-
-/* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
- * role weighs more while another node may not be promoted: only cibusage_of() knows that. */
-int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc);
-/* in: state, the node's <node_state>, or NULL. */
-struct cibusage cibusage_of(const struct cibusage_cluster *c, const xmlNode *state);
-
-/* ---- only for the files of this directory ---- */
 
 enum { CIBUSAGE_ID_SIZE = 256 };
 
@@ -58,7 +31,7 @@ enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DE
 
 enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
 
-/* cibusage.c */
+/* cibusage.c explains these functions. */
 const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name);
 const xmlNode *cibusage_container(const xmlNode *bundle);
 enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc);
@@ -77,12 +50,5 @@ const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode
 xmlNode *cibusage_score_in(const xmlNode *owner, const char *id);
 int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
 bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
-
-/* cibweight.c */
-void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum role role);
-void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state);
-void cibusage_break_ties(struct cibusage_cluster *c);
-void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
-		    enum role needed, struct cibusage *load);
 
 #endif

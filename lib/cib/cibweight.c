@@ -1,22 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The weight of the services that run on a node. */
-#include "cib/cibusage.h"
+#include "cib/cibweight.h"
 
 #include "base/util.h"
 #include "cib/cibscore.h"
 
 enum {
 	/* The lead of a promoted role. It is more than the number of resources in any cluster. */
-	CIBUSAGE_PROMOTED_WEIGHT = 100000,
+	CIBWEIGHT_PROMOTED = 100000,
 	/* A thousand priorities of INFINITY. With this limit, the weight of a role fits an int. */
-	CIBUSAGE_PRIORITY_SUM_MAX = 1000000000,
+	CIBWEIGHT_PRIORITY_SUM_MAX = 1000000000,
 	/* Added for a promoted role that another node could not take over. It is more than a
 	 * thousand promoted roles, or a hundred priorities of INFINITY. */
-	CIBUSAGE_IRREPLACEABLE_WEIGHT = 100000000,
+	CIBWEIGHT_IRREPLACEABLE = 100000000,
 };
 
 /* A negative priority counts as none. */
-static int cibusage_priority(const struct cibusage_cluster *c, const xmlNode *rsc)
+static int cibweight_priority(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	int priority = cibvalue_score(cibusage_meta(c, rsc, "priority"));
 
@@ -24,7 +23,7 @@ static int cibusage_priority(const struct cibusage_cluster *c, const xmlNode *rs
 }
 
 /* How many instances of a service may run in the cluster? */
-static uint64_t cibusage_copies(const struct cibusage_cluster *c, const xmlNode *rsc)
+static uint64_t cibweight_copies(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *top = cibxml_is(rsc, "bundle") ? rsc : cibusage_clone_of(rsc);
 	long long copies = 1;
@@ -37,17 +36,17 @@ static uint64_t cibusage_copies(const struct cibusage_cluster *c, const xmlNode 
 }
 
 /* in: rsc, a service in this role. */
-void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum role role)
+static void cibweight_note_priority(struct cibweight_scale *s, const xmlNode *rsc, enum role role)
 {
-	int priority = cibusage_priority(c, rsc);
+	int priority = cibweight_priority(s->c, rsc);
 
 	if (priority > 0)
-		c->priorities = true;
+		s->priorities = true;
 	if (role == ROLE_STARTED) {
-		uint64_t sum = (uint64_t)priority * cibusage_copies(c, rsc);
+		uint64_t sum = (uint64_t)priority * cibweight_copies(s->c, rsc);
 
-		sum += (uint64_t)c->started_priority_sum;
-		c->started_priority_sum = (int)min_u64(sum, CIBUSAGE_PRIORITY_SUM_MAX);
+		sum += (uint64_t)s->started_priority_sum;
+		s->started_priority_sum = (int)min_u64(sum, CIBWEIGHT_PRIORITY_SUM_MAX);
 	}
 }
 
@@ -58,43 +57,43 @@ void cibusage_note_priority(struct cibusage_cluster *c, const xmlNode *rsc, enum
  * Everything else must weigh no more than in release 0.4.0, where a role had only its priority.
  * Otherwise an upgraded standby would beat a primary that is not upgraded yet.
  */
-int cibusage_weight(const struct cibusage_cluster *c, const xmlNode *rsc)
+int cibweight_of_service(const struct cibweight_scale *s, const xmlNode *rsc)
 {
-	enum role role = cibusage_service_role(c, rsc);
+	enum role role = cibusage_service_role(s->c, rsc);
 	int priority;
 
 	if (role == ROLE_UNKNOWN)
 		return -1;
-	priority = cibusage_priority(c, rsc);
-	if (role == ROLE_PROMOTED && priority >= c->top_role_priority)
-		return CIBUSAGE_PROMOTED_WEIGHT + c->started_priority_sum + priority;
-	return c->priorities ? priority : 1;
+	priority = cibweight_priority(s->c, rsc);
+	if (role == ROLE_PROMOTED && priority >= s->top_role_priority)
+		return CIBWEIGHT_PROMOTED + s->started_priority_sum + priority;
+	return s->priorities ? priority : 1;
 }
 
 /* A clone that is promoted nowhere must take the lead from no other. The history of a node that is
  * cut off counts, and Pacemaker erases that of a fenced one. */
-void cibusage_note_roles(struct cibusage_cluster *c, const xmlNode *state)
+static void cibweight_note_roles(struct cibweight_scale *s, const xmlNode *state)
 {
 	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
 		char guest[CIBUSAGE_ID_SIZE];
-		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
+		const xmlNode *rsc = cibusage_resource(s->c, cibxml_id(history), guest);
 		bool failed = false;
-		enum role needed = rsc != NULL ? cibusage_service_role(c, rsc) : ROLE_UNKNOWN;
+		enum role needed = rsc != NULL ? cibusage_service_role(s->c, rsc) : ROLE_UNKNOWN;
 		int priority;
 
-		if (needed != ROLE_PROMOTED || cibusage_role(c, rsc, history, &failed) != needed)
+		if (needed != ROLE_PROMOTED || cibusage_role(s->c, rsc, history, &failed) != needed)
 			continue;
-		priority = cibusage_priority(c, rsc);
-		if (priority > c->top_role_priority)
-			c->top_role_priority = priority;
+		priority = cibweight_priority(s->c, rsc);
+		if (priority > s->top_role_priority)
+			s->top_role_priority = priority;
 	}
 }
 
 /* Could a split leave the promoted role without a successor? An offline node counts too, because
  * the other side of a split is offline in this CIB.
  * in: host, the node_state of the cluster node that has the role. */
-static bool cibusage_is_irreplaceable(const struct cibusage_cluster *c, const xmlNode *host,
-				      const char *id)
+static bool cibweight_is_irreplaceable(const struct cibusage_cluster *c, const xmlNode *host,
+				       const char *id)
 {
 	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
 	if (!cibusage_may_promote(c, host, id))
@@ -109,13 +108,13 @@ static bool cibusage_is_irreplaceable(const struct cibusage_cluster *c, const xm
 	return false;
 }
 
-static void cibusage_add_weight(struct cibusage *load, int weight)
+static void cibweight_add_weight(struct cibweight_load *load, int weight)
 {
 	if (__builtin_add_overflow(load->weight, weight, &load->weight))
 		load->weight = UINT32_MAX;
 }
 
-static uint32_t cibusage_gcd(uint32_t a, uint32_t b)
+static uint32_t cibweight_gcd(uint32_t a, uint32_t b)
 {
 	while (b != 0) {
 		uint32_t rest = a % b;
@@ -126,6 +125,106 @@ static uint32_t cibusage_gcd(uint32_t a, uint32_t b)
 	return a;
 }
 
+static void cibweight_weigh(const struct cibweight_scale *s, const xmlNode *host,
+			    const xmlNode *rsc, enum role needed, struct cibweight_load *load)
+{
+	int weight = cibweight_of_service(s, rsc);
+	uint32_t priority = (uint32_t)cibweight_priority(s->c, rsc);
+
+	if (weight == 0 && s->all_count)
+		weight = 1;
+	cibweight_add_weight(load, weight);
+	load->weightless += weight == 0;
+	/* On an older node a primary without a priority weighs nothing, which leaves no room. */
+	if (weight != 0)
+		load->divisor = cibweight_gcd(load->divisor, max_u32(priority, 1));
+	if (needed == ROLE_PROMOTED && cibweight_is_irreplaceable(s->c, host, cibxml_id(rsc)))
+		cibweight_add_weight(load, CIBWEIGHT_IRREPLACEABLE);
+	if (needed == ROLE_PROMOTED && cibscore_data_source(s->c, host, rsc) != NULL)
+		load->borrows_data = true;
+}
+
+/* ---- the sum for a node ---- */
+
+/* Is the resource certainly stopped, a fence device, or an unpromoted instance?
+ * in: rsc, NULL if it is not configured. */
+static bool cibweight_is_passive(const struct cibusage_cluster *c, const xmlNode *rsc,
+				 const xmlNode *history)
+{
+	bool failed = false;
+	enum role role = cibusage_role(c, rsc, history, &failed);
+
+	if (cibxml_has(history, "class", "stonith"))
+		return true;
+	for (CIBXML_EACH(op, history, "lrm_rsc_op"))
+		if (cibusage_pending(op))
+			return false;
+	if (role == ROLE_STARTED && cibxml_is(rsc, "primitive"))
+		return cibusage_service_role(c, rsc) == ROLE_PROMOTED;
+	return role == ROLE_STOPPED;
+}
+
+/* Count one resource of a history. in: host, the node_state of the node that it counts for. */
+static void cibweight_add(const struct cibweight_scale *s, const xmlNode *host,
+			  const xmlNode *history, struct cibweight_load *load)
+{
+	char guest[CIBUSAGE_ID_SIZE];
+	const xmlNode *rsc = cibusage_resource(s->c, cibxml_id(history), guest);
+	enum role role = rsc == NULL ? ROLE_STOPPED
+				     : cibusage_role(s->c, rsc, history, &load->failed);
+	enum role needed;
+
+	if (cibvalue_after(cibxml_id(history), CIBUSAGE_LOST_MARK) != NULL)
+		load->active = true;
+	if (!cibweight_is_passive(s->c, rsc, history))
+		load->busy = true;
+	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
+		return;
+	load->active = true;
+	needed = cibusage_service_role(s->c, rsc);
+	if (needed == ROLE_UNKNOWN || role < needed)
+		return;
+	load->running++;
+	load->unmanaged += cibusage_unmanaged(s->c, rsc);
+	load->tolerant += cibusage_is_set(s->c, rsc, "allow-unhealthy-nodes");
+	cibweight_weigh(s, host, rsc, needed, load);
+}
+
+/* Count the resources of a remote or guest node. A remote node can have guests of its own. */
+static void cibweight_add_attached(const struct cibweight_scale *s, const xmlNode *host,
+				   const xmlNode *attached, struct cibweight_load *load)
+{
+	struct cibweight_load before = *load;
+
+	for (CIBXML_EACH(history, cibusage_histories(attached), "lrm_resource")) {
+		const xmlNode *guest = cibusage_attached(s->c, history);
+
+		cibweight_add(s, host, history, load);
+		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
+			cibweight_add(s, host, inner, load);
+	}
+	/* A failure there puts that node in standby, not its host. Likewise,
+	 * allow-unhealthy-nodes is about the health of that node. */
+	load->failed = before.failed;
+	load->tolerant = before.tolerant;
+}
+
+struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const xmlNode *state)
+{
+	struct cibweight_load load = { 0 };
+
+	if (state != NULL && state == s->tie_winner)
+		load.weight = 1;
+	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
+		load.probed = true;
+		cibweight_add(s, state, history, &load);
+		cibweight_add_attached(s, state, cibusage_attached(s->c, history), &load);
+	}
+	return load;
+}
+
+/* ---- the scale ---- */
+
 /*
  * The services without a priority decide between sides of equal weight. Priorities cannot be scaled
  * to make room for them, because agents and older nodes use the same unit. So they count only where
@@ -134,16 +233,16 @@ static uint32_t cibusage_gcd(uint32_t a, uint32_t b)
  * - Two nodes run all services, and weigh the same.
  * - More nodes run services, and any two sums differ by more than the number of these services.
  */
-void cibusage_break_ties(struct cibusage_cluster *c)
+static void cibweight_break_ties(struct cibweight_scale *s)
 {
 	const xmlNode *pair[2] = { NULL, NULL };
-	struct cibusage of[2] = { { .weight = 0 } };
+	struct cibweight_load of[2] = { { .weight = 0 } };
 	uint32_t busy = 0, weightless = 0, divisor = 0;
 
-	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
-		const xmlNode *state = cibusage_child_with(c->status, "node_state", "id",
+	for (CIBXML_EACH(node, cibxml_child(s->c->configuration, "nodes"), "node")) {
+		const xmlNode *state = cibusage_child_with(s->c->status, "node_state", "id",
 							   cibxml_id(node));
-		struct cibusage load = cibusage_of(c, state);
+		struct cibweight_load load = cibweight_of_node(s, state);
 
 		if (cibxml_has(node, "type", "remote") || load.running == 0)
 			continue;
@@ -153,31 +252,33 @@ void cibusage_break_ties(struct cibusage_cluster *c)
 		}
 		busy++;
 		weightless += load.weightless;
-		divisor = cibusage_gcd(divisor, cibusage_gcd(load.weight, load.divisor));
+		divisor = cibweight_gcd(divisor, cibweight_gcd(load.weight, load.divisor));
 	}
 	if (divisor == 0)
-		c->all_count = true;
+		s->all_count = true;
 	else if (busy > 2)
-		c->all_count = weightless < divisor;
+		s->all_count = weightless < divisor;
 	else if (of[0].weight == of[1].weight && of[0].weightless != of[1].weightless)
-		c->tie_winner = of[0].weightless > of[1].weightless ? pair[0] : pair[1];
+		s->tie_winner = of[0].weightless > of[1].weightless ? pair[0] : pair[1];
 }
 
-void cibusage_weigh(const struct cibusage_cluster *c, const xmlNode *host, const xmlNode *rsc,
-		    enum role needed, struct cibusage *load)
+struct cibweight_scale cibweight_scale_of(const struct cibusage_cluster *c)
 {
-	int weight = cibusage_weight(c, rsc);
-	uint32_t priority = (uint32_t)cibusage_priority(c, rsc);
+	const xmlNode *resources = cibxml_child(c->configuration, "resources");
+	struct cibweight_scale s = { .c = c };
 
-	if (weight == 0 && c->all_count)
-		weight = 1;
-	cibusage_add_weight(load, weight);
-	load->weightless += weight == 0;
-	/* On an older node a primary without a priority weighs nothing, which leaves no room. */
-	if (weight != 0)
-		load->divisor = cibusage_gcd(load->divisor, max_u32(priority, 1));
-	if (needed == ROLE_PROMOTED && cibusage_is_irreplaceable(c, host, cibxml_id(rsc)))
-		cibusage_add_weight(load, CIBUSAGE_IRREPLACEABLE_WEIGHT);
-	if (needed == ROLE_PROMOTED && cibscore_data_source(c, host, rsc) != NULL)
-		load->borrows_data = true;
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		enum role role = cibusage_service_role(c, n);
+
+		if (role == ROLE_UNKNOWN)
+			continue;
+		cibweight_note_priority(&s, n, role);
+		s.unmanaged = s.unmanaged || cibusage_unmanaged(c, n);
+	}
+	if (!s.priorities)
+		return s;
+	for (CIBXML_EACH(state, c->status, "node_state"))
+		cibweight_note_roles(&s, state);
+	cibweight_break_ties(&s);
+	return s;
 }

@@ -97,7 +97,7 @@ static bool cibnode_unhealthy(const struct cibnode_xml *a)
 	return sum <= -CIBVALUE_INFINITY;
 }
 
-static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibusage *load)
+static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibweight_load *load)
 {
 	if (cibvalue_score(cibnode_attribute(a, "shutdown")) != 0)
 		return UNABLE_SHUTDOWN;
@@ -108,22 +108,22 @@ static enum unable cibnode_reason(const struct cibnode_xml *a, const struct cibu
 	return load->tolerant == 0 && cibnode_unhealthy(a) ? UNABLE_UNHEALTHY : UNABLE_NO;
 }
 
-struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node)
+struct node_serving cibnode_serving(const struct cibweight_scale *scale, const xmlNode *node)
 {
-	struct cibnode_xml a = { .c = c, .node = node };
-	const xmlNode *state = cibxml_child(c->status, "node_state");
+	struct cibnode_xml a = { .c = scale->c, .node = node };
+	const xmlNode *state = cibxml_child(scale->c->status, "node_state");
 	struct node_serving s = { .phase = CIBNODE_UNJOINED };
-	struct cibusage load;
+	struct cibweight_load load;
 	bool maintenance;
 
 	while (state != NULL && !cibxml_has(state, "id", cibxml_id(node)))
 		state = cibxml_next(state);
 	a.transient = cibxml_child(state, "transient_attributes");
-	load = cibusage_of(c, state);
+	load = cibweight_of_node(scale, state);
 	maintenance = cibnode_in_maintenance(&a);
 	if (cibxml_has(state, "join", "member") && cibvalue_online(cibxml_attribute(state, "crmd")))
 		s.phase = load.probed ? CIBNODE_PROBED : CIBNODE_UNPROBED;
-	s.unmanaged = maintenance || c->unmanaged;
+	s.unmanaged = maintenance || scale->unmanaged;
 	s.running = load.running != 0;
 	s.passive = !load.busy && !s.unmanaged;
 	s.detached = s.running && (maintenance || load.unmanaged != 0);
@@ -136,24 +136,25 @@ struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlN
 
 /* A new DC can write expected=down for a node that has come back since its last fencing. The
  * scheduler still fences it for the resources that ran there. in: state, or NULL. */
-static bool cibnode_fenced_if_missing(const struct cibusage_cluster *c, const xmlNode *state)
+static bool cibnode_fenced_if_missing(const struct cibweight_scale *scale, const xmlNode *state)
 {
 	if (cibxml_attribute(state, "in_ccm") == NULL)
-		return cibvalue_truth(cluster_state_property(c, "startup-fencing")) != 0;
+		return cibvalue_truth(cluster_state_property(scale->c, "startup-fencing")) != 0;
 	return cibvalue_online(cibxml_attribute(state, "crmd")) ||
-	       cibxml_has(state, "expected", "member") || cibusage_of(c, state).active;
+	       cibxml_has(state, "expected", "member") || cibweight_of_node(scale, state).active;
 }
 
 /* Read everything about a node that has a uname. out: out, which the caller has zeroed. */
-static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, struct cibnode *out)
+static void cibnode_read(const struct cibweight_scale *scale, const xmlNode *node,
+			 struct cibnode *out)
 {
-	struct cibnode_xml a = { .c = c, .node = node, .assume_rules = true };
+	struct cibnode_xml a = { .c = scale->c, .node = node, .assume_rules = true };
 
 	(void)snprintf(out->name, sizeof(out->name), "%s", cibxml_attribute(node, "uname"));
 	out->node_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
 	out->controller_left = true; /* unless it has a node_state */
-	out->fenced_if_missing = cibnode_fenced_if_missing(c, NULL);
-	for (CIBXML_EACH(state, c->status, "node_state")) {
+	out->fenced_if_missing = cibnode_fenced_if_missing(scale, NULL);
+	for (CIBXML_EACH(state, scale->c->status, "node_state")) {
 		const xmlNode *transient = cibxml_child(state, "transient_attributes");
 
 		if (!cibxml_has(state, "uname", out->name))
@@ -165,10 +166,10 @@ static void cibnode_read(const struct cibusage_cluster *c, const xmlNode *node, 
 		/* A crashed controller still has expected=member, and Pacemaker fences its node. */
 		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				       !cibxml_has(state, "expected", "member");
-		out->fenced_if_missing = cibnode_fenced_if_missing(c, state);
+		out->fenced_if_missing = cibnode_fenced_if_missing(scale, state);
 	}
 	out->maintenance = cibnode_in_maintenance(&a);
-	out->serving = cibnode_serving(c, node);
+	out->serving = cibnode_serving(scale, node);
 }
 
 /* ---- the cluster ---- */
@@ -194,6 +195,7 @@ static bool cluster_state_says_off(const struct cibusage_cluster *c, const char 
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
 	struct cibusage_cluster c;
+	struct cibweight_scale scale;
 	const char *timeout, *policy;
 	long long timeout_ms;
 	bool services_stay;
@@ -203,6 +205,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	if (!f->known)
 		return;
 	cibusage_open(&c, cib);
+	scale = cibweight_scale_of(&c);
 	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
 	 * during an upgrade either may decide. So each name can disable fencing, and each can
 	 * keep a fenced node off. */
@@ -233,7 +236,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 			continue;
 		/* Skip remote and guest nodes, which are not members of corosync. */
 		if (type == NULL || strcmp(type, "member") == 0 || strcmp(type, "normal") == 0)
-			cibnode_read(&c, n, &f->node[f->node_count++]);
+			cibnode_read(&scale, n, &f->node[f->node_count++]);
 	}
 	cibusage_close(&c);
 }

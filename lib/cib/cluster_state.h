@@ -4,7 +4,7 @@
 #define QARB_CIB_CLUSTER_STATE_H
 
 #include "model/node.h"
-#include "cib/cibusage.h"
+#include "cib/cibweight.h"
 
 /* How much the CIB knows about what runs on a node. */
 enum cibnode_phase {
@@ -53,7 +53,7 @@ struct cluster_state {
 };
 
 /* Can the node run resources, and what runs there? in: node, from the section "nodes", or NULL. */
-struct node_serving cibnode_serving(const struct cibusage_cluster *c, const xmlNode *node);
+struct node_serving cibnode_serving(const struct cibweight_scale *scale, const xmlNode *node);
 
 /* in: cib, the root element. out: f; known is false unless cib is a CIB with a configuration. */
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f);
