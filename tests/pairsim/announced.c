@@ -92,7 +92,17 @@ static enum excuse find_in_sync(const struct world *w, uint32_t i, uint64_t sinc
 		return EXCUSE_DURING_A_DECISION;
 	if (failed_since_poll(n) && is_within(w, n->corosync.ring_ms, PROMISE_STOCK_SYNC_MS))
 		return EXCUSE_DURING_A_DECISION;
+	if (is_previous(n->release) && fences_first &&
+	    is_within(w, n->corosync.ring_ms, PROMISE_PREVIOUS_WAIT_MS))
+		return EXCUSE_PREVIOUS;
 	return EXCUSE_NONE;
+}
+
+/* With lms and wait_for_all, release 0.5.0 renews a lone vote without the server. */
+static bool previous_keeps_vote(const struct world *w, const struct node *n)
+{
+	return is_previous(n->release) && w->plan->lms && w->plan->waits_for_all &&
+	       n->announced.alone;
 }
 
 static enum excuse find_excuse(const struct world *w, uint32_t i, enum charge charge,
@@ -116,6 +126,8 @@ static enum excuse find_excuse(const struct world *w, uint32_t i, enum charge ch
 		if (n->doomed || w->node[1 - i].doomed)
 			return EXCUSE_LEFT_TO_FENCING;
 	}
+	if (charge == CHARGE_CUT_OFF && previous_keeps_vote(w, n))
+		return EXCUSE_PREVIOUS;
 	return n->corosync.syncing ? find_in_sync(w, i, since_ms) : EXCUSE_NONE;
 }
 

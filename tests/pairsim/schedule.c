@@ -88,14 +88,17 @@ static const char *judge_end(const struct world *w)
 	return world_voters(w) == 1 || world_voters(w) == 2 ? NULL : "not one node has the vote";
 }
 
-const char *schedule_run(struct world *w, uint64_t seed, bool verbose)
+const char *schedule_run(struct world *w, const struct release *previous, uint64_t seed,
+			 bool verbose)
 {
 	static const uint32_t tokens_ms[] = { 3000, 3000, 3000, 3000, 1000, 5000 };
 	static struct writer s;
 	const char *violation;
 
 	s = (struct writer){ .rng.state = ~seed };
-	if (rng_chance(&s.rng, 2000))
+	if (previous != NULL)
+		s.plan.previous[rng_below(&s.rng, 2)] = previous;
+	else if (rng_chance(&s.rng, 2000))
 		s.plan.stock[rng_below(&s.rng, 2)] = true;
 	s.plan.lms = rng_chance(&s.rng, 3000);
 	s.plan.tie_breaker = (enum tie_breaker)rng_below(&s.rng, 3);

@@ -100,7 +100,7 @@ void witness_releases(struct world *w)
 {
 	struct rng *r = &w->witness_rng;
 
-	if (w->witnesses == 0 || w->story || !rng_chance(r, 2000))
+	if (w->witnesses == 0 || w->story || w->previous != NULL || !rng_chance(r, 2000))
 		return;
 	for (uint32_t i = 0; i < w->nodes; i++)
 		w->node[i].old = rng_chance(r, 5000);

@@ -15,6 +15,7 @@
 enum {
 	PROMISE_WAIT_MS = 16000,
 	PROMISE_PASSIVE_WAIT_MS = 30000,
+	PROMISE_PREVIOUS_WAIT_MS = 30000, /* of release 0.5.0, from the new ring */
 	PROMISE_STOCK_TIMEOUT_MS = 10000, /* the times of corosync-qdevice */
 	PROMISE_STOCK_SYNC_MS = 30000,
 };
@@ -26,6 +27,7 @@ enum {
 	X(EXCUSE_ISOLATED_WAITS, "isolated-waits")                                                 \
 	X(EXCUSE_DURING_A_DECISION, "during-a-decision")                                           \
 	X(EXCUSE_MIXED_PAIR, "mixed-pair")                                                         \
+	X(EXCUSE_PREVIOUS, "the previous release")                                                 \
 	X(EXCUSE_LEFT_TO_FENCING, "left to fencing")
 enum excuse { EXCUSES(ROW_ID) EXCUSE_NONE };
 

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/mutant.h"
 #include "qarb-commit.h"
 #include "tests/sim/runner/runs.h"
 
@@ -18,7 +17,7 @@ static int usage(void)
 	      "       sim --mutants [--stories DIRECTORY] | --bench [--arbiters N] | --selftest\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
 	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
-	      "        --plain, --no-profiles, --checks, --mutant M\n",
+	      "        --plain, --no-profiles, --checks, --beside, --mutant M\n",
 	      stderr);
 	return 2;
 }
@@ -64,6 +63,7 @@ static bool take_argument(struct options *o, const struct option_row *row, const
 static bool parse(struct options *o, int argc, char **argv)
 {
 	const char *class = NULL;
+	bool beside = false;
 	const struct option_row rows[] = {
 		{ "--verbose", .given = &o->verbose },
 		{ "--coverage", .given = &o->coverage },
@@ -76,6 +76,7 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--plain", .given = &o->plain },
 		{ "--no-profiles", .given = &o->no_profiles },
 		{ "--checks", .given = &o->checks },
+		{ "--beside", .given = &beside },
 		{ "--small", .given = &o->small },
 		{ "--update", .given = &o->update },
 		{ "--golden", .text = &o->golden },
@@ -111,6 +112,10 @@ static bool parse(struct options *o, int argc, char **argv)
 		    (++i == argc || !take_argument(o, row, argv[i])))
 			return false;
 	}
+	if (beside && (o->story != NULL || o->mutants))
+		return false;
+	if (beside)
+		o->previous = previous_open();
 	for (int i = 0; i <= CLASS_PRIVATE && class != NULL; i++)
 		if (strcmp(class, runs_class[i]) == 0)
 			o->class = i;
@@ -141,6 +146,7 @@ int main(int argc, char **argv)
 			     .jobs = 2,
 			     .class = -1,
 			     .stories = "tests/sim/stories" };
+	const struct release *faulty;
 
 	/* Keep freed memory for the next schedule. Returning it to the kernel costs a quarter of
 	 * the run time. */
@@ -148,17 +154,11 @@ int main(int argc, char **argv)
 	mallopt(M_MMAP_THRESHOLD, 32 << 20);
 	if (!parse(&o, argc, argv) || (o.only != NULL && (!o.seeded || o.reduce)))
 		return usage();
-#ifdef MUTANT_ENABLE
-	if (o.mutant != NULL && !mutant_select(o.mutant)) {
-		fprintf(stderr, "sim: no mutant is named %s\n", o.mutant);
+	faulty = o.previous != NULL ? o.previous : &release_today;
+	if (o.mutant != NULL && !faulty->switch_off(o.mutant)) {
+		fprintf(stderr, "sim: this build has no mutant named %s\n", o.mutant);
 		return 2;
 	}
-#else
-	if (o.mutant != NULL) {
-		fputs("sim: this build has no mutants\n", stderr);
-		return 2;
-	}
-#endif
 	if (o.selftest)
 		return selftest_run();
 	if (o.story != NULL)

@@ -22,8 +22,9 @@ struct options {
 	int class; /* -1: a mix */
 	bool verbose, coverage, mutants, bench, update, selftest, seeded, list, reduce, digest;
 	const char *mutant, *story, *golden, *stories;
-	const char *only;  /* only these faults of the seed, by number */
-	struct tape *tape; /* of the schedules, or NULL */
+	const char *only;		/* only these faults of the seed, by number */
+	struct tape *tape;		/* of the schedules, or NULL */
+	const struct release *previous; /* that some nodes run, or NULL */
 };
 
 struct result {

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/sim/world/world.h"
 
+bool alone_is_known(const struct node *n)
+{
+	return !n->old && !is_previous(n->release);
+}
+
 /* Only in a story may the declaration be false. */
 void alone_declare(struct world *w, struct node *n)
 {
@@ -8,7 +13,7 @@ void alone_declare(struct world *w, struct node *n)
 		if (i != n->index && w->node[i].power)
 			return;
 	}
-	if (!proc_runs(n, PROC_DECIDER) || n->old)
+	if (!proc_runs(n, PROC_DECIDER) || !alone_is_known(n))
 		return;
 	TRACE(w, "node %u: qarbctl alone", n->id);
 	w->cover[COVER_DECLARED]++;

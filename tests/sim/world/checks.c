@@ -76,7 +76,7 @@ static void watch_totem(struct world *w, struct node *n)
 static void run_checks(struct world *w, struct node *n)
 {
 	struct node_checks *c = &n->checks;
-	uint64_t asked_ms = arb_recheck_asked_ms(n->decider.arb);
+	uint64_t asked_ms = n->release->arb_recheck_asked_ms(n->decider.arb);
 
 	if (asked_ms > c->asked_ms) {
 		c->asked_ms = asked_ms;

@@ -36,7 +36,7 @@ static void look(struct world *w, struct node *n)
 	if (e->epoch != n->proc[PROC_SERVICE].epoch)
 		*e = (struct ender){ .epoch = n->proc[PROC_SERVICE].epoch, .sight = e->sight };
 	if (proc_runs(n, PROC_DECIDER))
-		arb_sight(n->decider.arb, &e->sight);
+		n->release->arb_sight(n->decider.arb, &e->sight);
 	config.policy = config_policy(w, n);
 	config.own_node_id = n->id;
 	config.nodes.count = w->nodes;

@@ -133,8 +133,8 @@ static void orphaned(struct world *w, struct node *n)
 void proc_left(struct world *w, struct node *n)
 {
 	end_process(w, n, PROC_SUPERVISOR);
-	w->cover[COVER_LEFT_ARMED] += n->dog.armed && !arb_unwatched(n->decider.arb);
-	watchdog_daemon_gone(n, n->dog.held && arb_unwatched(n->decider.arb));
+	w->cover[COVER_LEFT_ARMED] += n->dog.armed && !n->release->arb_unwatched(n->decider.arb);
+	watchdog_daemon_gone(n, n->dog.held && n->release->arb_unwatched(n->decider.arb));
 	n->voter.left = true;
 	orphaned(w, n);
 	if (n->shuts_down) {
@@ -201,6 +201,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 		link_daemon(k);
 	}
 	witness_upgrade(w, n);
+	upgrade_at_restart(w, n);
 	n->shuts_down = false;
 	n->decider.kept_count = 0;
 	n->proc[PROC_SUPERVISOR].alive = true;

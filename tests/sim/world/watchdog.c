@@ -5,7 +5,7 @@
 /* The supervisor feeds the watchdog until the lease of the last round has passed. */
 void watchdog_alive(struct world *w, struct node *n)
 {
-	uint64_t until_ms = arb_alive_until_ms(n->decider.arb);
+	uint64_t until_ms = n->release->arb_alive_until_ms(n->decider.arb);
 
 	if (w->evict.dog_ms == 0 || !proc_runs(n, PROC_SUPERVISOR) || w->plan.calm)
 		return;
