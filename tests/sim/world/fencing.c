@@ -264,7 +264,6 @@ static void attempt(struct world *w, struct node *n, const struct ev *e)
 
 void fencing_self(struct world *w, struct node *n, enum self_act act)
 {
-	/* The mark is not simulated, as if a script started corosync after each boot. */
 	if (act == SELF_LEAVE)
 		act = w->policy.on_poison;
 	TRACE(w, "node %u: %ss itself", n->id, self_act_text(act));

@@ -14,6 +14,8 @@ step "corosync restarts" on node2 systemctl restart corosync
 step "qarbd votes with its old settings" within 30 votes node2
 step "corosync stops and starts" cycle
 step "qarbd still does" within 30 votes node2
+step "only qarbd restarts" on node2 systemctl restart qarbd
+step "it still does" within 30 votes node2
 step "it reports the typo" logged node2 qarbd 'the old one stays in force'
 
 step "qarbd is stopped" on node2 systemctl stop qarbd

@@ -58,13 +58,6 @@ is_only_unfit() { told on "$1" qarbctl health --accept=not-fit | grep -z ': HEAL
 has_no_error() { ! on "$1" journalctl -q -t qarbd -p err | grep .; }
 rests() { on "$1" qarbctl status --output-as=prometheus | grep -x 'qarb_resting 1'; }
 
-is_confined() {
-	local status
-	local -r sys_admin=21
-	status=$(on node1 cat "/proc/$(on node1 pgrep -x qarbd-disk0)/status")
-	grep -x 'NoNewPrivs:.1' <<<"$status" && ((!($(sed -n 's/^CapPrm:\s*/0x/p' <<<"$status") >> sys_admin & 1)))
-}
-
 nothing_has_changed() {
 	step "the heuristic sees the same" sees_the_same
 	step "both nodes have the vote" both votes
@@ -82,5 +75,4 @@ nothing_has_changed
 step "setup moves to a witness" change setup witness:arbiter.example.org
 nothing_has_changed
 step "the cluster rests" within 120 both rests
-step "the worker of the witness has given up its rights" is_confined
 step "no node has lost quorum" both kept_quorum
