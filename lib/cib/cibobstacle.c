@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "cib/cibdevice.h"
+#include "cib/ciblocation.h"
 #include "cib/cibscore.h"
 
 /* The id of such a ban goes on with "KIND-NODEID-RESOURCE". */
@@ -238,45 +239,20 @@ void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *ch
 	cibxml_free(copy);
 }
 
-/* Does a location constraint apply to this node? Of rules, only a single comparison of the node's
- * name is understood. returns: `otherwise` for any other rule. */
-static bool cibobstacle_applies(const xmlNode *location, const char *node, bool otherwise)
-{
-	xmlNode *rule = cibxml_child(location, "rule");
-	const xmlNode *test = cibxml_child(rule, "expression");
-	bool equal = cibvalue_is(cibxml_attribute(test, "value"), node);
-
-	if (rule == NULL)
-		return cibvalue_is(cibxml_attribute(location, "node"), node);
-	if (xmlChildElementCount(rule) != 1 || !cibxml_has(test, "attribute", "#uname"))
-		return otherwise;
-	if (cibxml_has(test, "operation", "eq"))
-		return equal;
-	return cibxml_has(test, "operation", "ne") ? !equal : otherwise;
-}
-
-static bool cibobstacle_concerns(const xmlNode *location, const xmlNode *rsc)
-{
-	for (; !cibxml_is(rsc, "resources"); rsc = rsc->parent)
-		if (cibxml_has(location, "rsc", cibxml_id(rsc)))
-			return true;
-	return false;
-}
-
 static bool cibobstacle_is_meant_for(const struct cibusage_cluster *c, const xmlNode *rsc,
 				     const char *node)
 {
 	bool exclusive = false, included = false;
 
 	for (CIBXML_EACH(n, cibxml_child(c->configuration, "constraints"), "rsc_location")) {
-		if (!cibobstacle_concerns(n, rsc))
+		if (!ciblocation_concerns(n, rsc))
 			continue;
 		if (cibxml_has(n, "resource-discovery", "never") &&
-		    cibobstacle_applies(n, node, false))
+		    ciblocation_applies(n, node, false))
 			return false;
 		if (cibxml_has(n, "resource-discovery", "exclusive")) {
 			exclusive = true;
-			included = included || cibobstacle_applies(n, node, true);
+			included = included || ciblocation_applies(n, node, true);
 		}
 	}
 	return included || !exclusive;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "cib/cibxml.h"
 
+#include <regex.h>
+
 #include <unistd.h>
 
 bool cibxml_is(const xmlNode *n, const char *name)
@@ -210,4 +212,16 @@ void cibxml_remove(xmlNode *n)
 {
 	xmlUnlinkNode(n);
 	xmlFreeNode(n);
+}
+
+bool cibvalue_matches(const char *text, const char *pattern)
+{
+	regex_t compiled;
+	bool matches;
+
+	if (text == NULL || regcomp(&compiled, pattern, REG_EXTENDED | REG_NOSUB) != 0)
+		return false;
+	matches = regexec(&compiled, text, 0, NULL, 0) == 0;
+	regfree(&compiled);
+	return matches;
 }

@@ -88,6 +88,9 @@ static inline bool cibvalue_is(const char *text, const char *word)
 	return text != NULL && strcasecmp(text, word) == 0;
 }
 
+/* in: text, or NULL; pattern, an extended regular expression. An invalid one matches nothing. */
+bool cibvalue_matches(const char *text, const char *pattern);
+
 /* returns: what follows a prefix, or NULL if text is NULL or begins otherwise. */
 static inline const char *cibvalue_after(const char *text, const char *prefix)
 {

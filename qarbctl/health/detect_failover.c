@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the nodes whose loss Pacemaker would not make good: the scheduler would leave a service
- * down, or the fence device has failed. */
-#include "cib/cibdevice.h"
+ * down. */
 #include "cib/cibloss.h"
 #include "cib/cibsim.h"
 #include "qarbctl/health/inquiry.h"
@@ -29,9 +28,7 @@ static struct answers {
 	bool outage;			 /* one of these two is meant to fail over */
 	char starting[CIBUSAGE_ID_SIZE]; /* a service that is not up yet, or empty */
 	enum role starting_role;
-	/* These two are in the order of `asked`. */
-	struct node_answer node[NODES_MAX];
-	char failed_device[NODES_MAX][CIBUSAGE_ID_SIZE];
+	struct node_answer node[NODES_MAX]; /* in the order of `asked` */
 } answers;
 
 static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
@@ -113,9 +110,6 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	}
 	(void)ban_missing(h, &cluster.live.c);
 	ask_about_each(&cluster, nodes);
-	for (uint32_t k = 0; k < nodes->count; k++)
-		copy_id(answers.failed_device[k],
-			cibdevice_find_failed(&cluster.live.c, nodes->node_id[k]));
 	copy_id(answers.down, cibactive_find_down(&cluster.live));
 	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
 	answers.outage = should_fail_over(&cluster.live.c, answers.down) ||
@@ -193,14 +187,8 @@ static void raise_unchecked(struct health *h, const char *why)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
 }
 
-static void check_node(struct health *h, uint32_t i, const struct node_answer *a,
-		       const char *failed_device)
+static void check_node(struct health *h, uint32_t i, const struct node_answer *a)
 {
-	if (failed_device[0] != 0) {
-		PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = &h->node[i], .what = failed_device);
-		health_depends_on(slot_bit(i));
-		h->exposed = true;
-	}
 	if (a->loss.down > a->loss.intended) {
 		for (uint32_t k = 0; k < a->causes.count; k++)
 			raise_loss(h, &h->node[i], &a->loss, &a->causes.cause[k]);
@@ -216,7 +204,7 @@ static void check_outage(struct health *h)
 	if (answers.down[0] != 0)
 		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
 	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
-		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped,
+		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped, .value = "started",
 			      .detail = obstacle_text(&answers.obstacle));
 	/* The simulations leave maintenance mode out. */
 	if (answers.starting[0] != 0 && !h->s->arb.evict.maintenance)
@@ -266,10 +254,11 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 	if (answers.failure != NULL)
 		raise_unchecked(h, answers.failure);
 	check_outage(h);
+	detect_devices(h, cib);
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])
-				check_node(h, i, &answers.node[k], answers.failed_device[k]);
+				check_node(h, i, &answers.node[k]);
 }
 
 void detect_failover(struct health *h)

@@ -152,6 +152,8 @@ void detect_primary(struct health *h, uint64_t primaries);
 
 void detect_resources(struct health *h);
 void detect_failover(struct health *h);
+/* A part of detect_failover(). in: text, of the CIB. */
+void detect_devices(struct health *h, const char *text);
 void detect_links(struct health *h);
 void detect_peers(struct health *h);
 /* This one replaces all others if qarbd has given no status. */

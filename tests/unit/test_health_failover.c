@@ -98,7 +98,7 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  { PROPERTY("stop-all-resources", "true") } },
 		{ HEALTH_UNPROTECTED,
 		  3,
-		  "web is enabled, but no node",
+		  "web is enabled, but is started on no node",
 		  "",
 		  { WEB, BAN("a", "web", "1"), BAN("b", "web", "2") } },
 		{ HEALTH_HEALTHY,
@@ -117,6 +117,21 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "",
 		  { WEB, BAN("a", "web", "1"), PIN("web", "2") } },
 		{ HEALTH_HEALTHY, 0, "", "", { SECOND_DEVICE, THEN, FAILED_START("2", "power") } },
+		{ HEALTH_AT_RISK,
+		  0,
+		  "power has failed to start",
+		  "--cleanup --resource power",
+		  { SECOND_DEVICE, THEN, FAILED_START("1", "power"), FAILED_START("2", "power") } },
+		{ HEALTH_AT_RISK,
+		  0,
+		  "pdu is enabled, but",
+		  "",
+		  { SECOND_DEVICE, BAN("a", "pdu", "1"), BAN("b", "pdu", "2") } },
+		{ HEALTH_HEALTHY,
+		  0,
+		  "",
+		  "",
+		  { SECOND_DEVICE, SET("pdu", "target-role", "Stopped") } },
 	};
 	struct lab *l;
 
@@ -319,6 +334,25 @@ static void a_node_without_a_copy_promises_no_failover_of_drbd(void **state)
 	free(l);
 }
 
+static void an_unchecked_fencing_is_advice_and_no_promise(void **state)
+{
+	static const char *const edits[] = { ID("power-hosts"), "", ID("power-monitor"), "", NULL };
+	const struct health *h;
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	cluster_cib = scheduler_text(scheduler_cib(2, edits));
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	h = examine();
+	assert_int_equal(h->verdict, HEALTH_HEALTHY);
+	assert_true(health_has(h, PROBLEM_FENCING_UNCHECKED));
+	assert_true(health_has(h, PROBLEM_FENCE_UNMONITORED));
+	assert_int_equal(h->unchecked_nodes, h->members);
+	free(l);
+}
+
 #define HISTORY(rsc) "//node_state[@id='1']//lrm_resource[@id='" rsc "']"
 #define DID(rsc, operation, status, rc)                                                            \
 	HISTORY(rsc)                                                                               \
@@ -369,6 +403,7 @@ int main(void)
 		cmocka_unit_test(each_cause_is_a_problem_with_its_own_services),
 		cmocka_unit_test(a_service_that_is_not_up_yet_is_not_healthy),
 		cmocka_unit_test(a_retired_code_is_still_accepted),
+		cmocka_unit_test(an_unchecked_fencing_is_advice_and_no_promise),
 		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};

@@ -142,7 +142,7 @@ lab_cib()
 	END
 	[[ $LAB_FENCING == no || $LAB_AGENT == qarb ]] || for n in $(lab_node_names); do
 		cat <<-END
-			   <primitive id="fence-$n" class="stonith" type="fence_ipmilan">
+			   <primitive id="fence-$n" class="stonith" type="${LAB_FENCE_IPMI##*/}">
 			    <instance_attributes id="fence-$n-p">
 			     <nvpair id="fence-$n-ip" name="ip" value="$(lab_bmc_addr "$n")"/>
 			     <nvpair id="fence-$n-user" name="username" value="lab"/>

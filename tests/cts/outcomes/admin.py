@@ -54,7 +54,7 @@ class Admin:
             (r"^repair the store of", lambda h: self.repair("arbiter-off", "arbiter-path", "cable", "switch")),
             (r"copy this cluster's key from the host", self.copy_key),
             (r"take load off the line", lambda h: self.repair("slow")),
-            (r"repair its fence device|that the fence device of", self.repair_fence_device),
+            (r"repair its fence device|that the fence device ", self.repair_fence_device),
             (r"repair or replace the storage", lambda h: self.repair("storage")),
             (r"check node\d and the cluster network|if node\d is off, boot it", self.check_node),
             (r"repair the cluster network|lost link", lambda h: self.repair(*CUTS)),

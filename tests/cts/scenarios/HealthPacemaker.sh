@@ -37,7 +37,7 @@ scenario()
 	scene_health 'UNPROTECTED.* problem: the last fencing of node1 has failed.*not survive: the loss of node1 ' node1 node2
 	lab_in node2 stonith_admin --cleanup --history node1 >/dev/null
 	# The new password has restarted the device.
-	scene_health 'UNPROTECTED.* problem: node1 has no working fence device' node1 node2
+	scene_health 'UNPROTECTED.* problem: the fence device fence-node1 has failed to start: node1 has no working fence device' node1 node2
 	lab_expect service start:node2
 	lab_power_off node1
 	lab_demand 30 reported "health says that the recovery waits" lab_health_says node2 'Pacemaker (will|cannot) fence node1'

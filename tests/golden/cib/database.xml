@@ -9,7 +9,14 @@
       <node id="3" uname="node3"/>
     </nodes>
     <resources>
-      <primitive id="power" class="stonith" type="fence_ipmilan"/>
+      <primitive id="power" class="stonith" type="fence_ipmilan">
+        <instance_attributes id="power-parameters">
+          <nvpair id="power-hosts" name="pcmk_host_list" value="node1 node2 node3"/>
+        </instance_attributes>
+        <operations>
+          <op id="power-monitor" name="monitor" interval="1h"/>
+        </operations>
+      </primitive>
       <clone id="db-clone">
         <meta_attributes id="db-meta">
           <nvpair id="db-promotable" name="promotable" value="true"/>

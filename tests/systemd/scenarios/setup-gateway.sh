@@ -19,7 +19,7 @@ step "the plan has the gateway" plan_says 'gateway: auto is chosen'
 step "a node gets its command" typed doc/start/install.md '^qarbctl setup witness:'
 arrived arbiter.example.org
 step "node2 pings its router" within 10 check_says node2 '1 of 1 answer: 10.77.0.1'
-step "health has no advice" eval "! told on node1 qarbctl health | grep advice:"
+step "health has no advice" eval "! told on node1 qarbctl health --accept=fence-unmonitored | grep advice:"
 step "node2 loses its route" remove_route node2
 step "node2 is not fit" within 20 check_says node2 'NOT fit'
 step "node1 loses its route, too" remove_route node1

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the fence devices that have failed, run nowhere or are not monitored, by what Pacemaker has
+ * recorded. A node without any device is an error of the configuration, which detect_cib() finds.
+ */
+#include "cib/cibactive.h"
+#include "cib/cibfencer.h"
+#include "qarbctl/health/health.h"
+
+/* The devices for one node. */
+struct survey {
+	const struct cibusage_cluster *c;
+	const xmlNode *failed; /* one that has failed to start on another member, or NULL */
+};
+
+static bool runs_anywhere(const struct cibusage_cluster *c, const xmlNode *device)
+{
+	char guest[CIBUSAGE_ID_SIZE];
+	bool standby;
+
+	for (CIBXML_EACH(state, c->status, "node_state")) {
+		if (!cibactive_is_member(state))
+			continue;
+		for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
+			if (cibusage_resource(c, cibxml_id(history), guest) == device &&
+			    cibusage_role(c, device, history, &standby) == ROLE_STARTED)
+				return true;
+	}
+	return false;
+}
+
+static bool failed_anywhere(const struct cibusage_cluster *c, const xmlNode *device)
+{
+	for (CIBXML_EACH(state, c->status, "node_state"))
+		if (cibactive_is_member(state) && cibactive_start_failed(c, state, device))
+			return true;
+	return false;
+}
+
+static bool device_works(const struct cibdevice *d, const xmlNode *node, void *user)
+{
+	struct survey *s = user;
+	const xmlNode *state = cibusage_child_with(s->c->status, "node_state", "id",
+						   cibxml_id(node));
+
+	if (!cibactive_is_member(state))
+		return false;
+	if (cibdevice_is_disabled(d) || !cibactive_start_failed(s->c, state, d->rsc))
+		return true;
+	s->failed = d->rsc;
+	return false;
+}
+
+static void check_node(struct health *h, const struct cibusage_cluster *c, uint8_t i)
+{
+	const struct health_node *n = &h->node[i];
+	const xmlNode *nodes = cibxml_child(c->configuration, "nodes");
+	struct survey s = { .c = c };
+	const struct cibfencer_question q = {
+		.ids = c->ids,
+		.configuration = c->configuration,
+		.target = cibusage_child_with(nodes, "node", "id", status_text("%u", n->node_id)),
+		.works = device_works,
+		.user = &s,
+	};
+	enum cibdevice_answer fenced;
+
+	if (cibxml_attribute(q.target, "uname") == NULL)
+		return;
+	fenced = cibfencer_judge(&q).fenced;
+	if (fenced == CIBDEVICE_NO) {
+		health_depends_on(slot_bit(i));
+		h->exposed = true;
+		if (s.failed != NULL)
+			PROBLEM_RAISE(
+				h, FENCE_DEVICE_FAILED, .node = n, .what = cibxml_id(s.failed),
+				.detail = status_text("%s has no working fence device", n->name));
+	} else if (fenced != CIBDEVICE_YES) {
+		PROBLEM_RAISE(h, FENCING_UNCHECKED, .node = n, .detail = cibfencer_doubt(fenced));
+		h->unchecked_nodes |= slot_bit(i);
+	} else if (s.failed != NULL && !runs_anywhere(c, s.failed)) {
+		/* The level that is left may be one that only waits. */
+		h->unchecked_nodes |= slot_bit(i);
+	}
+}
+
+static bool is_recurring_monitor(const xmlNode *op)
+{
+	const char *interval = cibxml_attribute(op, "interval");
+
+	if (!cibxml_has(op, "name", "monitor") ||
+	    cibvalue_truth(cibxml_attribute(op, "enabled")) == 0)
+		return false;
+	return interval != NULL && strpbrk(interval, "123456789") != NULL;
+}
+
+static bool lacks_monitor(const struct cibdevice *d)
+{
+	const xmlNode *owners[] = { d->rsc, cibxml_template(d->ids, d->rsc) };
+
+	/* These agents have no device that could fail. */
+	if (cibdevice_needs_crash(d) || cibdevice_has_agent(d, "fence_qarb"))
+		return false;
+	for (size_t i = 0; i < ARRAY_SIZE(owners); i++)
+		for (CIBXML_EACH(op, cibxml_resolve(d->ids, cibxml_child(owners[i], "operations")),
+				 "op"))
+			if (is_recurring_monitor(op))
+				return false;
+	return true;
+}
+
+/* A device may be stopped only because its node is away. Then that node is the problem. */
+static bool pacemaker_may_start(const struct health *h, const struct cibusage_cluster *c,
+				const xmlNode *device)
+{
+	if (h->s->arb.evict.maintenance || cibusage_unmanaged(c, device))
+		return false;
+	return h->missing == 0 && h->able == h->members;
+}
+
+static void check_device(struct health *h, const struct cibusage_cluster *c, const xmlNode *rsc)
+{
+	const struct cibdevice d = { c->ids, c->configuration, rsc };
+
+	if (cibdevice_is_disabled(&d))
+		return;
+	if (runs_anywhere(c, rsc)) {
+		if (lacks_monitor(&d))
+			PROBLEM_RAISE(h, FENCE_UNMONITORED, .what = cibxml_id(rsc));
+	} else if (failed_anywhere(c, rsc)) {
+		if (!health_has(h, PROBLEM_FENCE_DEVICE_FAILED))
+			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .what = cibxml_id(rsc));
+	} else if (pacemaker_may_start(h, c, rsc)) {
+		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = cibxml_id(rsc), .value = "started");
+	}
+}
+
+void detect_devices(struct health *h, const char *text)
+{
+	xmlNode *cib = cibxml_parse(text);
+	struct cibusage_cluster c;
+	const xmlNode *resources;
+
+	cibusage_open(&c, cib);
+	if (h->s->arb.evict.fencing_enabled)
+		FOR_EACH_SLOT (i, h->members)
+			check_node(h, &c, i);
+	resources = cibxml_child(c.configuration, "resources");
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+		if (cibdevice_is(c.ids, n))
+			check_device(h, &c, n);
+	cibusage_close(&c);
+	cibxml_free(cib);
+}
