@@ -17,8 +17,7 @@ bool cibactive_is_member(const xmlNode *state)
 	       (cibvalue_truth(since) == 1 || cibvalue_number(since, 0) > 0);
 }
 
-/* in: rsc, any element or NULL. */
-static bool cibactive_is_listed(const struct cibactive *a, const xmlNode *rsc)
+bool cibactive_is_listed(const struct cibactive *a, const xmlNode *rsc)
 {
 	const xmlNode *agent = cibxml_agent(a->c.ids, rsc);
 
@@ -124,32 +123,4 @@ bool cibactive_start_failed(const struct cibusage_cluster *c, const xmlNode *sta
 		if (cibxml_has(op, "operation", "start") && !cibxml_has(op, "rc-code", "0"))
 			return true;
 	return false;
-}
-
-static bool cibactive_failed_everywhere(const struct cibactive *a, const xmlNode *rsc)
-{
-	bool failed = false;
-
-	for (CIBXML_EACH(state, a->c.status, "node_state")) {
-		if (!cibactive_is_member(state))
-			continue;
-		if (!cibactive_start_failed(&a->c, state, rsc))
-			return false;
-		failed = true;
-	}
-	return failed;
-}
-
-const char *cibactive_find_down(const struct cibactive *a)
-{
-	const xmlNode *resources = cibxml_child(a->c.configuration, "resources");
-
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		if (!cibactive_is_listed(a, n) || cibactive_count(a, n, ROLE_STARTED) != 0)
-			continue;
-		if (!cibvalue_is(cibusage_meta(&a->c, n, "target-role"), "Stopped") &&
-		    cibactive_failed_everywhere(a, n))
-			return cibxml_id(n);
-	}
-	return NULL;
 }

@@ -42,7 +42,7 @@ uint32_t cibactive_node_id(const xmlNode *state);
 /* Has a start of the primitive failed on this node, without a successful one since? */
 bool cibactive_start_failed(const struct cibusage_cluster *c, const xmlNode *state,
 			    const xmlNode *rsc);
-/* returns: the id of an enabled service that has failed to start on all members, or NULL. */
-const char *cibactive_find_down(const struct cibactive *a);
+/* Would its instances be in the list?  in: rsc, any element or NULL. */
+bool cibactive_is_listed(const struct cibactive *a, const xmlNode *rsc);
 
 #endif

@@ -258,14 +258,19 @@ static bool cibloss_step(struct cibloss_cluster *l, struct cibactive *a)
 	return changed;
 }
 
+void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a)
+{
+	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
+		if (!cibloss_step(l, a))
+			break;
+}
+
 static void cibloss_settle(struct cibloss_cluster *l)
 {
 	if (l->settled.cib != NULL || l->failure != NULL)
 		return;
 	cibactive_open(&l->settled, cibxml_copy(l->live.cib));
-	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
-		if (!cibloss_step(l, &l->settled))
-			break;
+	cibloss_advance(l, &l->settled);
 }
 
 /* Simulate the loss without some obstacles.
@@ -450,73 +455,6 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 	}
 	cibactive_close(&after);
 	return r;
-}
-
-/* in: rsc, any element of the live CIB. */
-static bool cibloss_stays_stopped(const struct cibloss_cluster *l, const xmlNode *rsc)
-{
-	const struct cibusage_cluster *c = &l->live.c;
-
-	if (!cibxml_is(rsc, "primitive") || cibusage_service_role(c, rsc) == ROLE_UNKNOWN)
-		return false;
-	if (cibvalue_is(cibusage_meta(c, rsc, "target-role"), "Stopped") ||
-	    cibusage_unmanaged(c, rsc))
-		return false;
-	return cibactive_count(&l->settled, rsc, cibusage_service_role(c, rsc)) == 0;
-}
-
-const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found)
-{
-	static const struct cibloss_question no_loss = { .copies = COPIES_ALL };
-	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources");
-	struct cibactive freed = { 0 };
-	const char *id = NULL;
-
-	memset(found, 0, sizeof(*found));
-	if (l->settled.cib == NULL)
-		return NULL;
-	for (const xmlNode *n = resources; n != NULL && id == NULL; n = cibxml_walk(resources, n)) {
-		const struct cibinstance i = { .rsc = n,
-					       .role = cibusage_service_role(&l->live.c, n) };
-
-		if (!cibloss_stays_stopped(l, n))
-			continue;
-		if (freed.cib == NULL && !cibloss_recover(l, &no_loss, &all_obstacles, &freed))
-			break;
-		if (cibactive_count(&freed, n, i.role) != 0) {
-			struct suspects s = { .count = 1, .item = &(struct suspect){ .i = i } };
-			struct cibobstacle_choice enough = cibloss_choose_all(l, &no_loss);
-
-			id = cibxml_id(n);
-			*found = cibloss_bisect(l, &no_loss, &s, &enough);
-		}
-	}
-	cibactive_close(&freed);
-	return id;
-}
-
-/* in: goal, of l->settled. */
-static bool cibloss_is_up(const struct cibloss_cluster *l, const struct cibinstance *goal)
-{
-	const xmlNode *rsc = cibxml_find(l->live.c.ids, cibxml_id(goal->rsc));
-
-	for (CIBACTIVE_EACH(i, &l->live))
-		if (i->rsc == rsc && i->role >= goal->role && !i->pending)
-			return true;
-	return false;
-}
-
-const struct cibinstance *cibloss_find_starting(const struct cibloss_cluster *l)
-{
-	const struct cibinstance *found = NULL;
-
-	for (CIBACTIVE_EACH(i, &l->settled)) {
-		if (!cibloss_is_service(&l->settled, i) || cibloss_is_up(l, i))
-			continue;
-		if (found == NULL || i->role > found->role)
-			found = i;
-	}
-	return found;
 }
 
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)

@@ -61,12 +61,8 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
-/* Find a service that is started or promoted nowhere, but would be without the obstacles.
- * out: found, the one that matters. returns: the service's id, or NULL. */
-const char *cibloss_find_stopped(struct cibloss_cluster *l, struct cibobstacle *found);
-/* Find a service that is up only once the cluster has settled. A promoted role comes first, because
- * other services usually wait for it.  returns: its instance in l->settled, or NULL. */
-const struct cibinstance *cibloss_find_starting(const struct cibloss_cluster *l);
+/* Let a variant of the cluster settle. If that fails, it becomes empty. */
+void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a);
 /* Would obstacles keep all services from this node if it were alone, even with current data?
  * returns: false if that is not known. */
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id);

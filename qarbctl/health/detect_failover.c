@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the nodes whose loss Pacemaker would not make good: the scheduler would leave a service
  * down. */
-#include "cib/cibloss.h"
+#include "cib/cibdown.h"
 #include "cib/cibsim.h"
 #include "qarbctl/health/inquiry.h"
 #include "sys/clock.h"
@@ -22,19 +22,9 @@ static struct answers {
 	uint64_t until_ms;
 	const char *failure; /* of any simulation, or NULL */
 	struct members asked;
-	char down[CIBUSAGE_ID_SIZE];	/* a service that has failed everywhere, or empty */
-	char stopped[CIBUSAGE_ID_SIZE]; /* a service that the obstacle stops, or empty */
-	struct cibobstacle obstacle;
-	bool outage;			 /* one of these two is meant to fail over */
-	char starting[CIBUSAGE_ID_SIZE]; /* a service that is not up yet, or empty */
-	enum role starting_role;
+	struct cibdown down;
 	struct node_answer node[NODES_MAX]; /* in the order of `asked` */
 } answers;
-
-static void copy_id(char to[CIBUSAGE_ID_SIZE], const char *id)
-{
-	(void)snprintf(to, CIBUSAGE_ID_SIZE, "%s", id != NULL ? id : "");
-}
 
 /* returns: as ban_missing(). */
 static uint64_t ban(const struct cibusage_cluster *c, enum cibobstacle_kind kind, const char *id,
@@ -65,24 +55,6 @@ static uint64_t ban_missing(const struct health *h, const struct cibusage_cluste
 	return digest;
 }
 
-/* in: id, of a primitive, or empty. */
-static bool should_fail_over(const struct cibusage_cluster *c, const char *id)
-{
-	const xmlNode *rsc = cibxml_find(c->ids, id);
-
-	return rsc != NULL && !cibobstacle_is_pinned(c, rsc);
-}
-
-/* in: i, or NULL. */
-static void note_starting(const struct cibinstance *i)
-{
-	answers.starting[0] = 0;
-	if (i == NULL)
-		return;
-	copy_id(answers.starting, cibxml_id(i->rsc));
-	answers.starting_role = i->role;
-}
-
 static void ask_about_each(struct cibloss_cluster *cluster, const struct members *nodes)
 {
 	for (uint32_t k = 0; k < nodes->count; k++) {
@@ -110,11 +82,7 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	}
 	(void)ban_missing(h, &cluster.live.c);
 	ask_about_each(&cluster, nodes);
-	copy_id(answers.down, cibactive_find_down(&cluster.live));
-	copy_id(answers.stopped, cibloss_find_stopped(&cluster, &answers.obstacle));
-	answers.outage = should_fail_over(&cluster.live.c, answers.down) ||
-			 should_fail_over(&cluster.live.c, answers.stopped);
-	note_starting(cibloss_find_starting(&cluster));
+	answers.down = cibdown_find(&cluster);
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;
 	answers.failure = cluster.failure;
@@ -199,19 +167,26 @@ static void check_node(struct health *h, uint32_t i, const struct node_answer *a
 	}
 }
 
+static const char *role_text(const struct cibdown_resource *r)
+{
+	return r->role == ROLE_PROMOTED ? "promoted" : "started";
+}
+
 static void check_outage(struct health *h)
 {
-	if (answers.down[0] != 0)
-		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = answers.down);
-	if (answers.stopped[0] != 0 && strcmp(answers.stopped, answers.down) != 0)
-		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = answers.stopped, .value = "started",
-			      .detail = obstacle_text(&answers.obstacle));
+	const struct cibdown *d = &answers.down;
+
+	if (d->failed.id[0] != 0)
+		PROBLEM_RAISE(h, RESOURCE_DOWN, .what = d->failed.id);
+	if (d->stopped.id[0] != 0)
+		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = d->stopped.id,
+			      .value = role_text(&d->stopped),
+			      .detail = obstacle_text(&d->obstacle));
 	/* The simulations leave maintenance mode out. */
-	if (answers.starting[0] != 0 && !h->s->arb.evict.maintenance)
-		PROBLEM_RAISE(h, RESOURCE_STARTING, .what = answers.starting,
-			      .value = answers.starting_role == ROLE_PROMOTED ? "promoted"
-									      : "started");
-	if (answers.outage) {
+	if (d->starting.id[0] != 0 && !h->s->arb.evict.maintenance)
+		PROBLEM_RAISE(h, RESOURCE_STARTING, .what = d->starting.id,
+			      .value = role_text(&d->starting));
+	if (d->outage) {
 		health_depends_on(h->members);
 		h->exposed = true;
 	}

@@ -12,6 +12,9 @@
 		"_last_failure_0' operation='start' call-id='90' op-status='0' interval='0' "      \
 		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 #define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
+#define WITH(rsc, other, score)                                                                    \
+	CONSTRAINT("<rsc_colocation id='c' rsc='" rsc "' with-rsc='" other "' score='" score "'/"  \
+											     ">")
 #define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
 
 static uint64_t skipped_ms;
@@ -101,11 +104,12 @@ static void a_loss_is_survived_if_the_node_is_fenced_and_its_services_recover(vo
 		  "web is enabled, but is started on no node",
 		  "",
 		  { WEB, BAN("a", "web", "1"), BAN("b", "web", "2") } },
+		/* The second node gives up a test system for the primary. */
 		{ HEALTH_HEALTHY,
 		  0,
 		  "",
 		  "",
-		  { CONSTRAINT("<rsc_ticket id='t' rsc='app' ticket='other-site'/>") } },
+		  { RESOURCES(DUMMY("web")), PIN("web", "1"), WITH("web", "app", "-INFINITY") } },
 		{ HEALTH_UNPROTECTED,
 		  3,
 		  "db is enabled, but",
@@ -393,6 +397,44 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
 	free(l);
 }
 
+#define OFF(rsc) SET(rsc, "target-role", "Stopped")
+#define TICKET(rsc) CONSTRAINT("<rsc_ticket id='t' rsc='" rsc "' ticket='other-site'/>")
+#define PING RESOURCES("<clone id='pings'>" DUMMY("ping") "</clone>")
+#define GROUP RESOURCES("<group id='site'>" DUMMY("fs") DUMMY("web") "</group>")
+
+static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **state)
+{
+	static const struct {
+		const char *problem, *edit[14];
+	} cases[] = {
+		{ "app is enabled, but is started on no node", { TICKET("app") } },
+		{ "app is enabled, but is started on no node", { TICKET("app"), WEB, OFF("web") } },
+		{ "db is enabled, but is promoted on no node", { TICKET("db-clone") } },
+		{ "ping is enabled, but is started on no node", { PING, TICKET("pings") } },
+		{ "Pacemaker has not yet started ping", { THEN, PING } },
+		{ "", { TICKET("app"), OFF("app") } },
+		{ "", { OFF("db-clone"), UNSCORED("1"), UNSCORED("2") } },
+		{ "", { SET("db-clone", "target-role", "Slave") } },
+		{ "", { SET("db-clone", "promoted-max", "0") } },
+		{ "", { PING, SET("pings", "clone-max", "0") } },
+		{ "", { GROUP, OFF("fs"), WORN_OUT("1", "fs"), WORN_OUT("2", "fs") } },
+		{ "",
+		  { WEB, OFF("web"), CONSTRAINT("<rsc_order id='o' first='web' then='app'/>") } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
+		if (strcmp(examine()->problem, cases[i].problem) != 0)
+			fail_msg("case %zu: '%s'", i, examine()->problem);
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -404,6 +446,7 @@ int main(void)
 		cmocka_unit_test(a_service_that_is_not_up_yet_is_not_healthy),
 		cmocka_unit_test(a_retired_code_is_still_accepted),
 		cmocka_unit_test(an_unchecked_fencing_is_advice_and_no_promise),
+		cmocka_unit_test(what_runs_nowhere_is_a_problem_unless_it_is_switched_off),
 		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};
