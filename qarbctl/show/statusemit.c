@@ -301,7 +301,7 @@ static void emit_health(struct emit *e, const struct health *h)
 
 	emit_verdict(e, h);
 	field_open(e, FIELD_OBJECT, "survives", "The failures that the cluster would survive now.");
-	FIELD(e, "node_loss", (bool)(quorate && h->fatal_nodes == 0 && !health_is_uncertain(h)),
+	FIELD(e, "node_loss", (bool)(quorate && h->fatal_nodes == 0 && h->unchecked_nodes == 0),
 	      "The loss of any one node.");
 	FIELD(e, "arbiter_loss", (bool)(quorate && h->fatal_arbiters == 0),
 	      "The loss of any one arbiter.");
