@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The cluster of a seed goes through check, generate, a death, a split and failback; no service moves or stays down unless qarb-crm has said so"
+SCENARIO_TEXT="The cluster of a seed goes through check, generate, a death, a split and failback; no service moves or stays down unless qarb-crm has said so, and health is right"
 SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
+LAB_BRIDGE=yes
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
 LAB_SEED=9 # or the name of a template
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
 
 # placement/draw sets these. placement/README.md describes the story.
-cib='' moved='' moved_state='' aligned='' policy='' broken='' fits=yes
+cib='' wanted='' moved='' moved_state='' aligned='' policy='' broken='' fits=yes
 
 scenario_prepare()
 {
@@ -56,6 +57,14 @@ run()
 	record "said ${said//$'\n'/$'\n'said }"
 }
 
+# In these clusters tie_breaker decides a split, wherever the primary is: ask_health NODE
+ask_health()
+{
+	local text
+	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed --output-as=json)
+	record health "${text//$'\n'/}"
+}
+
 check()
 {
 	record step check
@@ -79,6 +88,7 @@ loss_and_return()
 	local node=$2 survivor
 	survivor=$(other_than "$node")
 	check
+	ask_health "$survivor"
 	record step "$1" "$node" "fits=$fits"
 	if [[ $1 == death ]]; then
 		lab_power_off "$node"
@@ -88,6 +98,7 @@ loss_and_return()
 	sleep 6 # corosync needs longer than that
 	lab_require 60 "$node is fenced" is_offline "$survivor" "$node"
 	settle "$survivor"
+	ask_health "$survivor"
 	record step return "$node"
 	lab_heal
 	lab_power_on "$node"
@@ -105,6 +116,7 @@ failback()
 	record step failback "$moved" "$@"
 	run failback "$moved" --timeout 60 --to "$@"
 	settle node1
+	ask_health node1
 	[[ $(lab_in node1 cibadmin --query --scope constraints) != *'"cli-'* ]] || lab_blame placement "failback has left a constraint"
 }
 
@@ -134,7 +146,8 @@ play_template()
 scenario()
 {
 	local faults
-	scene_both_vote
+	record cluster "fits=$fits" "$wanted"
+	scene_bridges
 	settle node1
 	if [[ -n $policy ]]; then
 		play_seed
