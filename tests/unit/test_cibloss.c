@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What is lost with node1, according to the real crm_simulate. */
+#include "cib/cibgraph.h"
 #include "cib/cibloss.h"
 #include "fixture_scheduler.h"
 
@@ -354,9 +355,28 @@ static void a_sound_failover_takes_one_pass_without_a_replay(void **state)
 	cibloss_close(&l);
 }
 
+static void the_scheduler_accepts_a_recorded_transition_as_done(void **state)
+{
+	const char *failure = NULL;
+	xmlNode *cib;
+
+	(void)state;
+	skip_without_scheduler();
+	cib = cibxml_read("tests/golden/cib/database.xml");
+	for (int pass = 0; pass < 2; pass++) {
+		xmlNode *graph = cibsim_plan(cib, clock_now_ms() + SCHEDULER_WAIT_MS, &failure);
+
+		assert_non_null(graph);
+		assert_int_equal(cibgraph_record_all(cib, graph), pass == 0);
+		cibxml_free(graph);
+	}
+	cibxml_free(cib);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_scheduler_accepts_a_recorded_transition_as_done),
 		cmocka_unit_test(without_an_answer_nothing_is_known),
 		cmocka_unit_test(constraints_and_states_keep_services_down),
 		cmocka_unit_test(promotion_scores_count_as_their_agents_mean_them),
