@@ -37,8 +37,8 @@ lab_need_kernel()
 	lab_need "real-time scheduling" chrt -r 10 true
 }
 
-# How long the processors were idle or ran niced work since the boot, in hundredths of a second.
-lab_idle_ticks() { awk '$1 == "cpu" { print $3 + $5 + $6 }' /proc/stat; }
+# How long the processors were idle since the boot, in hundredths of a second.
+lab_idle_ticks() { awk '$1 == "cpu" { print $5 + $6 }' /proc/stat; }
 
 # Takes a second. Were so many percent of one processor idle in it? lab_machine_spares PERCENT
 lab_machine_spares()
