@@ -149,7 +149,7 @@ static void cibgraph_add_result(xmlNode *history, const char *task, int rc)
 }
 
 /* The result of a start needs a digest of the parameters, or the scheduler restarts the resource.
- * The result of a reload needs none, and also shows that the resource is active. */
+ * That of an asynchronous monitor needs none, and also shows that the resource is active. */
 static void cibgraph_record_role(xmlNode *state, const xmlNode *agent, enum role role)
 {
 	static const char *const names[] = { "class", "provider", "type" };
@@ -162,9 +162,9 @@ static void cibgraph_record_role(xmlNode *state, const xmlNode *agent, enum role
 	}
 	cibgraph_add_result(history, "stop", OCF_OK);
 	if (role == ROLE_PROMOTED)
-		cibgraph_add_result(history, "reload", OCF_PROMOTED);
+		cibgraph_add_result(history, "asyncmon", OCF_PROMOTED);
 	else if (role == ROLE_STARTED)
-		cibgraph_add_result(history, "reload", OCF_OK);
+		cibgraph_add_result(history, "asyncmon", OCF_OK);
 }
 
 void cibgraph_record(xmlNode *cib, const xmlNode *action)

@@ -183,7 +183,7 @@ static enum role cibusage_role_after(const xmlNode *op)
 		return ROLE_UNKNOWN; /* cancelled, or without effect */
 	if (cibxml_has(op, "operation", "monitor"))
 		return pending ? ROLE_UNKNOWN : cibusage_monitored(op, rc);
-	/* cibgraph.c records a simulated promotion as a reload. */
+	/* cibgraph.c records a simulated promotion as an asynchronous monitor. */
 	if (cibvalue_after(cibxml_id(op), CIBUSAGE_SIMULATED) != NULL && rc == OCF_PROMOTED)
 		return ROLE_PROMOTED;
 	if (!pending && rc != OCF_OK)
