@@ -118,7 +118,7 @@ static xmlNode *cibgraph_history(xmlNode *state, const xmlNode *agent)
 }
 
 /* Add a successful operation after all others. It ends pending operations and migrations. */
-static void cibgraph_add_result(xmlNode *history, const char *task, int rc)
+static void cibgraph_add_result(xmlNode *history, const char *node, const char *task, int rc)
 {
 	char text[2 * CIBUSAGE_ID_SIZE];
 	long long last_call = 0;
@@ -136,6 +136,8 @@ static void cibgraph_add_result(xmlNode *history, const char *task, int rc)
 	(void)snprintf(text, sizeof(text), CIBUSAGE_SIMULATED "%lld", last_call + 1);
 	result = cibxml_add(history, "lrm_rsc_op", text);
 	cibxml_set(result, "call-id", cibvalue_after(text, CIBUSAGE_SIMULATED));
+	/* Pacemaker 3 compares the call ids only of results that name the same node. */
+	cibxml_set(result, "on_node", node);
 	cibxml_set(result, "operation", task);
 	cibxml_set(result, "interval", "0");
 	cibxml_set(result, "op-status", "0");
@@ -154,17 +156,18 @@ static void cibgraph_record_role(xmlNode *state, const xmlNode *agent, enum role
 {
 	static const char *const names[] = { "class", "provider", "type" };
 	xmlNode *history = cibgraph_history(state, agent);
+	const char *node = cibxml_attribute(state, "uname");
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		(void)xmlUnsetProp(history, (const xmlChar *)names[i]);
 		if (cibxml_attribute(agent, names[i]) != NULL)
 			cibxml_set(history, names[i], cibxml_attribute(agent, names[i]));
 	}
-	cibgraph_add_result(history, "stop", OCF_OK);
+	cibgraph_add_result(history, node, "stop", OCF_OK);
 	if (role == ROLE_PROMOTED)
-		cibgraph_add_result(history, "asyncmon", OCF_PROMOTED);
+		cibgraph_add_result(history, node, "asyncmon", OCF_PROMOTED);
 	else if (role == ROLE_STARTED)
-		cibgraph_add_result(history, "asyncmon", OCF_OK);
+		cibgraph_add_result(history, node, "asyncmon", OCF_OK);
 }
 
 void cibgraph_record(xmlNode *cib, const xmlNode *action)
