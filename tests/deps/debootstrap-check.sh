@@ -4,6 +4,8 @@
 # debootstrap-check.sh [TARGET...]: run each make target in a clone of the last commit, on a fresh Debian of its
 # own (tests/deps/fresh-tree). This shows that the groups in tests/deps/packages are complete. The default
 # targets are quick, demo, demo-witness, check and lint. Needs root, debootstrap, and 4 GiB in TMPDIR (/var/tmp).
+#
+# Several targets in one argument, such as "demo check", share a Debian. SUITE=trixie selects Debian 13.
 
 set -eu
 cd "$(dirname "$0")/../.."
@@ -32,7 +34,7 @@ if [ "$1" = quick ]; then
 	chown -R nobody .
 	exec setpriv --reuid nobody --regid nogroup --clear-groups make quick
 fi
-make "$1"
+make $1
 [ ! -e /usr/sbin/policy-rc.d ]
 for unit in corosync pacemaker corosync-qnetd corosync-qdevice pcsd; do
 	! find /etc/systemd/system /etc/rc[2345].d -name "$unit.service" -o -name "S??$unit" | grep . || exit 1
@@ -55,9 +57,10 @@ for target; do
 		cd "$1"
 		pivot_root . mnt
 		umount --lazy /mnt
-		exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 /srv/check "$2"
+		exec env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 CI=true /srv/check "$2"
 	' bash "$work/copy" "$target" </dev/null >"$work/out" 2>&1 || status=$?
 	tap_result $status "make $target works and enables no service ($SECONDS s)" "$work/out"
+	[ $status != 0 ] || sed -n '/^tier  *passed/,$p' "$work/out" | tap_comment
 	rm -rf --one-file-system "$work/copy"
 done
 tap_end
