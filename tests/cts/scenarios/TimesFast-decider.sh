@@ -5,4 +5,11 @@ SCENARIO_ALONE=yes
 LAB_DEVICE=qarb
 lab_fast_times
 
-scenario() { scene_sole_fail qarbd-decider; }
+scenario()
+{
+	scene_sole
+	lab_expect casting node1
+	scene_kill node1 qarbd-decider
+	sleep 3
+	lab_expect voting node1
+}
