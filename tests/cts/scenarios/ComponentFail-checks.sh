@@ -18,7 +18,14 @@ scenario()
 {
 	local i
 	lab_require 20 "node1 is fit" lab_is_fit node1
-	scene_component_fail qarbd-checks
+	scene_both_vote
+	lab_expect steady node1 node2
+	lab_expect casting node1 node2
+	scene_kill node1 qarbd-checks
+	sleep 3
+	scene_kill node2 qarbd-checks
+	sleep 3
+	lab_expect voting node1 node2
 	for i in 1 2 3 4 5; do
 		one_runs_at_most node1 || lab_blame twice "two runs of one check at a time"
 		sleep 0.5
