@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -110,9 +111,18 @@ static void after_fork(void)
 	(void)drop_capabilities(lacks.capabilities);
 }
 
-static bool is_full_root(void)
+/* A container may lack the capability or the user's ID, and qemu-user has no seccomp. */
+static bool can_confine(void)
 {
-	return (drop_capabilities(0) & 1U << CAP_DAC_READ_SEARCH) != 0;
+	int status;
+	pid_t pid;
+
+	if ((drop_capabilities(0) & 1U << CAP_DAC_READ_SEARCH) == 0 || prctl(PR_GET_SECCOMP) < 0)
+		return false;
+	pid = fork();
+	if (pid == 0)
+		_exit(setuid(USER_ID) != 0);
+	return waitpid(pid, &status, 0) == pid && status == 0;
 }
 
 /* Start all children with this arbiter.  returns: the rights of one of them. */
@@ -150,8 +160,8 @@ static unsigned count_lines_with(const char *words)
 static void each_child_keeps_only_what_it_needs(void **state)
 {
 	(void)state;
-	if (!is_full_root())
-		skip_because("needs root");
+	if (!can_confine())
+		skip_because("needs all rights of root, and seccomp");
 	lacks = (struct lacks){ 0 };
 	assert_int_equal(rights_of(PROC_CHECKS, "witness:a"), UNCONFINED);
 	assert_int_equal(rights_of(PROC_DECIDER, "witness:a"), AS_ROOT | WRITES_CONFIG);
@@ -181,8 +191,8 @@ static void a_step_that_cannot_be_taken_is_logged_once_and_left_out(void **state
 	};
 
 	(void)state;
-	if (!is_full_root())
-		skip_because("needs root");
+	if (!can_confine())
+		skip_because("needs all rights of root, and seccomp");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		lacks = cases[i].lacks;
 		assert_int_equal(rights_of(PROC_DISK0, "witness:a"), cases[i].rights);
