@@ -39,12 +39,22 @@ enum {
 
 static const char *const fault_words[] = { "split", "arbiter", "hang" };
 
-enum sign { SIGN_WON, SIGN_NO_QUORUM, SIGN_DOWN, SIGN_NO_VOTE, SIGN_VOTE, SIGN_LOST, SIGN_BACK };
+enum sign {
+	SIGN_WON,
+	SIGN_NO_QUORUM,
+	SIGN_DOWN,
+	SIGN_FENCED,
+	SIGN_NO_VOTE,
+	SIGN_VOTE,
+	SIGN_LOST,
+	SIGN_BACK
+};
 
 static const char *const sign_texts[] = {
 	[SIGN_WON] = "is cut off, and this node has the vote",
 	[SIGN_NO_QUORUM] = "has no quorum",
 	[SIGN_DOWN] = "is down",
+	[SIGN_FENCED] = "is fenced",
 	[SIGN_NO_VOTE] = "has lost the vote",
 	[SIGN_VOTE] = "has the vote again",
 	[SIGN_LOST] = "has lost the arbiters",
@@ -92,6 +102,21 @@ static const struct health *require_health(void)
 	return h;
 }
 
+/* If the fencing fails, the services of the loser stay down. */
+static void require_devices(void)
+{
+	const struct health *h = health_examine(ctl_answer(&status_request));
+
+	for (uint32_t i = 0; i < h->problem_count; i++) {
+		const struct problem *p = h->problems[i];
+		bool of_fencing = p->id == PROBLEM_FENCE_DEVICE_FAILED ||
+				  p->id == PROBLEM_CIB_UNSAFE;
+
+		if (of_fencing && !p->accepted)
+			COMMAND_FAIL(COMMAND_UNSAFE, "a drill needs working fencing: %s", p->text);
+	}
+}
+
 static void expect(struct drill *d, enum sign sign, uint64_t by_ms)
 {
 	d->expected[d->count].sign = sign;
@@ -126,8 +151,8 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
 	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
 	/* A qnetd does not show whether the loser still runs. */
-	if (!d->loses && fencing_works(&s->arb.evict) && policy_has_slots(p))
-		expect(d, SIGN_DOWN, by_ms + DRILL_FENCING_MS);
+	if (!d->loses && fencing_works(&s->arb.evict))
+		expect(d, policy_has_slots(p) ? SIGN_DOWN : SIGN_FENCED, by_ms + DRILL_FENCING_MS);
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
 		d->node_id = s->arb.node_id;
@@ -215,6 +240,15 @@ static bool went_down(const struct drill *d, const struct arb_status *s, uint32_
 	       (old != NULL && now != NULL && now->live && now->host_life != old->host_life);
 }
 
+/* Pacemaker expects a lost node back until it has fenced it. */
+static bool is_fenced(const struct drill *d, const struct ipc_status *s)
+{
+	FOR_EACH_SLOT (i, s->pacemaker.expected)
+		if (members_contain(&d->hit, s->node[i].node_id))
+			return false;
+	return s->arb.evict.known;
+}
+
 static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_status *s)
 {
 	bool apart = true, down = true;
@@ -226,6 +260,7 @@ static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_stat
 	return (const bool[]){ [SIGN_WON] = apart && status_has_vote(s),
 			       [SIGN_NO_QUORUM] = !s->arb.quorate,
 			       [SIGN_DOWN] = down,
+			       [SIGN_FENCED] = is_fenced(d, s),
 			       [SIGN_NO_VOTE] = !status_has_vote(s),
 			       [SIGN_LOST] = !status_current(s),
 			       [SIGN_BACK] = status_current(s) && status_has_vote(s),
@@ -369,6 +404,8 @@ int drill_main(int argc, char **argv)
 	s = &ctl_answer(&status_request)->status;
 	d.node_id = argc > 1 ? ctl_find_node_id(s, argv[1]) : s->arb.node_id;
 	(void)members_add(&d.hit, d.node_id);
+	if (d.fault != FAULT_ARBITER)
+		require_devices();
 	h = require_health();
 	if (d.fault == FAULT_SPLIT)
 		plan_split(&d, h, h->s);
