@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2016,SC2034
 SCENARIO_TEXT="Beside a node of the previous release, health on either node learns what the other lacks; the new one has no fence device tried"
 SCENARIO_SECONDS=900
 LAB_DEVICE=qarb
