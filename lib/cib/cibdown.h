@@ -20,8 +20,7 @@ struct cibdown {
 	bool outage;			  /* a failed or stopped resource is meant to fail over */
 };
 
-/* This waits for crm_simulate. Only `failed` is found before the first cibloss_of(), or after a
- * simulation has failed. */
+/* This waits for crm_simulate. Without l->settled, only `failed` is found. */
 struct cibdown cibdown_find(struct cibloss_cluster *l);
 
 #endif

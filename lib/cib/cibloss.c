@@ -265,9 +265,11 @@ void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a)
 			break;
 }
 
-static void cibloss_settle(struct cibloss_cluster *l)
+void cibloss_settle(struct cibloss_cluster *l)
 {
 	if (l->settled.cib != NULL || l->failure != NULL)
+		return;
+	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) == NULL)
 		return;
 	cibactive_open(&l->settled, cibxml_copy(l->live.cib));
 	cibloss_advance(l, &l->settled);
@@ -436,8 +438,7 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 		q->causes->count = 0;
 	if (l->live.c.status == NULL)
 		return cibloss_unknown(l, q);
-	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) != NULL)
-		cibloss_settle(l);
+	cibloss_settle(l);
 	if (!cibloss_runs_on(&l->live, &q->nodes, ROLE_STARTED) &&
 	    !cibloss_runs_on(&l->settled, &q->nodes, ROLE_STARTED))
 		return r;

@@ -61,6 +61,8 @@ void cibloss_close(struct cibloss_cluster *l);
  * returns: as cibdrbd_mark_stale(). */
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
+/* Fill l->settled, unless a question has done that. */
+void cibloss_settle(struct cibloss_cluster *l);
 /* Let a variant of the cluster settle. If that fails, it becomes empty. */
 void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a);
 /* Would obstacles keep all services from this node if it were alone, even with current data?

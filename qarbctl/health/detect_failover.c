@@ -67,7 +67,8 @@ static void ask_about_each(struct cibloss_cluster *cluster, const struct members
 
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL), drbd_digest;
+	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL) + health_may_ask_pacemaker(h);
+	uint64_t drbd_digest;
 	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
 			     clock_now_ms() < answers.until_ms;
 	struct cibloss_cluster cluster;
@@ -82,6 +83,9 @@ static void renew_answers(const struct health *h, const char *cib, const struct 
 	}
 	(void)ban_missing(h, &cluster.live.c);
 	ask_about_each(&cluster, nodes);
+	/* An accepted problem may leave no node in question, and must not hide an outage. */
+	if (health_may_ask_pacemaker(h))
+		cibloss_settle(&cluster);
 	answers.down = cibdown_find(&cluster);
 	answers.digest = digest;
 	answers.drbd_digest = drbd_digest;

@@ -57,11 +57,12 @@ run()
 	record "said ${said//$'\n'/$'\n'said }"
 }
 
-# In these clusters tie_breaker decides a split, wherever the primary is: ask_health NODE
+# In these clusters tie_breaker decides a split, wherever the primary is. A lost node must not hide an outage:
+# ask_health NODE
 ask_health()
 {
 	local text
-	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed --output-as=json)
+	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed,node-down,node-absent,split --output-as=json)
 	record health "${text//$'\n'/}"
 }
 
