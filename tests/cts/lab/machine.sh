@@ -3,6 +3,9 @@
 #
 # What this machine permits, and how busy it is.
 
+# shellcheck source=tests/tap/clock.sh
+. "${BASH_SOURCE[0]%/*}/../../tap/clock.sh"
+
 # End the scenario because this machine cannot run it: a permission, a device or a kernel module is missing.
 lab_skip()
 {
@@ -43,10 +46,9 @@ lab_idle_ticks() { awk '$1 == "cpu" { print $5 + $6 }' /proc/stat; }
 # Takes a second. Were so many percent of one processor idle in it? lab_machine_spares PERCENT
 lab_machine_spares()
 {
-	local before start_us=${EPOCHREALTIME/[.,]/} idle elapsed
-	before=$(lab_idle_ticks)
+	local before start_ms idle_ms
+	before=$(lab_idle_ticks) start_ms=$(clock_ms)
 	sleep 1
-	idle=$(($(lab_idle_ticks) - before))
-	elapsed=$(((${EPOCHREALTIME/[.,]/} - start_us) / 10000))
-	((100 * idle >= $1 * elapsed))
+	idle_ms=$((10 * ($(lab_idle_ticks) - before)))
+	((100 * idle_ms >= $1 * ($(clock_ms) - start_ms)))
 }

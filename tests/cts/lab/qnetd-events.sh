@@ -3,7 +3,7 @@
 #
 # What can happen to a pair with Pacemaker and a stock qnetd. Each event begins where the one before has left the service.
 
-serving='' peer='' event_us=0 boots_from=0
+serving='' peer='' event_ms=0 boots_from=0
 
 serves() { lab_service_runs "$1" && lab_is_quorate "$1"; }
 
@@ -32,15 +32,15 @@ stays_served()
 
 event_begin()
 {
-	event_us=${EPOCHREALTIME/[.,]/}
+	event_ms=$(clock_ms)
 	lab_stamp lab event begin "$1" "$serving"
 }
 
 # Sleep until so many seconds after the beginning of the event.
 event_at()
 {
-	local left=$((event_us + $1 * 1000000 - ${EPOCHREALTIME/[.,]/}))
-	((left <= 0)) || sleep "${left}e-6"
+	local left=$((event_ms + $1 * 1000 - $(clock_ms)))
+	((left <= 0)) || sleep "${left}e-3"
 }
 
 # The event lasts until this comes true, or for so long: event_end SECONDS COMMAND...

@@ -13,9 +13,9 @@ lab_corosync_lines()
 # lab_corosync_await NODE PATTERN COUNT
 lab_corosync_await()
 {
-	local until=$((SECONDS + 30))
+	local until=$(($(clock_s) + 30))
 	while (($(lab_corosync_lines "$1" "$2") <= $3)); do
-		((SECONDS < until)) || lab_fail "not within 30 s: corosync on $1 logs '$2'"
+		(($(clock_s) < until)) || lab_fail "not within 30 s: corosync on $1 logs '$2'"
 		sleep 0.01
 	done
 }
@@ -68,7 +68,7 @@ scene_loser_stays_out()
 # scene_split_after_yes [COMMAND...]
 scene_split_after_yes()
 {
-	local since until=$((SECONDS + 40))
+	local since until=$(($(clock_s) + 40))
 	scene_all_vote
 	lab_cable_slow 0 600
 	lab_disk_stall node4
@@ -76,7 +76,7 @@ scene_split_after_yes()
 	sleep 2
 	lab_disk_repair node4
 	until lab_votes node4; do
-		((SECONDS < until)) || lab_fail "node4 does not get the vote back"
+		(($(clock_s) < until)) || lab_fail "node4 does not get the vote back"
 	done
 	lab_split 1,2 3,4
 	since=$(lab_now_ns)

@@ -27,8 +27,8 @@ scenario()
 	lab_require 30 "node1 has the vote again" lab_votes node1
 
 	before=$(log_lines)
-	end=$((SECONDS + 65))
-	while ((SECONDS < end)); do
+	end=$(($(clock_s) + 65))
+	while (($(clock_s) < end)); do
 		lab_disk_fail node1
 		sleep 2
 		lab_disk_repair node1

@@ -2,6 +2,8 @@
 #
 # What scenarios are written with: steps, the set-up, questions to the cluster, and its events.
 
+# shellcheck source=tests/tap/clock.sh
+. "${BASH_SOURCE[0]%/*}/../../tap/clock.sh"
 : "${lab:?}" "${shared:?}"
 conf=/etc/corosync/corosync.conf
 key=/var/lib/qarb-witness/tls/keys.psk
@@ -29,18 +31,18 @@ is_spent() { [ -e "$lab/spent" ]; }
 
 # within SECONDS COMMAND...: the command succeeds by then.
 within() {
-	local end=$((SECONDS + $1))
+	local end=$(($(clock_s) + $1))
 	until "${@:2}"; do
-		[ $SECONDS -lt $end ] || return 1
+		[ "$(clock_s)" -lt $end ] || return 1
 		sleep 0.5
 	done
 }
 
 # throughout SECONDS COMMAND...: the command succeeds each time that it is tried.
 throughout() {
-	local end=$((SECONDS + $1))
+	local end=$(($(clock_s) + $1))
 	while "${@:2}"; do
-		[ $SECONDS -lt $end ] || return 0
+		[ "$(clock_s)" -lt $end ] || return 0
 		sleep 1
 	done
 	return 1

@@ -10,8 +10,8 @@ new=witness:arbiter2.example.org
 
 # takes_less SECONDS COMMAND...
 takes_less() {
-	local end=$((SECONDS + $1))
-	"${@:2}" && ((SECONDS < end))
+	local end=$(($(clock_s) + $1))
+	"${@:2}" && (($(clock_s) < end))
 }
 not_failed() { ! on "$1" systemctl is-failed qarbd; }
 # Prints the command with which the previous step has proposed to empty an arbiter.
