@@ -11,6 +11,7 @@ scenario()
 	scene_bridges
 	lab_expect steady node2
 	lab_expect fenced node1
+	lab_expect mayexpel node1
 	lab_expect service start:node2
 	lab_stamp node1 fault drill
 	lab_bg node1 drill.log "$LAB_QARBCTL" drill --yes --cause=60 hang
