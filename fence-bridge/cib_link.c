@@ -10,6 +10,8 @@
 enum {
 	CIB_LINK_BURST_MS = 100, /* changes within this time are read together */
 	CIB_LINK_ANSWER_S = 10,
+	/* Pacemaker needs cubic time to insert many siblings, so a query is faster. */
+	CIB_LINK_CHANGES_MAX = 100,
 };
 
 static struct {
@@ -96,8 +98,15 @@ static bool cib_link_is_urgent(const xmlNode *diff)
 }
 
 /* xml_apply_patchset() checks the versions, so it notices a gap and a replaced CIB. Unlike
- * cib_apply_patch_event(), it does not copy the CIB. An answer that is still to come includes all
- * changes that are announced before it. */
+ * cib_apply_patch_event(), it does not copy the CIB. returns: whether the copy is current. */
+static bool cib_link_patch(xmlNode *diff)
+{
+	if (diff == NULL || xmlChildElementCount(diff) > CIB_LINK_CHANGES_MAX)
+		return false;
+	return xml_apply_patchset(c.copy, diff, true) == pcmk_ok;
+}
+
+/* An answer that is still to come includes all changes that are announced before it. */
 static void cib_link_on_change(const char *event, xmlNode *notice)
 {
 	xmlNode *diff = cibxml_child(cibxml_child(notice, "cib_update_result"), NULL);
@@ -106,7 +115,7 @@ static void cib_link_on_change(const char *event, xmlNode *notice)
 	(void)event;
 	if (c.copy == NULL || rejected)
 		return;
-	if (diff == NULL || xml_apply_patchset(c.copy, diff, true) != pcmk_ok) {
+	if (!cib_link_patch(diff)) {
 		cib_link_forget();
 		c.query_timer = g_timeout_add(0, cib_link_query, NULL);
 	} else if (cib_link_is_urgent(diff)) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The connection to Pacemaker's CIB manager, in GLib's default main loop, and the bridge's one copy
- * of the CIB. The whole CIB is fetched only at the start, and if a change does not fit the copy. */
+ * of the CIB. The whole CIB is fetched only at the start, and if a change is large or does not fit.
+ */
 #ifndef QARB_FENCE_BRIDGE_CIB_LINK_H
 #define QARB_FENCE_BRIDGE_CIB_LINK_H
 

@@ -184,6 +184,23 @@ static void a_change_that_does_not_fit_causes_one_query(void **state)
 	}
 }
 
+static void many_changes_at_once_are_fetched(void **state)
+{
+	GString *changes = g_string_new("");
+
+	(void)state;
+	for (int i = 0; i < 1000; i++)
+		g_string_append_printf(changes,
+				       "<change operation='create' position='%d' "
+				       "path='/cib/configuration/resources'>"
+				       "<primitive id='s%d'/></change>",
+				       i, i);
+	announce(pcmk_ok, changes->str);
+	(void)g_string_free(changes, TRUE);
+	end_burst();
+	assert_int_equal(t.queries, 2);
+}
+
 static void a_failed_query_is_repeated_while_connected(void **state)
 {
 	(void)state;
@@ -246,6 +263,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(a_burst_is_read_once_without_a_query, setup),
 		cmocka_unit_test_setup(a_change_that_does_not_fit_causes_one_query, setup),
+		cmocka_unit_test_setup(many_changes_at_once_are_fetched, setup),
 		cmocka_unit_test_setup(a_failed_query_is_repeated_while_connected, setup),
 		cmocka_unit_test_setup(the_last_changes_are_read_before_the_cib_goes, setup),
 		cmocka_unit_test(a_shutdown_is_judged_with_all_changes_before_it),
