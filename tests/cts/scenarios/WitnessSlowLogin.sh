@@ -9,7 +9,8 @@ keeps_naming()
 {
 	local end
 	scene_health "$1" node1
-	for ((end = $(clock_s) + 9; SECONDS < end; )); do
+	end=$(($(clock_s) + 9))
+	while (($(clock_s) < end)); do
 		lab_health_says node1 "$1" || lab_blame reported "health no longer says '$1': $LAB_HEALTH"
 		sleep 0.5
 	done
