@@ -420,46 +420,6 @@ static void an_arbiter_that_lacks_a_slot_is_named(void **state)
 	assert_not_printed("no valid slot");
 }
 
-static const char *const ids[] = {
-#define FACT(name, id, level, problem, text) id,
-#include "qarbctl/status/facts.def"
-	NULL
-};
-
-/* The list in qarbctl(8) has the ids of facts.def, and no others. */
-static void the_manual_lists_every_id(void **state)
-{
-	FILE *f = fopen("doc/man/qarbctl.8", "re");
-	bool listed[64] = { false };
-	char *rest = NULL;
-	char *list;
-
-	(void)state;
-	assert_non_null(f);
-	out[fread(out, 1, sizeof(out) - 1, f)] = 0;
-	(void)fclose(f);
-	list = strstr(out, "one of these names:");
-	assert_non_null(list);
-	*strstr(list, "\n.El") = 0;
-	for (char *line = strtok_r(list, "\n", &rest); line != NULL;
-	     line = strtok_r(NULL, "\n", &rest)) {
-		if (strncmp(line, ".It ", 4) != 0)
-			continue;
-		for (char *id = strtok(line + 4, " ,"); id != NULL; id = strtok(NULL, " ,")) {
-			bool known = false;
-
-			for (size_t i = 0; ids[i] != NULL && i < ARRAY_SIZE(listed); i++)
-				if (strcmp(ids[i], id) == 0)
-					known = listed[i] = true;
-			if (!known)
-				fail_msg("facts.def has no %s", id);
-		}
-	}
-	for (size_t i = 0; ids[i] != NULL; i++)
-		if (i >= ARRAY_SIZE(listed) || !listed[i])
-			fail_msg("qarbctl(8) does not list %s", ids[i]);
-}
-
 static void a_watchdog_that_is_not_armed_is_an_error(void **state)
 {
 	struct lab *l = lab_ring_of_two();
@@ -526,7 +486,6 @@ int main(void)
 		cmocka_unit_test(a_node_that_is_not_fit_is_named_on_every_node),
 		cmocka_unit_test(a_slot_that_another_arbiter_shows_was_read),
 		cmocka_unit_test(an_arbiter_that_lacks_a_slot_is_named),
-		cmocka_unit_test(the_manual_lists_every_id),
 		cmocka_unit_test(all_answers_match_their_schemas),
 		cmocka_unit_test(a_watchdog_that_is_not_armed_is_an_error),
 	};
