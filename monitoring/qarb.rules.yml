@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Alert rules for Prometheus, based on 'qarbctl status --output-as=prometheus'. qarbctl(8) explains how the
+# Alert rules for Prometheus, based on 'qarbctl status --output-as=prometheus'. monitoring.md shows how the
 # metrics get there. A failover takes seconds, so every rule waits for at least a minute.
 groups:
   - name: qarb
