@@ -163,7 +163,7 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 	const struct policy *p = &s->arb.policy;
 	uint32_t seconds = max_u32(p->evict_after_ms / 2000, 1);
 	/* A long lease may outlast the fault. */
-	bool keeps_vote = !policy_has_slots(p) || (p->slow_max_ms != 0 && p->outage_ms != 0);
+	bool keeps_vote = !policy_has_slots(p) || p->outage_ms != 0;
 
 	if (d->node_id != s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE, "drill arbiter affects the node on which you run it");

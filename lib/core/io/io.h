@@ -56,6 +56,8 @@ void round_fast_until(struct arb *a, uint64_t until_ms);
 uint64_t round_last_ms(const struct arb *a);
 /* The same, or when the last rest ended. No lease may be renewed from this time. */
 uint64_t round_touch_ms(const struct arb *a);
+/* Have the arbiters answered within the short lease? */
+bool round_in_touch(const struct arb *a);
 /* May other nodes read a shared lease in this node's slot? */
 bool round_shows_shared(const struct arb *a);
 /* A read proves only that this node owned its slot when the read started, because the read may have

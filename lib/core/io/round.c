@@ -20,6 +20,11 @@ uint64_t round_touch_ms(const struct arb *a)
 	return max_u64(round_last_ms(a), a->round.rested_ms);
 }
 
+bool round_in_touch(const struct arb *a)
+{
+	return round_touch_ms(a) != 0 && a->now_ms < round_touch_ms(a) + a->policy.hold_ms;
+}
+
 bool round_shows_shared(const struct arb *a)
 {
 	return a->round.shared_number >= a->round.complete_number;

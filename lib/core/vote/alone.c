@@ -2,18 +2,13 @@
 /* What the slots mean for the decree of `qarbctl alone` (rules/decree.h). */
 #include "core/vote/vote.h"
 
-static bool arbiters_answer(const struct arb *a)
-{
-	return round_touch_ms(a) != 0 && a->now_ms < round_touch_ms(a) + a->policy.hold_ms;
-}
-
 /* A lease that was read is awaited even if the arbiters have failed since. */
 static bool may_have_lease(const struct arb *a, uint8_t i, uint64_t members)
 {
 	const struct peer *p = &a->peer[i];
 
 	if (!p->read)
-		return arbiters_answer(a);
+		return round_in_touch(a);
 	return !peer_stopped(&p->slot) && a->now_ms < peer_replaceable_ms(a, i, members);
 }
 
@@ -23,7 +18,7 @@ static bool has_won(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
 
-	if (!arbiters_answer(a) || !peer_live(a, i) || p->first_end_ms <= a->outage.back_ms)
+	if (!round_in_touch(a) || !peer_live(a, i) || p->first_end_ms <= a->outage.back_ms)
 		return false;
 	if (members_contain(&p->slot.view.members, a->node_id))
 		return false;
@@ -48,7 +43,7 @@ static struct decree_facts collect_facts(const struct arb *a)
 		.host_life = a->host_life,
 		.view = &a->view,
 		.nodes = &a->nodes,
-		.granted = vote_granted(a) && arbiters_answer(a),
+		.granted = vote_granted(a) && round_in_touch(a),
 		.rival_lease = may_have_missed_a_lease(a),
 	};
 
