@@ -22,12 +22,6 @@ static bool saw_last_sign(const struct arb *a, const struct peer *p)
 	       (p->unseen_ms < a->policy.hold_ms && p->first_end_ms > p->back_ms);
 }
 
-/* A slot also shows no ring while a new corosync, which may be a member, does not answer qarbd. */
-static bool saw_corosync_end(const struct arb *a, const struct peer *p)
-{
-	return ring_same(&p->left_ring, &a->view.ring) || !RULE(a_corosync_ends_in_this_ring);
-}
-
 static enum sighting sighting_of(const struct arb *a, uint8_t i)
 {
 	const struct peer *p = &a->peer[i];
@@ -40,9 +34,7 @@ static enum sighting sighting_of(const struct arb *a, uint8_t i)
 		return SIGHTED_ABSENT;
 	if (a->scan.start_ms >= peer_last_sign_ms(a, p) + timing_own_takeover_ms(&a->policy))
 		return saw_last_sign(a, p) ? SIGHTED_SILENT : SIGHTED_ABSENT;
-	if (has_ring)
-		return SIGHTED_WRITING;
-	return saw_corosync_end(a, p) ? SIGHTED_NO_COROSYNC : SIGHTED_ABSENT;
+	return has_ring ? SIGHTED_WRITING : SIGHTED_NO_COROSYNC;
 }
 
 void arb_sight(const struct arb *a, struct sight *s)

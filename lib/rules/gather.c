@@ -22,8 +22,7 @@ struct look {
 	const struct gather_wait *wait;
 	const struct config *config;
 	const struct gather_facts *facts;
-	bool is_old_ring; /* totem may have other members than the voter reports */
-	bool has_sight;	  /* facts->sight is about the ring that totem has now */
+	bool has_sight; /* facts->sight is about the ring that totem has now */
 };
 
 /* ---- following totem ---- */
@@ -54,31 +53,14 @@ static void gather_follow_totem(struct gather *g, const struct gather_facts *f)
 	}
 }
 
-static const struct gather_node *gather_find_node(const struct gather_wait *w, uint32_t node_id)
-{
-	for (uint32_t i = 0; i < w->node_count; i++) {
-		if (w->node[i].node_id == node_id)
-			return &w->node[i];
-	}
-	return NULL;
-}
-
-static void gather_add_nodes(struct gather_wait *w, const uint32_t *node_id, uint32_t count)
-{
-	for (uint32_t i = 0; i < count && w->node_count < NODES_MAX; i++) {
-		if (gather_find_node(w, node_id[i]) == NULL)
-			w->node[w->node_count++].node_id = node_id[i];
-	}
-}
-
 static void gather_follow_links(struct gather_wait *w, const struct gather_facts *f)
 {
-	for (uint32_t i = 0; i < w->node_count; i++) {
-		struct gather_node *n = &w->node[i];
+	for (uint32_t i = 0; i < f->voter.members.count; i++) {
+		struct gather_member *m = &w->member[i];
 
-		if (n->packets != 0 && f->packets[i] > n->packets)
-			n->heard_ms = f->now_ms;
-		n->packets = f->packets[i];
+		if (m->packets != 0 && f->packets[i] > m->packets)
+			m->heard_ms = f->now_ms;
+		m->packets = f->packets[i];
 	}
 }
 
@@ -95,11 +77,9 @@ static void gather_follow_decision(struct gather_wait *w, const struct gather_fa
 }
 
 /* A voter that has stood still reports a ring that totem has left long ago. */
-static bool gather_has_sight(const struct look *l)
+static bool gather_has_sight(const struct gather *g, const struct gather_facts *f)
 {
-	const struct gather_facts *f = l->facts;
-
-	if (l->is_old_ring && RULE(an_old_ring_shows_nothing))
+	if (ring_same(&f->voter.ring, &g->old_ring) && RULE(an_old_ring_shows_nothing))
 		return false;
 	return f->sight.host_life == f->voter.host_life &&
 	       ring_same(&f->sight.ring, &f->voter.ring);
@@ -112,17 +92,11 @@ static bool is_own(const struct look *l, uint32_t i)
 	return l->facts->voter.members.node_id[i] == l->config->own_node_id;
 }
 
-/* returns: 0 if it was not heard during this wait. */
-static uint64_t last_heard_ms(const struct look *l, uint32_t i)
-{
-	const struct gather_node *n = gather_find_node(l->wait, l->facts->voter.members.node_id[i]);
-
-	return n != NULL ? n->heard_ms : 0;
-}
-
 /* Has it answered since totem last began to gather? Then ending the wait does not drop it. */
-static bool is_heard(const struct look *l, uint64_t heard_ms)
+static bool is_heard(const struct look *l, uint32_t i)
 {
+	uint64_t heard_ms = l->wait->member[i].heard_ms;
+
 	return heard_ms > l->wait->since_ms && l->facts->now_ms < heard_ms + GATHER_ANSWER_MS;
 }
 
@@ -144,8 +118,10 @@ static uint64_t ring_broke_ms(const struct look *l)
 	return l->wait->began_ms - min_u64(l->wait->began_ms, unnoticed_ms);
 }
 
-static struct span link_failed(const struct look *l, uint64_t heard_ms)
+static struct span link_failed(const struct look *l, uint32_t i)
 {
+	uint64_t heard_ms = l->wait->member[i].heard_ms;
+
 	if (heard_ms != 0)
 		return (struct span){ heard_ms - min_u64(heard_ms, GATHER_LOOK_MS), heard_ms };
 	return (struct span){ ring_broke_ms(l),
@@ -156,7 +132,7 @@ static struct span link_failed(const struct look *l, uint64_t heard_ms)
  * one token, too many double faults would look like a death. */
 static uint64_t link_doubt_ms(const struct look *l, uint32_t i)
 {
-	if (last_heard_ms(l, i) != 0)
+	if (l->wait->member[i].heard_ms != 0)
 		return 0;
 	return min_u64(l->wait->late_ms, l->config->policy.token_ms);
 }
@@ -180,7 +156,7 @@ static bool looks_dead(const struct look *l, uint32_t i)
 {
 	uint64_t written_ms = l->facts->sight.member[i].written_ms;
 	uint64_t slack_ms = 2 * (uint64_t)l->config->policy.interval_ms;
-	struct span failed = link_failed(l, last_heard_ms(l, i));
+	struct span failed = link_failed(l, i);
 
 	if (sighting(l, i) == SIGHTED_NO_COROSYNC)
 		return true;
@@ -246,12 +222,12 @@ static uint64_t default_detection_ms(const struct look *l)
 	return timing_default_detection_ms(&l->config->policy, l->config->nodes.count);
 }
 
-/* When would the default times drop a member? They miss the token after a third of their detection
+/* When would the default times drop member i? They miss the token after a third of their detection
  * time, and drop all members together that have failed by then. */
-static uint64_t default_drops_ms(const struct look *l, uint64_t heard_ms)
+static uint64_t default_drops_ms(const struct look *l, uint32_t i)
 {
 	uint64_t detection_ms = default_detection_ms(l);
-	uint64_t failed_ms = link_failed(l, heard_ms).from_ms;
+	uint64_t failed_ms = link_failed(l, i).from_ms;
 
 	if (failed_ms < ring_broke_ms(l) + detection_ms / 3)
 		failed_ms = ring_broke_ms(l);
@@ -268,24 +244,9 @@ static enum gather_end reason_to_drop(const struct look *l, uint32_t i)
 		return GATHER_LEFT_BEHIND;
 	if (decision_is_ripe(l) && decided_without && looks_dead(l, i))
 		return GATHER_OTHERS_STOPPED;
-	if (!is_plain_cut(l) && f->now_ms >= default_drops_ms(l, last_heard_ms(l, i)))
+	if (!is_plain_cut(l) && f->now_ms >= default_drops_ms(l, i))
 		return GATHER_OVERDUE;
 	return GATHER_WAIT;
-}
-
-/* If the voter's ring is old, any node that has answered during this wait may be a member. */
-static bool awaits_unknown_member(const struct look *l)
-{
-	if (!l->is_old_ring)
-		return false;
-	for (uint32_t k = 0; k < l->wait->node_count; k++) {
-		uint64_t heard_ms = l->wait->node[k].heard_ms;
-		bool fell_silent = heard_ms != 0 && !is_heard(l, heard_ms);
-
-		if (fell_silent && l->facts->now_ms < default_drops_ms(l, heard_ms))
-			return RULE(an_unknown_member_is_awaited);
-	}
-	return false;
 }
 
 /* Ending the wait drops every member that is not heard, so each of them needs a reason. */
@@ -296,7 +257,7 @@ static enum gather_end reason_to_end(const struct look *l)
 	for (uint32_t i = 0; i < l->facts->voter.members.count; i++) {
 		enum gather_end reason;
 
-		if (is_own(l, i) || is_heard(l, last_heard_ms(l, i)))
+		if (is_own(l, i) || is_heard(l, i))
 			continue;
 		reason = reason_to_drop(l, i);
 		if (reason == GATHER_WAIT && RULE(each_dropped_node_needs_a_reason))
@@ -322,7 +283,7 @@ static uint64_t turn_ms(const struct look *l, enum gather_end end)
 	if (end == GATHER_OTHERS_STOPPED)
 		return 0;
 	for (uint32_t i = 0; i < f->voter.members.count && !is_own(l, i); i++) {
-		if (is_heard(l, last_heard_ms(l, i)) || !f->has_links)
+		if (is_heard(l, i) || !f->has_links)
 			ms += GATHER_TURN_MS;
 	}
 	return ms;
@@ -346,14 +307,10 @@ enum gather_end gather_step(struct gather *g, const struct config *c, const stru
 		return GATHER_WAIT;
 	}
 	g->again_ms = f->now_ms + GATHER_LOOK_WAITING_MS;
-	gather_add_nodes(w, f->voter.members.node_id, f->voter.members.count);
-	if (RULE(all_links_are_followed))
-		gather_add_nodes(w, c->nodes.node_id, c->nodes.count);
 	gather_follow_links(w, f);
 	gather_follow_decision(w, f);
-	l.is_old_ring = ring_same(&f->voter.ring, &g->old_ring);
-	l.has_sight = gather_has_sight(&l);
-	if (!is_too_soon(w, f->now_ms) && !awaits_unknown_member(&l))
+	l.has_sight = gather_has_sight(g, f);
+	if (!is_too_soon(w, f->now_ms))
 		end = reason_to_end(&l);
 	if (end == GATHER_WAIT) {
 		w->due_ms = 0;

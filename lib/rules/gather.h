@@ -20,7 +20,7 @@ struct gather_counts {
 struct gather_facts {
 	uint64_t now_ms;
 	struct gather_counts counts;
-	/* The packets from each node of wait.node over the links that are up; 0: there is no such
+	/* The packets from each of voter.members over the links that are up; 0: there is no such
 	 * link. Read them before the counts, and only while gather_waits(). */
 	uint64_t packets[NODES_MAX];
 	bool has_links; /* the transport counts packets: only knet does */
@@ -30,8 +30,7 @@ struct gather_facts {
 	struct sight sight;
 };
 
-struct gather_node {
-	uint32_t node_id;
+struct gather_member {
 	uint64_t packets;
 	uint64_t heard_ms; /* when packets last arrived during this wait; 0: none did */
 };
@@ -44,9 +43,7 @@ struct gather_wait {
 	uint64_t decided_ms; /* since when there is a decision ahead, or 0 */
 	uint64_t due_ms;     /* since when this node may end the wait, or 0 */
 	bool written;	     /* this node has ended the wait, and totem has not reacted yet */
-	/* The members, and the other nodes of the cluster: the voter may report a ring late. */
-	uint32_t node_count;
-	struct gather_node node[NODES_MAX];
+	struct gather_member member[NODES_MAX];
 };
 
 /* Zero it for each new connection to corosync. */

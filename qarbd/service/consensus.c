@@ -16,11 +16,10 @@ static const char *const consensus_reasons[] = {
 	[GATHER_LEFT_BEHIND] = "another node has formed its membership without this node",
 };
 
-static void consensus_read_links(const struct gather_wait *w, const struct config *config,
-				 struct gather_facts *f)
+static void consensus_read_links(const struct config *config, struct gather_facts *f)
 {
-	for (uint32_t i = 0; i < w->node_count; i++) {
-		uint32_t node_id = w->node[i].node_id;
+	for (uint32_t i = 0; i < f->voter.members.count; i++) {
+		uint32_t node_id = f->voter.members.node_id[i];
 
 		if (node_id != config->own_node_id && totemmap_packets(node_id, &f->packets[i]))
 			f->has_links = true;
@@ -62,7 +61,7 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 	(void)LATEST_GET(&m->publication, &f.publication);
 	(void)LATEST_GET(&m->sight, &f.sight);
 	if (gather_waits(&c->gather) && config->policy.end_consensus)
-		consensus_read_links(&c->gather.wait, config, &f);
+		consensus_read_links(config, &f);
 	if (!totemmap_counts(&f.counts))
 		return clock_now_ms() + CONSENSUS_RETRY_MS;
 	f.now_ms = clock_now_ms();

@@ -18,7 +18,7 @@ static struct config config;
 static struct gather_facts facts;
 static bool has_arbiter;
 static bool totem_waits;
-static uint32_t heard; /* a bit for each node */
+static uint32_t heard; /* a bit for each member */
 static enum gather_end last_end;
 
 /* Node 1 of a working ring. */
@@ -27,7 +27,7 @@ static int start(void **state)
 	(void)state;
 	gather = (struct gather){ 0 };
 	config = (struct config){ .own_node_id = 1,
-				  .nodes = { .count = 3, .node_id = { 1, 2, 3 } },
+				  .nodes.count = 3,
 				  .policy = { .token_ms = TOKEN_MS,
 					      .hold_ms = 750,
 					      .timeout_ms = 750,
@@ -60,11 +60,8 @@ static int64_t ends_after(uint64_t ms)
 		if (has_arbiter)
 			facts.sight.read_ms = facts.now_ms;
 		facts.counts.joins += totem_waits;
-		for (uint32_t i = 0; i < gather.wait.node_count; i++) {
-			uint32_t bit = 1U << (gather.wait.node[i].node_id - 1);
-
-			facts.packets[i] = (heard & bit) != 0 ? facts.now_ms : 0;
-		}
+		for (uint32_t i = 0; i < 3; i++)
+			facts.packets[i] = (heard >> i & 1) != 0 ? facts.now_ms : 0;
 		last_end = gather_step(&gather, &config, &facts);
 		assert_true(gather.again_ms > facts.now_ms);
 		if (last_end != GATHER_WAIT)
@@ -393,31 +390,6 @@ static void a_node_that_dies_while_it_joins_costs_the_safe_wait(void **state)
 	assert_in_range(ends_after(LONG_MS), SAFE_WAIT_MS, DEFAULT_MS);
 }
 
-/* Node 3 is silent from the start. Node 2, which the voter does not report, answers for 4 s. */
-static void hear_another_node(void)
-{
-	facts.voter.members = (struct members){ 2, { 1, 3 } };
-	heard = 2;
-	miss_token();
-	assert_int_equal(ends_after(4000), -1);
-	heard = 0;
-}
-
-static void a_node_outside_the_ring_is_not_awaited(void **state)
-{
-	(void)state;
-	hear_another_node();
-	assert_safe_wait(4000);
-}
-
-static void a_member_that_the_voter_has_missed_gets_one_safe_wait(void **state)
-{
-	(void)state;
-	facts.counts.commits++;
-	hear_another_node();
-	assert_in_range(ends_after(LONG_MS), DEFAULT_MS - 500, DEFAULT_MS);
-}
-
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -452,9 +424,6 @@ int main(void)
 				       start),
 		cmocka_unit_test_setup(nodes_that_are_left_behind_follow_in_turns, start),
 		cmocka_unit_test_setup(a_node_that_dies_while_it_joins_costs_the_safe_wait, start),
-		cmocka_unit_test_setup(a_node_outside_the_ring_is_not_awaited, start),
-		cmocka_unit_test_setup(a_member_that_the_voter_has_missed_gets_one_safe_wait,
-				       start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

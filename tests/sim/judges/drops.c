@@ -56,6 +56,26 @@ static bool passes_for_dead(const struct world *w, const struct node *n, const s
 	       s.from_at <= down_at + moments_us;
 }
 
+/* Has the voter missed the ring that is now broken, or learnt of it only since? With two more
+ * faults, a member can then be dropped early. That is safe, and no rule prevents it. */
+static bool voter_has_missed_ring(const struct world *w, const struct node *n, uint64_t broken_at)
+{
+	struct voter_report report = decider_voter_report(w, n);
+
+	return !ring_same(&report.ring, &w->net.ring[n->vq.ring].id) || n->voter.on_at > broken_at;
+}
+
+static bool may_drop(const struct world *w, const struct node *n, const struct node *k)
+{
+	uint64_t broken_at = n->vq.totem.broken_at;
+
+	if (default_drops(w, n, k) || passes_for_dead(w, n, k))
+		return true;
+	if (w->nodes == 2)
+		return false;
+	return voter_has_missed_ring(w, n, broken_at) || voter_has_missed_ring(w, k, broken_at);
+}
+
 void note_silence(const struct world *w, struct node *n, uint64_t landed_at)
 {
 	uint64_t last_at = last_sign_at(n, landed_at);
@@ -84,7 +104,7 @@ void check_dropped(struct world *w, const struct node *n, uint64_t dropped)
 		w->cover[COVER_JUDGED_G1]++;
 		if ((n->vq.totem.hears & slot_bit(i)) != 0 && n->vq.totem.link[i].down_at == 0)
 			fail(w, "G1: node %u drops node %u, which it hears", n->id, k->id);
-		else if (same_corosync && !default_drops(w, n, k) && !passes_for_dead(w, n, k))
+		else if (same_corosync && !may_drop(w, n, k))
 			fail(w, "G1: node %u drops node %u, which the default times keep", n->id,
 			     k->id);
 	}

@@ -12,12 +12,11 @@ void ender_start(struct world *w, struct node *n)
 static void read_links(const struct world *w, const struct node *n, struct gather_facts *f)
 {
 	const struct totem *t = &n->vq.totem;
-	const struct gather_wait *wait = &n->ender.gather.wait;
 
 	f->has_links = true;
 	for (uint32_t i = 0; i < w->nodes; i++) {
-		for (uint32_t k = 0; k < wait->node_count; k++) {
-			if (wait->node[k].node_id == w->node[i].id && i != n->index &&
+		for (uint32_t k = 0; k < f->voter.members.count; k++) {
+			if (f->voter.members.node_id[k] == w->node[i].id && i != n->index &&
 			    (t->hears & slot_bit(i)) != 0)
 				f->packets[k] = t->link[i].packets;
 		}
@@ -40,8 +39,6 @@ static void look(struct world *w, struct node *n)
 	config.policy = config_policy(w, n);
 	config.own_node_id = n->id;
 	config.nodes.count = w->nodes;
-	for (uint32_t i = 0; i < w->nodes; i++)
-		config.nodes.node_id[i] = w->node[i].id;
 	gather_count(w, n);
 	if (gather_waits(&e->gather))
 		read_links(w, n, &f);
