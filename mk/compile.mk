@@ -111,6 +111,7 @@ hooks = $(patsubst %,tests/hooks/%.c,$(if $(filter %-mutants,$1),$(MUTANT_HOOKS.
 MUTANT_HOOKS.base := mutant
 MUTANT_HOOKS.core := without
 CHECK_HOOKS.core  := invariants
+CHECK_HOOKS.pair  := pair_invariants
 
 # library-rules VARIANT,LIBRARY. The list of sources rebuilds the library when a source was removed.
 define library-rules

@@ -22,6 +22,7 @@ not_simulated="$pages $tools $clusters qarbd tests/fuzz tests/golden tests/lint 
 declare -A UNREAD=(
 	[crm]="$prose $no_cluster $clusters"
 	[templates]="$prose $no_cluster $clusters"
+	[invariants]="$not_simulated tests/unit"
 	[pairsim]="$not_simulated"
 	[sim]="$not_simulated tests/pairsim tests/unit"
 	[sim-witness]="$not_simulated tests/pairsim tests/unit"
