@@ -330,6 +330,20 @@ scene_disk_stall()
 	scene_disks_back "$seconds" "$@"
 }
 
+scene_times_are_longer() { lab_status "$1" | jq -e '.slow_round_ms > 0' >/dev/null; }
+
+# The paths of these nodes become too slow for the short lease.
+scene_times_follow_disk()
+{
+	local n
+	for n in "$@"; do
+		lab_disk_slow "$n" 300
+	done
+	for n in "$@"; do
+		lab_require 20 "$n has lengthened its times" scene_times_are_longer "$n"
+	done
+}
+
 # For this time the paths of these nodes answer every request with an error.
 scene_disk_error()
 {

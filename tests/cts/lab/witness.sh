@@ -300,6 +300,9 @@ SCENE_BACK_MS=2500 # of which the kernel may wait 1 s before it asks again who h
 # shellcheck disable=SC2034
 lab_short_lease() { LAB_QARB=outage_ms:0; }
 
+# For scenarios that wait for the end of the long lease.
+lab_brief_outage() { LAB_QARB+=${LAB_QARB:+$'\n'}outage_ms:2000; }
+
 # Both nodes are up. The witness's link is cut for some seconds, longer than the hold. The vote is lost, quorum
 # stays, and the vote is back as soon as the link is.
 scene_witness_away()

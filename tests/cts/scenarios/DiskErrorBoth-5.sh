@@ -3,6 +3,7 @@
 SCENARIO_TEXT="The disk fails for 5 s on both nodes"
 LAB_DEVICE=qarb
 LAB_DISK=faulty
+lab_brief_outage
 
 scenario()
 {

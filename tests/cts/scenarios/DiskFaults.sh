@@ -8,6 +8,7 @@ LAB_FENCING=no
 LAB_PRELOAD=$LAB_BIN/shim_loop.so
 LAB_QARBD_ENV="QARB_LOOP_FILE=/var/log/loop QARB_SHORT_FILE=/run/lab-short"
 SCENARIO_SECONDS=480
+lab_brief_outage
 
 # What needs attention, as the answer says it.
 status_said()

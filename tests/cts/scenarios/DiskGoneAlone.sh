@@ -4,6 +4,7 @@ SCENARIO_TEXT="The only disk is gone for good and one node is left: by the list 
 LAB_DEVICE=qarb
 LAB_DISK=faulty
 LAB_SECTION=deleted
+lab_brief_outage
 
 reload()
 {

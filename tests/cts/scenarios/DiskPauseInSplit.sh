@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_DISK=faulty
+lab_short_lease
 
 scenario()
 {

@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_DISK=faulty
 LAB_PACEMAKER=no
 LAB_FENCING=no
+lab_brief_outage
 
 scenario()
 {

@@ -6,6 +6,7 @@ LAB_DISK=faulty
 LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_REPLACED=yes
+lab_brief_outage
 
 scenario()
 {

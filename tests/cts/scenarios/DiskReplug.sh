@@ -6,6 +6,7 @@ LAB_DISK=faulty
 LAB_PACEMAKER=no
 LAB_FENCING=no
 LAB_QARB="on_arbiter: /bin/sh -c 'echo \$1 \$QARB_EVENT \$QARB_ARBITER \$QARB_CLUSTER \$QARB_NODE_ID \$QARB_ARBITERS_LOST/\$QARB_ARBITERS >>/run/events' tell 'the admin'"
+lab_brief_outage
 
 # What the program of on_arbiter was run for on a node: ran_for NODE EVENTS
 ran_for() { [[ $(lab_in "$1" sh -c 'cat /run/events 2>/dev/null' | paste -sd,) == "$2" ]]; }

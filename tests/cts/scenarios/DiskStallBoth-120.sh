@@ -4,6 +4,7 @@ SCENARIO_TEXT="The disk hangs for 120 s on both nodes, the worker in D state, an
 LAB_DEVICE=qarb
 SCENARIO_SECONDS=360
 LAB_DISK=faulty
+lab_brief_outage
 
 scenario()
 {

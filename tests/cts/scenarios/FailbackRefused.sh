@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_DISK=faulty
 LAB_QARB="evict: off"
 LAB_SERVICE_NODE=node1
+lab_brief_outage
 
 # Nothing is moved and nothing left behind: refused WHY
 refused()

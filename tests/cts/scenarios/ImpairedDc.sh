@@ -8,6 +8,7 @@ LAB_BRIDGE=yes
 LAB_DC=node1
 LAB_SERVICE_NODE=node4
 LAB_SERVICE_NEXT=node2
+lab_brief_outage
 
 impaired_is_shown()
 {
@@ -36,7 +37,6 @@ scenario()
 	scene_bridges
 	lab_disk_fail node1
 	lab_require 10 "node1 has no vote without its disk" lab_votes_not node1
-	sleep 5 # so that node1 knows that the others still have the disk, and does not let corosync wait
 	lab_expect steady node2 node3
 	lab_expect fenced node1 node4
 	lab_expect service stop:node4? start:node2

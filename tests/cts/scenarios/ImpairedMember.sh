@@ -6,6 +6,7 @@ LAB_NODES=4
 LAB_DISK=faulty
 LAB_DC=node1
 LAB_SERVICE_NEXT=node4
+lab_brief_outage
 
 scenario()
 {

@@ -6,6 +6,7 @@ LAB_DISK=faulty
 LAB_QARB=late_ms:1125 # the vote is soon back after each failure
 LAB_PACEMAKER=no
 LAB_FENCING=no
+lab_brief_outage
 
 # Lines of node1's daemon that name the arbiter.
 log_lines() { grep -c 'arbiter=' "$LAB_DIR/node1/log/syslog"; }

@@ -9,6 +9,7 @@ LAB_DISK=faulty
 LAB_SLOW_NODE=node4
 LAB_TOTEM="    token_coefficient: 0"
 LAB_SYNC_TIMEOUT=4500
+lab_brief_outage
 
 scenario()
 {
