@@ -42,13 +42,13 @@ static bool ring_has_all_nodes(const struct slot *s)
 }
 
 /* The longest silence of this slot on which another node relies. No silence ends a mark, and the
- * partners of a shared lease wait only for the normal one. */
+ * partners of a shared long lease wait only for the short one. */
 static uint64_t awaited_silence_ms(const struct slot *s)
 {
 	if (slot_is_marked(s) && s->view.members.count == 1)
 		return 0;
 	if (ring_has_all_nodes(s))
-		return timing_normal_takeover_ms(&s->timings);
+		return timing_short_takeover_ms(&s->timings);
 	return timing_takeover_ms(&s->timings);
 }
 

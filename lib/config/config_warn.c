@@ -341,7 +341,7 @@ static void warn_of_rest(struct config_parser *p, const struct config *c)
 	else if (y->outage_ms == 0)
 		config_complain(
 			p, KEY_rest_ms,
-			"has no effect with outage_ms 0, because a rest needs the extended lease");
+			"has no effect with outage_ms 0, because a rest needs the long lease");
 	else if (c->watchdog[0] != 0)
 		config_complain(p, KEY_rest_ms,
 				"no node rests while a watchdog is armed, which needs every "

@@ -20,7 +20,7 @@ static uint32_t peer_counted_ms(const struct pair *p)
 }
 
 /* After this time, a holder that the server has forgotten has certainly stopped. */
-static uint64_t long_wait_ms(const struct pair *p)
+static uint64_t full_wait_ms(const struct pair *p)
 {
 	uint64_t lease_ms = max_u32(timing_qnetd_lease_ms(&p->policy), p->peer.hello.times.long_ms);
 
@@ -60,7 +60,7 @@ uint64_t claim_ready_ms(const struct pair *p)
 	if (l->clear)
 		return l->peer_waits_ms;
 	if (!server_knows_any_holder(p))
-		return l->won_ms + long_wait_ms(p);
+		return l->won_ms + full_wait_ms(p);
 	/* The holder's connection has ended. Its daemon may have been killed, or be restarting. */
 	if (l->refused)
 		return l->won_ms + timing_clocks_ms(peer_counted_ms(p)) + ROUNDING_MS;
@@ -162,7 +162,7 @@ bool claim_take_echo(struct pair *p, uint64_t sent_ms)
 void claim_link_ends(struct pair *p)
 {
 	if (p->link.refused && RULE(a_known_holder_is_waited_for))
-		p->rival_until_ms = p->now_ms + long_wait_ms(p);
+		p->rival_until_ms = p->now_ms + full_wait_ms(p);
 }
 
 void claim_members_change(struct pair *p)

@@ -4,7 +4,7 @@
  *
  * That release waits for short_ms + counted_ms of this node's last hello in two cases. One is a
  * clear connection, where no wait is needed, and a long one would cost it quorum. The other lasts
- * for young_ms after the stamp that this hello has repeated, and needs the long wait. Otherwise it
+ * for young_ms after the stamp that this hello has repeated, and needs the full wait. Otherwise it
  * waits for long_ms + counted_ms.
  */
 #include "pair/rules.h"

@@ -26,7 +26,7 @@ void feed_watchdog(struct feed *f, const struct policy *policy, uint32_t timeout
 }
 
 void feed_config(struct feed *f, const struct policy *policy, const struct nodelist *nodes,
-		 bool normal_lease, uint32_t watchdog_timeout_ms)
+		 bool short_lease, uint32_t watchdog_timeout_ms)
 {
 	struct event e = { .type = EVENT_CONFIG, .u.policy = *policy };
 
@@ -34,7 +34,7 @@ void feed_config(struct feed *f, const struct policy *policy, const struct nodel
 	 * new lease must publish the new watchdog time too. */
 	if (f->watchdog_ms != 0 && watchdog_fires_ms(policy, watchdog_timeout_ms) > f->watchdog_ms)
 		feed_watchdog(f, policy, watchdog_timeout_ms);
-	if (normal_lease)
+	if (short_lease)
 		e.u.policy.outage_ms = e.u.policy.grace_max_ms = 0;
 	f->emit(f->user, &e);
 	EMIT(f, EVENT_NODELIST, .u.nodelist = *nodes);

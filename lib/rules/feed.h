@@ -57,10 +57,10 @@ struct feed {
 	bool leaving;
 };
 
-/* in: normal_lease, true if the extended lease must not be used; watchdog_timeout_ms, as for
+/* in: short_lease, true if the long lease must not be used; watchdog_timeout_ms, as for
  * feed_watchdog(). */
 void feed_config(struct feed *f, const struct policy *policy, const struct nodelist *nodes,
-		 bool normal_lease, uint32_t watchdog_timeout_ms);
+		 bool short_lease, uint32_t watchdog_timeout_ms);
 /* in: h, the configured checks, or NULL; left, what the previous decider left published (all zero
  * at the first start). */
 void feed_start(struct feed *f, const struct heuristics *h, const struct voter_report *r,

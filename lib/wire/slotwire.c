@@ -87,7 +87,7 @@ static void walk_value(struct codec *l, struct agreed_state *v)
 static void take_hints(struct slot *s, uint32_t hints)
 {
 	s->hints = hints & ((1U << HINT_BITS) - 1);
-	s->timings.normal_ms = hints >> HINT_BITS;
+	s->timings.short_ms = hints >> HINT_BITS;
 }
 
 /* The arbiters that share the register, and the order of blocks across them. */
@@ -95,7 +95,7 @@ static void walk_order(struct codec *l, struct slot *s)
 {
 	struct arbiter_set *set = &s->value.set;
 	size_t size = l->reading ? sizeof(set->uuid) : (size_t)UUID_SIZE * set->count;
-	uint32_t hints = s->hints | s->timings.normal_ms << HINT_BITS;
+	uint32_t hints = s->hints | s->timings.short_ms << HINT_BITS;
 
 	codec_raw(l, set->uuid, size);
 	codec_zeros(l, sizeof(set->uuid) - size);

@@ -19,7 +19,7 @@ static bool survivors_need_no_vote(const struct health *h)
 }
 
 /* The node with the slow line may be another one, and has the longest takeover time. Only the
- * partners of a shared lease need not wait for its stretch (protocol.md#a-slow-line). */
+ * partners of a shared long lease need not wait for its stretch (protocol.md#a-slow-line). */
 static uint64_t slow_takeover_ms(const struct ipc_status *s, uint32_t beat_ms)
 {
 	struct policy slowest = timing_lengthened(&s->arb.policy, beat_ms);

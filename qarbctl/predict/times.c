@@ -124,7 +124,7 @@ struct policy times_for_store(const struct policy *now, struct times_rounds roun
 
 	/* The longest interval is a sixth of dead_ms. It must exceed a usual round by a quarter. */
 	advised_ms = max_u64(advised_ms, (uint64_t)rounds.median_ms * 6 * 5 / 4);
-	/* Until the loser of a split is fenced, the winner has only its normal lease. */
+	/* Until a split is decided, the winner has only its short lease. */
 	if (advised_ms > now->dead_ms) {
 		advised_ms = min_u64((advised_ms + STEP_MS - 1) / STEP_MS * STEP_MS, DEAD_MS_MAX);
 		times_policy_for(now, (uint32_t)advised_ms, &p);

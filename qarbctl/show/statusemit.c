@@ -179,8 +179,8 @@ void status_emit_times(struct emit *e, const struct policy *p)
 	field_open(e, FIELD_OBJECT, "timings", "Times in use. See qarbctl timing.");
 	FIELD(e, "dead_ms", p->dead_ms, "Silence after which a node counts as dead.");
 	FIELD(e, "interval_ms", p->interval_ms, "Time between heartbeats.");
-	FIELD(e, "hold_ms", p->hold_ms, "Normal lease, counted from the start of a heartbeat.");
-	FIELD(e, "outage_ms", p->outage_ms, "Extended lease while the members need the vote.");
+	FIELD(e, "hold_ms", p->hold_ms, "Short lease, counted from the start of a heartbeat.");
+	FIELD(e, "outage_ms", p->outage_ms, "Long lease, without rest_ms.");
 	FIELD(e, "poll_ms", p->poll_ms, "How long a call to votequorum may block.");
 	FIELD(e, "settle_ms", p->settle_ms, "Longest wait for all nodes to report the same ring.");
 	FIELD(e, "margin_ms", p->margin_ms,

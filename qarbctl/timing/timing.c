@@ -82,7 +82,7 @@ static void timing_view_complete(struct timing_view *v)
 			if (!p->live)
 				continue;
 			v->beat_ms_max = max_u32(v->beat_ms_max, p->beat_ms_max);
-			/* An extended lease (outage_ms) never delays a failover. */
+			/* A long lease (outage_ms) never delays a failover. */
 			if (v->live->arb.disk[i].hold_ms <= v->policy.hold_ms)
 				takeover_ms = max_u64(takeover_ms, p->takeover_ms);
 		}

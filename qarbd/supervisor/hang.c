@@ -12,7 +12,7 @@ enum {
 	HANG_LOOKS = 4, /* within the limit, while the child is stopped */
 };
 
-/* A normal lease lasts for at least two intervals after a hang has begun. */
+/* A short lease lasts for at least two intervals after a hang has begun. */
 uint32_t hang_limit_ms(const struct shm *m, const struct policy *policy)
 {
 	if (!atomic_load(&m->quorum_is_fragile))

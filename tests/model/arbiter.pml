@@ -140,7 +140,7 @@ typedef slot {
 	unsigned view : 2;
 	unsigned silent : 1; /* shown unchanged for X: the node is certainly not casting */
 #ifdef SHARED
-	unsigned shared : 1 = 1; /* ... unless it publishes a shared lease that has not expired */
+	unsigned shared : 1 = 1; /* ... unless it publishes a shared long lease that has not expired */
 #endif
 }
 
@@ -433,7 +433,7 @@ inline start()
 #define REPORTS(j, r) (((read_view >> (2 * (j))) & 3) == (r))
 #define REPORTERS(r) \
 	(((REPORTS(0, r) -> 1 : 0) | (REPORTS(1, r) -> 2 : 0) | (REPORTS(2, r) -> 4 : 0)) & MEMBERS(r))
-/* peer_shares_elsewhere(): a shared lease bars each set that has no member of its ring. */
+/* peer_shares_elsewhere(): a shared long lease bars each set that has no member of its ring. */
 #if !defined(SHARED) || defined(always_normal)
 #define BARS(j, set) false
 #else
@@ -641,7 +641,7 @@ end:	do
 	:: d_step { shares && unread == 0 && !disk[me].silent && candidate == 0 && ACCEPTED_NAMES_ME ->
 		UNSHARE; write() }
 #endif
-	/* The normal takeover time has passed, and the shared lease goes on. */
+	/* The short takeover time has passed, and the shared long lease goes on. */
 	:: d_step { silences > 0 && shares && !disk[me].silent ->
 		silences--; disk[me].silent = 1; stale = (unread != 0) }
 #endif

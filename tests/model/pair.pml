@@ -127,7 +127,7 @@ end:	do
 	/* Time. A crash of the daemon is some of these steps and a close. */
 	:: d_step { claim[me] -> claim[me] = 0 }
 	:: d_step { !claim[me] && counted[me] -> counted[me] = 0; forgotten[me] = 0 }
-	/* The long wait is over, and so is each claim that it covers. */
+	/* The full wait is over, and so is each claim that it covers. */
 	:: d_step {
 		wait[me] == LONG ->
 		if

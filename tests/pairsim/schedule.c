@@ -4,7 +4,7 @@
 
 #define PICK(rng, table) ((table)[rng_below(rng, ARRAY_SIZE(table))])
 
-/* Longer than the long wait, and than the times of a stock client. */
+/* Longer than the full wait, and than the times of a stock client. */
 enum { CALM_MS = 60000 };
 
 struct writer {

@@ -87,7 +87,7 @@ static inline void fixture_slot(struct slot *s)
 	fixture_number(&s->cast_number, 27);
 	s->reads = (uint32_t)fixture_u64(48);
 	s->hints = (uint32_t)(fixture_u64(48) >> 32) & ((1U << HINT_BITS) - 1);
-	s->timings.normal_ms = (uint32_t)(fixture_u64(48) >> (32 + HINT_BITS));
+	s->timings.short_ms = (uint32_t)(fixture_u64(48) >> (32 + HINT_BITS));
 	fixture_number(&s->value.grant.number, 60);
 	fixture_ring(&s->value.grant.ring, &s->value.grant.members, 200);
 	s->value.grant.set = ~(uint64_t)0;

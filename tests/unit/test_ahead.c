@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Decisions on a ring that has not formed yet, and the extended lease of a node that is left alone.
+/* Decisions on a ring that has not formed yet, and the long lease of a node that is left alone.
  */
 #include "fixture_arb.h"
 
@@ -169,7 +169,7 @@ static void a_node_that_holds_the_vote_alone_keeps_it_through_a_pause(void **sta
 	free(l);
 }
 
-static void the_lease_is_normal_while_another_node_is_in_the_ring(void **state)
+static void the_lease_is_short_while_another_node_is_in_the_ring(void **state)
 {
 	struct lab *l = ring_of(2, 30000, false);
 
@@ -206,7 +206,7 @@ static void a_reload_without_it_withdraws_what_was_decided_ahead(void **state)
 	free(l);
 }
 
-/* Node 0 serves alone with an extended lease. */
+/* Node 0 serves alone with a long lease. */
 static struct lab *left_alone(void)
 {
 	struct lab *l = ring_of(2, 30000, true);
@@ -241,7 +241,7 @@ static uint64_t time_to_take_over(struct lab *l, uint32_t dead, uint64_t seq)
 	return l->now_ms - died_ms;
 }
 
-/* Its corosync is gone, and with it what the extended lease was for. */
+/* Its corosync is gone, and with it what the long lease was for. */
 static void an_extended_lease_does_not_outlive_a_reboot(void **state)
 {
 	static const uint32_t both[] = { 1, 2 };
@@ -290,14 +290,14 @@ static void an_extended_lease_ends_with_the_vote_kept(void **state)
 	struct one *n = &l->node[0];
 
 	(void)state;
-	assert_false(arb_lease_is_normal(&n->arb));
+	assert_false(arb_lease_is_short(&n->arb));
 	l->policy.outage_ms = 0;
 	lab_policy(l, n);
 	for (int ms = 0; ms < 1000; ms++) {
 		lab_run(l, 1);
 		assert_int_equal(n->last_poll, ANSWER_YES);
 	}
-	assert_true(arb_lease_is_normal(&n->arb));
+	assert_true(arb_lease_is_short(&n->arb));
 	assert_int_equal(l->disk[0].timings.hold_ms, l->policy.hold_ms);
 	free(l);
 }
@@ -334,7 +334,7 @@ int main(void)
 		cmocka_unit_test(a_decision_that_was_used_is_shown_until_the_new_ring_is_known),
 		cmocka_unit_test(a_node_that_shuts_down_cleanly_leaves_a_block_of_format_1),
 		cmocka_unit_test(a_node_that_holds_the_vote_alone_keeps_it_through_a_pause),
-		cmocka_unit_test(the_lease_is_normal_while_another_node_is_in_the_ring),
+		cmocka_unit_test(the_lease_is_short_while_another_node_is_in_the_ring),
 		cmocka_unit_test(a_reload_without_it_withdraws_what_was_decided_ahead),
 		cmocka_unit_test(an_extended_lease_does_not_outlive_a_reboot),
 		cmocka_unit_test(a_successor_gives_the_extended_lease_back),

@@ -151,15 +151,15 @@ static void a_long_lease_for_which_no_node_waits_delays_no_read(void **state)
 	(void)state;
 	block.order.claim = 1;
 	block.timings.hold_ms = 30000;
-	block.timings.normal_ms = 1000;
+	block.timings.short_ms = 1000;
 	block.view.members = (struct members){ .count = 2, .node_id = { 7, 8 } };
 	block.value.map = (struct slot_map){ .count = 4, .node_id = { 8, 9, 0, 7 } };
 	store(0);
 	assert_int_equal(times().wait_ms, timing_takeover_ms(&block.timings));
 	block.value.map.node_id[1] = 0;
 	store(0);
-	assert_int_equal(times().wait_ms, timing_normal_takeover_ms(&block.timings));
-	block.timings.normal_ms = 0;
+	assert_int_equal(times().wait_ms, timing_short_takeover_ms(&block.timings));
+	block.timings.short_ms = 0;
 	block.view.members = (struct members){ .count = 1, .node_id = { 7 } };
 	store(0);
 	assert_int_equal(times().wait_ms, timing_takeover_ms(&block.timings));

@@ -370,7 +370,7 @@ static void move_grant(struct step *st, const struct choice *c, const struct con
 		propose_revocation(a, w);
 		return;
 	}
-	/* An earlier grant may have left out a node whose shared lease still runs. */
+	/* An earlier grant may have left out a node whose shared long lease still runs. */
 	FOR_EACH_SLOT (i, slot_map_used(&a->map) & ~set) {
 		if (peer_shares_elsewhere(a, i, set) && RULE(each_grant_heeds_shared_leases))
 			others |= slot_bit(i);

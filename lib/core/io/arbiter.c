@@ -58,11 +58,11 @@ static void next_sequence(const struct arb *a, struct arbiter *s)
 	s->changes = a->round.changes;
 }
 
-/* The partners of a shared lease need not wait for the stretch or the grace, so there these are
- * part of that lease (protocol.md#a-slow-line). */
+/* The partners of a shared long lease need not wait for the stretch or the grace, so there these
+ * are part of that lease (protocol.md#a-slow-line). */
 static void add_extra(struct timings *t, uint32_t extra_ms)
 {
-	if (t->normal_ms != 0 && RULE(partners_do_not_wait_for_a_stretch))
+	if (t->short_ms != 0 && RULE(partners_do_not_wait_for_a_stretch))
 		t->hold_ms += extra_ms;
 	else if (RULE(a_stretch_is_published))
 		t->counted_ms += extra_ms;

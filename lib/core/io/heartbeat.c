@@ -71,7 +71,7 @@ static void begin_round(struct arb *a, struct added_times added)
 	next = r->own;
 	next.timings.counted_ms += added.cover_ms;
 	r->extra_ms = added.extra_ms;
-	if (next.timings.normal_ms != 0)
+	if (next.timings.short_ms != 0)
 		r->shared_number = r->number;
 	/* A round that an ownership check interrupted resumes with the same block and start time,
 	 * unless the block has changed. Otherwise a node that can write only to a minority would

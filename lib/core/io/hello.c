@@ -24,7 +24,7 @@ static void check_hello(struct step *st, struct arbiter *s, struct shown *w, uin
 	/* A read that began before the oldest unconfirmed hello need not show its block. */
 	if (!s->not_shared && read_ms >= w->hello_since_ms &&
 	    st->a->now_ms >=
-		    w->hello_since_ms + timing_normal_takeover_ms(&st->a->round.own.timings)) {
+		    w->hello_since_ms + timing_short_takeover_ms(&st->a->round.own.timings)) {
 		s->not_shared = true;
 		step_log_arbiter(st, s, LOG_NOT_SHARED, w->node_id);
 	}

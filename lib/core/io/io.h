@@ -58,7 +58,7 @@ uint64_t round_last_ms(const struct arb *a);
 uint64_t round_touch_ms(const struct arb *a);
 /* Have the arbiters answered within the short lease? */
 bool round_in_touch(const struct arb *a);
-/* May other nodes read a shared lease in this node's slot? */
+/* May other nodes read a shared long lease in this node's slot? */
 bool round_shows_shared(const struct arb *a);
 /* A read proves only that this node owned its slot when the read started, because the read may have
  * hung, or its result may have waited for a stalled decider.  returns: that time. */

@@ -53,7 +53,7 @@ struct timings round_times_in_force(const struct arb *a)
 		.poll_ms = min_u32(shown->poll_ms, last->poll_ms),
 		.counted_ms = min_u32(shown->counted_ms, last->counted_ms),
 		.interval_ms = min_u32(shown->interval_ms, last->interval_ms),
-		.normal_ms = min_u32(timings_normal_ms(shown), timings_normal_ms(last)),
+		.short_ms = min_u32(timings_short_ms(shown), timings_short_ms(last)),
 	};
 }
 

@@ -18,8 +18,8 @@ static bool is_inherited(const struct arb *a)
 	return !a->grace.ring_changed && a->now_ms < known_ms && RULE(a_restart_keeps_the_grace);
 }
 
-/* The partners of a shared lease do not wait for the grace. In a split, a node whose daemon has
- * died would keep its quorum beside them until its synchronisation times out. */
+/* The partners of a shared long lease do not wait for the grace. In a split, a node whose daemon
+ * has died would keep its quorum beside them until its synchronisation times out. */
 static bool is_safe(const struct arb *a)
 {
 	return !a->published.shared || a->evictor.facts.fences_first;

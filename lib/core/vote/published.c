@@ -7,7 +7,7 @@
  * Only this file changes round.own.timings and the state of an extension. times.c, lease.c and
  * cover.c say what they want, and use a longer time only when it is in force.
  *
- * The extended lease and the cover go through the same states:
+ * The long lease and the cover go through the same states:
  *
  *   NONE -> WANTED -> RECALLED -> NONE
  *
@@ -35,7 +35,7 @@ void recall_heard(struct recall *r, const struct event_poll *p)
 /* Is every time of a at least as long as that of b? */
 static bool times_cover(const struct timings *a, const struct timings *b)
 {
-	return a->hold_ms >= b->hold_ms && timings_normal_ms(a) >= timings_normal_ms(b) &&
+	return a->hold_ms >= b->hold_ms && timings_short_ms(a) >= timings_short_ms(b) &&
 	       a->poll_ms >= b->poll_ms && a->counted_ms >= b->counted_ms &&
 	       a->interval_ms >= b->interval_ms;
 }
@@ -43,19 +43,19 @@ static bool times_cover(const struct timings *a, const struct timings *b)
 static struct timings times_longest(const struct timings *a, const struct timings *b)
 {
 	uint32_t hold_ms = max_u32(a->hold_ms, b->hold_ms);
-	uint32_t normal_ms = max_u32(timings_normal_ms(a), timings_normal_ms(b));
+	uint32_t short_ms = max_u32(timings_short_ms(a), timings_short_ms(b));
 
 	return (struct timings){ hold_ms, max_u32(a->poll_ms, b->poll_ms),
 				 max_u32(a->counted_ms, b->counted_ms),
 				 max_u32(a->interval_ms, b->interval_ms),
-				 normal_ms < hold_ms ? normal_ms : 0 };
+				 short_ms < hold_ms ? short_ms : 0 };
 }
 
 /* The part of the lease in t that this node may use. Only a node that shares its lease may use all
  * of a shared one. */
 static uint32_t usable_lease_ms(const struct arb *a, const struct timings *t)
 {
-	return a->published.shared ? t->hold_ms : timings_normal_ms(t);
+	return a->published.shared ? t->hold_ms : timings_short_ms(t);
 }
 
 bool published_config_in_force(const struct arb *a)
@@ -81,7 +81,7 @@ static struct timings wanted_times(const struct arb *a)
 	uint32_t long_ms = timing_long_lease_ms(&a->wanted);
 
 	if (a->published.shared && long_ms > t.hold_ms)
-		t.normal_ms = t.hold_ms;
+		t.short_ms = t.hold_ms;
 	if (a->published.lease.state == EXTENSION_WANTED)
 		t.hold_ms = max_u32(t.hold_ms, long_ms);
 	return t;
@@ -129,9 +129,9 @@ void published_reload(struct arb *a)
 	struct timings longest = times_longest(&before, &wanted);
 	struct timings ending = longest;
 
-	/* A shared lease that goes on need not run out. */
-	if (wanted.normal_ms != 0 && wanted.hold_ms >= before.hold_ms)
-		ending.hold_ms = timings_normal_ms(&longest);
+	/* A shared long lease that goes on need not run out. */
+	if (wanted.short_ms != 0 && wanted.hold_ms >= before.hold_ms)
+		ending.hold_ms = timings_short_ms(&longest);
 	if (!times_cover(&wanted, &before))
 		keep_for_takeover(a, &ending);
 	a->round.own.timings = RULE(shorter_times_are_published_late) ? longest : wanted;
@@ -148,7 +148,7 @@ void published_want_lease(struct arb *a, bool shared)
 	a->published.shared = shared;
 	if (usable_lease_ms(a, own) >= long_ms)
 		return;
-	own->normal_ms = shared ? timings_normal_ms(own) : 0;
+	own->short_ms = shared ? timings_short_ms(own) : 0;
 	own->hold_ms = max_u32(own->hold_ms, long_ms);
 	round_now(a);
 }
@@ -197,11 +197,11 @@ void published_round(struct arb *a)
 		p->lease.state = EXTENSION_NONE;
 }
 
-/* Has the accepted grant left this node out while it publishes a shared lease? Only that lease then
- * keeps a leader from granting a ring that has no member in common with this node's. */
+/* Has the accepted grant left this node out while it publishes a shared long lease? Only that lease
+ * then keeps a leader from granting a ring that has no member in common with this node's. */
 static bool is_left_out(const struct arb *a)
 {
-	return a->round.own.timings.normal_ms != 0 && a->round.own.cast != CAST_NONE &&
+	return a->round.own.timings.short_ms != 0 && a->round.own.cast != CAST_NONE &&
 	       (value_named(&a->reg.accepted) & slot_bit(a->own_slot)) == 0;
 }
 
@@ -215,7 +215,7 @@ void published_run(struct arb *a)
 	if ((lease->recall.open && RULE(a_short_hold_is_heard_first)) || is_left_out(a))
 		return;
 	lease->state = EXTENSION_NONE;
-	own->normal_ms = 0;
+	own->short_ms = 0;
 	own->hold_ms = min_u32(own->hold_ms, max_u32(a->wanted.hold_ms, a->policy.hold_ms));
 	if (majority_is(a, ARBITER_USABLE))
 		round_now(a);

@@ -98,7 +98,7 @@ static uint32_t excess_ms(uint32_t published_ms, uint32_t wanted)
  * The watchdog would then be fed for longer, so add the difference to its time. */
 uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 {
-	uint64_t hold_ms = excess_ms(timings_normal_ms(&own->timings), a->given.hold_ms);
+	uint64_t hold_ms = excess_ms(timings_short_ms(&own->timings), a->given.hold_ms);
 
 	/* A node that shuts down publishes "no watchdog" first, and then disarms it. */
 	if (a->leaving || a->evictor.watchdog_ms == 0)
@@ -112,9 +112,9 @@ uint32_t times_watchdog_ms(const struct arb *a, const struct slot *own)
 /* Take a time out of the predecessor's block, because each block of this daemon adds it again. */
 static void remove_extra(struct timings *t, uint32_t extra_ms)
 {
-	if (t->normal_ms != 0 && t->hold_ms > t->normal_ms + extra_ms)
+	if (t->short_ms != 0 && t->hold_ms > t->short_ms + extra_ms)
 		t->hold_ms -= extra_ms;
-	else if (t->normal_ms == 0 && t->counted_ms > extra_ms)
+	else if (t->short_ms == 0 && t->counted_ms > extra_ms)
 		t->counted_ms -= extra_ms;
 }
 

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 #
 # Shared by the scenarios of two rules that keep a vote over a change of ring or a pause of the disk: the next
-# ring decided ahead, and the extended lease (protocol.md#deciding-ahead).
+# ring decided ahead, and the long lease (protocol.md#deciding-ahead).
 
 # The time of the first line in a node's log that matches PATTERN after SINCE, in ns; nothing if there is none:
 # lab_logged_at NODE SINCE PATTERN

@@ -21,7 +21,7 @@ scenario()
 		lab_expect fenced "$LAB_FIRST"
 		lab_power_off "$LAB_FIRST"
 		lab_require 40 "$LAB_FIRST is fenced" lab_was_fenced "$LAB_FIRST"
-		# Until the others have the extended lease.
+		# Until the others have the long lease.
 		sleep 4
 	fi
 	if [[ $LAB_DEVICE == qarb ]]; then

@@ -17,7 +17,7 @@ lab_rest_state() { lab_status "$1" | jq -r 'first(.. | .rest? // empty)'; }
 lab_rest_is() { [[ $(lab_rest_state "$1") == "$2" ]]; }
 
 # These nodes have the vote. If the cluster has rest_ms, they also rest: scene_asleep NODE...
-# A node that was alone rests only when the takeover time of its extended lease has passed.
+# A node that was alone rests only when the takeover time of its long lease has passed.
 scene_asleep()
 {
 	local n

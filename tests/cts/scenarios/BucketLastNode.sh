@@ -8,7 +8,7 @@ scenario()
 {
 	local since
 	scene_sole
-	sleep 4 # until it has the extended lease
+	sleep 4 # until it has the long lease
 	lab_expect casting node1
 	lab_arbiters_lose bucket
 	sleep 25

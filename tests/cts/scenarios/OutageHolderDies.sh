@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The sole survivor dies with its extended lease on the disk: the other node, which boots then, waits until that is over, and serves"
+SCENARIO_TEXT="The sole survivor dies with its long lease on the disk: the other node, which boots then, waits until that is over, and serves"
 LAB_DEVICE=qarb
 LAB_QARB=outage_ms:6000
 
@@ -8,7 +8,7 @@ scenario()
 {
 	local x since opened yes waited
 	scene_sole
-	lab_demand 10 reported "the extended lease of node1 is on the disk" scene_slot_has node1 hold 6000
+	lab_demand 10 reported "the long lease of node1 is on the disk" scene_slot_has node1 hold 6000
 	lab_demand 10 grace "node1 has a grace" scene_has_grace node1
 	x=$(lab_status node1 | jq '.arbiters[0].nodes[] | select(.name == "node1").x_ms')
 	lab_expect unsteady node1
@@ -27,7 +27,7 @@ scenario()
 		>"$LAB_DIR/timeline"
 	# A line can reach the log a moment late, so the wait may look that much shorter.
 	((waited >= x - 100 && waited <= x + 5000)) ||
-		lab_blame wait "node2 waited $waited ms for the extended lease of node1, whose X was $x ms"
+		lab_blame wait "node2 waited $waited ms for the long lease of node1, whose X was $x ms"
 	lab_require 60 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
 }

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2034,SC2153
 #
 # The limit of S1 in protocol.md, made long enough to see. labaudit must report it as an overlap, and nothing else.
-SCENARIO_TEXT="A node with a shared lease notices a cut seconds after its partner: it counts the vote in the old ring until then, and never has quorum alone"
+SCENARIO_TEXT="A node with a shared long lease notices a cut seconds after its partner: it counts the vote in the old ring until then, and never has quorum alone"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 LAB_WITNESS_HOSTS=10.78.0.98

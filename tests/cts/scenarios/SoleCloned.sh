@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The last node is cut off and its machine is started again elsewhere: the clone waits for the extended lease"
+SCENARIO_TEXT="The last node is cut off and its machine is started again elsewhere: the clone waits for the long lease"
 scene_fenced_pair witness
 
 scenario()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Each process of qarbd is stopped on a sole survivor without an extended lease: it loses quorum only while the vote needs that process"
+SCENARIO_TEXT="Each process of qarbd is stopped on a sole survivor without a long lease: it loses quorum only while the vote needs that process"
 LAB_DEVICE=qarb
 LAB_QARB=outage_ms:0
 

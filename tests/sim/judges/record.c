@@ -59,7 +59,7 @@ void record_landed(struct world *w, const struct worker *k, struct blob *b)
 	struct vq *v = &k->node->vq;
 
 	/* A lease may become shared after the last poll. */
-	if (b->slot.timings.normal_ms != 0 && v->yes_ring >= 0 &&
+	if (b->slot.timings.short_ms != 0 && v->yes_ring >= 0 &&
 	    ring_same(&b->slot.view.ring, &w->net.ring[v->yes_ring].id))
 		v->shared = true;
 	r->landed_at = w->now;

@@ -6,7 +6,7 @@ for node in "$(serving)" "$(idle)"; do
 	step "$node blocks the port" on "$node" nft 'add table inet site
 		add chain inet site out { type filter hook output priority 0; }
 		add rule inet site out tcp dport 10809 drop'
-	step "$node loses the vote when the shared lease ends" within 55 lacks_vote "$node"
+	step "$node loses the vote when the shared long lease ends" within 55 lacks_vote "$node"
 	step "both nodes keep quorum" throughout 30 both quorate
 	step "the rule is removed" on "$node" nft delete table inet site
 	recovers

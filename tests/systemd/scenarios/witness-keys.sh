@@ -42,7 +42,7 @@ recovers
 
 step "the key is not revoked by accident" not witness revoke lab
 step "the key is revoked" witness revoke --force lab
-step "both nodes lose the vote when their shared lease ends" within 60 both lacks_vote
+step "both nodes lose the vote when their shared long lease ends" within 60 both lacks_vote
 step "the key no longer opens the disk" not connects node1
 step "the cluster gets another key" witness add lab
 step "the nodes get it" both copy_cluster_key
