@@ -5,8 +5,6 @@
 SCENARIO_TEXT="one round of the benchmark of checks"
 LAB_KIND=witness
 LAB_PING=0 # seconds; 0: there is no check
-# Corosync spins while it waits for the checks.
-LAB_REALTIME=no
 
 # shellcheck source=tests/cts/lab/bench-gate.sh
 . "$LAB_HOME/bench-gate.sh"

@@ -283,6 +283,8 @@ lab_corosync_start()
 	lab_corosync_spawn "$1"
 	lab_wait 20 lab_corosync_answers "$1" ||
 		lab_fail "corosync on $1 does not answer: $(tail -n 1 "$LAB_DIR/$1/corosync.out")"
+	# Corosync computes for a moment when it starts. At its priority, that would stall the other test clusters.
+	[[ $LAB_REALTIME != started ]] || lab_in "$1" chrt --all-tasks --rr --pid 99 "$(lab_pids_of "$1" corosync)"
 	lab_stamp "$1" corosync start
 }
 
