@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="status, why and timing of running daemons keep their schemas, before and in a split, and say what decided"
 LAB_DEVICE=qarb
+lab_short_lease
 LAB_PACEMAKER=no
 LAB_FENCING=no
 

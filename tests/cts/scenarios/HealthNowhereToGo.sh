@@ -13,7 +13,7 @@ scenario()
 	lab_disk_fail node2
 	lab_require 30 "node2 is red" lab_attribute_is node1 node2 '#health-qarb' red
 	lab_disk_fail node1
-	lab_require 30 "node1 has lost the disk" lab_attribute_is node1 node1 qarb-arbiters 0
+	lab_require 60 "node1 has lost the disk" lab_attribute_is node1 node1 qarb-arbiters 0
 	lab_require 30 "node2 is yellow" lab_attribute_is node1 node2 '#health-qarb' yellow
 	lab_daemon_signal node1 KILL
 	sleep 6

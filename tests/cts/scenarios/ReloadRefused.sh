@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="A bad configuration is refused as a whole, each problem in one line, and what corosync took of it is reckoned with"
 LAB_DEVICE=qarb
+lab_short_lease
 LAB_PACEMAKER=no
 LAB_FENCING=no
 

@@ -2,6 +2,7 @@
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="Times are made longer and shorter again under the running cluster; no vote is lost, and then a node dies"
 LAB_DEVICE=qarb
+lab_short_lease
 LAB_PACEMAKER=no
 LAB_FENCING=no
 

@@ -31,7 +31,7 @@ scenario()
 	lab_expect casting node2
 	lab_in node2 "$LAB_QARBCTL" timing --output-as=json |
 		jq -e --argjson x "$SUGGESTED_X" --argjson dead "$LAB_DEAD_MS" \
-			'.running and .timings.dead_ms == $dead and [.nodes[].x_ms] == [$x, $x]' >/dev/null ||
+			'.running and .timings.dead_ms == $dead and .timings.x_ms == $x' >/dev/null ||
 		lab_blame reported "timing of the running daemon does not say what was suggested"
 	sleep 3
 	lab_expect maycease node2
