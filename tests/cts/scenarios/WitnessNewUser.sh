@@ -36,6 +36,11 @@ write_commands()
 	END
 	printf '#!/bin/sh\n[ "${1%%%%:*}" = root@arbiter.example.org ] && cp "/run/lab/ssh${1#*:}" "$2"\n' \
 		>"$LAB_DIR/user/scp"
+	# The programs under test are installed as they are. After a change of the source, each machine would build them again.
+	cat >"$LAB_DIR/user/make" <<-'END'
+		#!/bin/sh
+		exec /usr/bin/make $(find build/release build/witness -maxdepth 1 -type f -executable -printf '--old-file=%p ') "$@"
+	END
 	cat >"$LAB_DIR/user/systemctl" <<-END
 		#!/bin/sh
 		[ "\$1" = restart ] || exit 0
