@@ -63,6 +63,10 @@ static int (*mock_main)(int argc, char **argv);
 
 static inline int mock_command(int argc, char **argv)
 {
+	static char buffer[BUFSIZ];
+
+	/* A command may change the buffering, which works only with a buffer that is unused. */
+	(void)setvbuf(stdout, buffer, _IOFBF, sizeof(buffer));
 	mock->command = getpid();
 	return mock_main(argc, argv);
 }

@@ -195,6 +195,7 @@ static void what_others_keep_on_a_device_is_overwritten_by_force_alone(void **st
 	/* One partition of type Linux in a table of MS-DOS; a swap area; a filesystem. */
 	static const uint8_t entry[16] = { 0x80, 0, 1, 0, 0x83, 0, 2, 0, 1, 0, 0, 0, 100, 0, 0, 0 };
 	static const uint8_t swap_head[] = { 1, 0, 0, 0, 9, 0, 0, 0 };
+	static const char romfs_head[] = "-rom1fs-\0\0\4\0\xa1\x27\x19\x66"; /* size, checksum */
 	static const char *const phrase[] = { "a dos partition table", "a signature (swap)",
 					      "a filesystem (romfs)" };
 	char what[100];
@@ -209,7 +210,7 @@ static void what_others_keep_on_a_device_is_overwritten_by_force_alone(void **st
 			assert_true(fixture_put(path, "SWAPSPACE2", 10, 4086));
 			assert_true(fixture_put(path, swap_head, sizeof(swap_head), 1024));
 		} else {
-			assert_true(fixture_put(path, "-rom1fs-\0\0\4\0", 12, 0));
+			assert_true(fixture_put(path, romfs_head, sizeof(romfs_head), 0));
 		}
 		refused(disk("init", "--lab", "--label", "x", "--config", conf, path, NULL), 4,
 			phrase[kind]);
