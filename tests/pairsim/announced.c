@@ -71,6 +71,13 @@ static bool has_lease(const struct world *w, const struct node *n)
 	return n->announced.alone && is_within(w, n->announced.answer_ms, LEASE_MS + counted_ms);
 }
 
+/* Has the server gone on answering node i after its last answer to the peer? */
+static bool peer_lost_server(const struct world *w, uint32_t i)
+{
+	return w->node[i].announced.answer_ms >
+	       w->node[1 - i].announced.answer_ms + answer_time_ms(w);
+}
+
 /* Votequorum has a lone ring, and waits for the first poll. */
 static enum excuse find_in_sync(const struct world *w, uint32_t i, uint64_t since_ms)
 {
@@ -89,6 +96,10 @@ static enum excuse find_in_sync(const struct world *w, uint32_t i, uint64_t sinc
 	/* The server is back, and the loser waits for the link to its peer to return too. */
 	if (fences_first && a->answer_ms > from_ms &&
 	    is_within(w, from_ms, wait_ms + max_u32(detection_ms(w), MERGE_LEAST_MS)))
+		return EXCUSE_DURING_A_DECISION;
+	/* The winner has lost the server, which now prefers this node. It is not cut off yet. */
+	if (fences_first && peer_lost_server(w, i) && is_within(w, a->answer_ms, wait_ms) &&
+	    is_within(w, n->corosync.ring_ms, PROMISE_STOCK_SYNC_MS))
 		return EXCUSE_DURING_A_DECISION;
 	if (failed_since_poll(n) && is_within(w, n->corosync.ring_ms, PROMISE_STOCK_SYNC_MS))
 		return EXCUSE_DURING_A_DECISION;
