@@ -65,6 +65,7 @@ static bool switch_off(const char *rules)
 }
 
 const struct release release_today = {
+#ifndef RELEASE_WITHOUT_CORE
 	.arb_size = sizeof(struct arb),
 	.arb_init = arb_init,
 	.arb_step = arb_step,
@@ -75,6 +76,7 @@ const struct release release_today = {
 	.arb_is_outdated = arb_is_outdated,
 	.arb_extras = arb_extras,
 	.arb_sight = arb_sight,
+#endif
 	.timing_derive_line = timing_derive_line,
 	.pair_size = sizeof(struct pair),
 	.pair_init = pair_init,
