@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_QARB=workload:auto
 LAB_SERVICE_NODE=node2
+lab_brief_outage
 
 # drill EXPECTED-CODE TEXT ARGUMENT...
 drill()
