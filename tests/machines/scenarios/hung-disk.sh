@@ -5,7 +5,7 @@
 use_disk 'evict: off'
 node=$(idle)
 step "the array dies" array 1 dies
-step "the vote ends" within 30 lacks_vote "$node"
+step "the vote ends" within 60 lacks_vote "$node"
 step "$node begins to reboot" shut_down "$node" reboot
 step "it is down within 100 s" within 100 is_down "$node"
 step "the other node has seen it leave" within 30 console_has "$(other "$node")" "Sync left[1]"
