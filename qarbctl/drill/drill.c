@@ -195,7 +195,8 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 	(void)printf("Drill: make qarbd and Pacemaker on %s hang.\nIt should be evicted after "
 		     "about %.1f s.\n",
 		     status_node_called(s, d->node_id), (double)after_ms / 1000);
-	expect(d, SIGN_DOWN, after_ms + DRILL_FENCING_MS);
+	/* The bridge ends its corosync, so the node looks down even if its fencing fails. */
+	expect(d, SIGN_FENCED, after_ms + DRILL_FENCING_MS);
 }
 
 /* Without the fence bridge, it is not known whether Pacemaker runs. */
