@@ -194,6 +194,11 @@ uint64_t self_fence_step(struct self_fence *s, const struct config *c, uint64_t 
 		log_crit("the cluster stack did not stop within %u ms", c->stop_timeout_ms);
 		self_fence_begin(s, SELF_REBOOT, now_ms);
 	}
+	/* Without corosync, Pacemaker exits and leaves its services running. */
+	if (s->phase == SELF_FENCE_PACEMAKER && self_fence_find("corosync") == 0) {
+		log_crit("corosync has ended, so Pacemaker cannot stop the services");
+		self_fence_begin(s, SELF_REBOOT, now_ms);
+	}
 	switch (s->phase) {
 	case SELF_FENCE_NONE:
 	case SELF_FENCE_STOPPED:
