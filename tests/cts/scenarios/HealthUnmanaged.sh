@@ -22,6 +22,12 @@ scenario()
 	lab_demand 15 reported "the metrics have the same verdict" status_has prometheus 'qarb_health 2'
 	lab_in node1 crm_resource --resource service --meta --delete-parameter is-managed >/dev/null
 	scene_health ': HEALTHY' node1 node2
+	lab_configure_live node1 '<resources><primitive id="job" class="ocf" provider="pacemaker" type="Dummy">
+		<meta_attributes id="job-meta"><nvpair id="job-managed" name="is-managed" value="false"/></meta_attributes>
+		</primitive></resources>'
+	scene_health 'problem: job is enabled, but is started on no node: it is not managed' node2
+	lab_in node1 crm_resource --resource job --meta --set-parameter target-role --parameter-value Stopped >/dev/null
+	scene_health ': HEALTHY' node2
 	lab_in node1 crm_resource --ban --resource service --node node2 >/dev/null
 	scene_health 'UNPROTECTED.* problem: a move or ban keeps service .*not survive: the loss of node1 ' node2
 	lab_in node2 crm_resource --clear --resource service >/dev/null
