@@ -78,6 +78,14 @@ static void check_vote(const struct arb *a)
 		CHECK(a->vote.counting && p->until_ms > a->now_ms);
 }
 
+/* The yes of the previous decider stays as it is, and may be that of a decree. */
+static uint64_t inherited_until_ms(const struct arb *a)
+{
+	if (a->now_ms >= a->vote.restart_lease_ms)
+		return 0;
+	return max_u64(a->vote.restart_lease_ms, a->start_ms + DECREE_LEASE_MS);
+}
+
 /* The voter has an answer for the present ring. Each yes has a source, and ends with it. */
 static void check_answer(const struct arb *a)
 {
@@ -93,7 +101,7 @@ static void check_answer(const struct arb *a)
 	if (p->answer == ANSWER_SILENT || decree_votes(&a->decree))
 		return;
 	CHECK(!a->yields && a->bond.bound_to == 0);
-	CHECK(p->until_ms <= max_u64(a->cast.lease_until_ms, a->vote.restart_lease_ms));
+	CHECK(p->until_ms <= max_u64(a->cast.lease_until_ms, inherited_until_ms(a)));
 }
 
 /* No lease is longer than the one that the other nodes read (T1). A long one needs a cast. */
