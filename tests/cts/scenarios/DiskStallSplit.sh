@@ -5,6 +5,7 @@ LAB_DEVICE=qarb
 LAB_DISK=faulty
 LAB_PACEMAKER=no
 LAB_FENCING=no
+lab_short_lease # the end of a long one with its ring would hide a missing lease
 
 scenario()
 {
