@@ -18,7 +18,7 @@ static enum role cibdown_wanted_role(const struct cibusage_cluster *c, const xml
 {
 	const char *target = cibusage_meta(c, rsc, "target-role");
 
-	if (cibvalue_is(target, "Stopped") || cibusage_unmanaged(c, rsc))
+	if (cibvalue_is(target, "Stopped"))
 		return ROLE_STOPPED;
 	if (cibvalue_is(target, "Unpromoted") || cibvalue_is(target, "Slave"))
 		return ROLE_STARTED;

@@ -17,12 +17,6 @@
 	"/*/resources//resource[node][not(starts-with(@resource_agent, 'stonith:'))]"              \
 	"[not(ancestor::clone or ancestor::bundle) or @role='Promoted' or @role='Master']"
 #define PRIMARIES SERVICES "[@role='Promoted' or @role='Master']"
-/* The instances of a clone have the same id. Pacemaker reads a role in any case. */
-#define UNMANAGED_AND_DOWN                                                                         \
-	"/*/resources//resource[@managed='false'][not(node)]"                                      \
-	"[not(starts-with(@resource_agent, 'stonith:'))]"                                          \
-	"[translate(@target_role, 'STOPED', 'stoped') != 'stopped']"                               \
-	"[not(@id = /*/resources//resource[node]/@id)]"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
 
 /* returns: the value of an expression, as status_text(). */
@@ -164,18 +158,6 @@ static void check_winner(struct health *h, xmlXPathContext *x)
 		check_mixed_pair(h, x);
 }
 
-/* The scheduler would not start it, so no simulation misses it. Maintenance mode is a problem of
- * its own. */
-static void check_unmanaged_down(struct health *h, xmlXPathContext *x)
-{
-	const char *name = text_of(x, root_of(x), UNMANAGED_AND_DOWN "/@id");
-
-	if (name[0] == 0 || h->s->arb.evict.maintenance)
-		return;
-	PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = name, .value = "started",
-		      .detail = "it is not managed");
-}
-
 static void check_state(struct health *h, xmlXPathContext *x)
 {
 	uint64_t in_maintenance = check_nodes(h, x);
@@ -195,7 +177,6 @@ static void check_state(struct health *h, xmlXPathContext *x)
 	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
 		h->exposed = true;
 	xmlXPathFreeObject(found);
-	check_unmanaged_down(h, x);
 	check_winner(h, x);
 }
 

@@ -14,7 +14,7 @@
 #define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
 #define WITH(rsc, other, score)                                                                    \
 	CONSTRAINT("<rsc_colocation id='c' rsc='" rsc "' with-rsc='" other "' score='" score "'/"  \
-											     ">")
+		   ">")
 #define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
 
 static uint64_t skipped_ms;
@@ -398,6 +398,7 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
 }
 
 #define OFF(rsc) SET(rsc, "target-role", "Stopped")
+#define UNMANAGED(rsc) SET(rsc, "is-managed", "false")
 #define TICKET(rsc) CONSTRAINT("<rsc_ticket id='t' rsc='" rsc "' ticket='other-site'/>")
 #define PING RESOURCES("<clone id='pings'>" DUMMY("ping") "</clone>")
 #define GROUP RESOURCES("<group id='site'>" DUMMY("fs") DUMMY("web") "</group>")
@@ -412,6 +413,16 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 		{ "db is enabled, but is promoted on no node", { TICKET("db-clone") } },
 		{ "ping is enabled, but is started on no node", { PING, TICKET("pings") } },
 		{ "Pacemaker has not yet started ping", { THEN, PING } },
+		{ "app is enabled, but is started on no node: the cause is the attribute "
+		  "is-managed of app",
+		  { THEN, UNMANAGED("app"), DONE("app", "stop") } },
+		{ "app is enabled, but is started on no node: the cause is the attribute "
+		  "maintenance of app",
+		  { THEN, SET("app", "maintenance", "true"), DONE("app", "stop") } },
+		{ "db is enabled, but is promoted on no node: the cause is the attribute "
+		  "is-managed of db-clone",
+		  { OFF("app"), THEN, UNMANAGED("db-clone"), DONE("db", "demote") } },
+		{ "", { UNMANAGED("app"), OFF("app") } },
 		{ "", { TICKET("app"), OFF("app") } },
 		{ "", { OFF("db-clone"), UNSCORED("1"), UNSCORED("2") } },
 		{ "", { SET("db-clone", "target-role", "Slave") } },

@@ -25,7 +25,7 @@ scenario()
 	lab_configure_live node1 '<resources><primitive id="job" class="ocf" provider="pacemaker" type="Dummy">
 		<meta_attributes id="job-meta"><nvpair id="job-managed" name="is-managed" value="false"/></meta_attributes>
 		</primitive></resources>'
-	scene_health 'problem: job is enabled, but is started on no node: it is not managed' node2
+	scene_health 'problem: job is enabled, but is started on no node: the cause is the attribute is-managed of job' node2
 	lab_in node1 crm_resource --resource job --meta --set-parameter target-role --parameter-value Stopped >/dev/null
 	scene_health ': HEALTHY' node2
 	lab_in node1 crm_resource --ban --resource service --node node2 >/dev/null
