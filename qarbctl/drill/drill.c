@@ -39,21 +39,11 @@ enum {
 
 static const char *const fault_words[] = { "split", "arbiter", "hang" };
 
-enum sign {
-	SIGN_WON,
-	SIGN_NO_QUORUM,
-	SIGN_DOWN,
-	SIGN_FENCED,
-	SIGN_NO_VOTE,
-	SIGN_VOTE,
-	SIGN_LOST,
-	SIGN_BACK
-};
+enum sign { SIGN_WON, SIGN_NO_QUORUM, SIGN_FENCED, SIGN_NO_VOTE, SIGN_VOTE, SIGN_LOST, SIGN_BACK };
 
 static const char *const sign_texts[] = {
 	[SIGN_WON] = "is cut off, and this node has the vote",
 	[SIGN_NO_QUORUM] = "has no quorum",
-	[SIGN_DOWN] = "is down",
 	[SIGN_FENCED] = "is fenced",
 	[SIGN_NO_VOTE] = "has lost the vote",
 	[SIGN_VOTE] = "has the vote again",
@@ -75,7 +65,6 @@ struct drill {
 		enum sign sign;
 		uint64_t by_ms;
 	} expected[2];
-	struct disk_status before; /* the first arbiter, when the fault began */
 };
 
 static const struct ipc_request status_request = { .type = IPC_STATUS };
@@ -150,9 +139,9 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 		r.step == RANK_ONLY ? "" : " by ", r.step == RANK_ONLY ? "" : status_rank(r.step),
 		(double)(timing_detection_ms(p) + r.after_ms) / 1000);
 	expect(d, d->loses ? SIGN_NO_QUORUM : SIGN_WON, by_ms);
-	/* A qnetd does not show whether the loser still runs. */
+	/* A loser that goes down by itself says nothing about its fence device. */
 	if (!d->loses && fencing_works(&s->arb.evict))
-		expect(d, policy_has_slots(p) ? SIGN_DOWN : SIGN_FENCED, by_ms + DRILL_FENCING_MS);
+		expect(d, SIGN_FENCED, by_ms + DRILL_FENCING_MS);
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
 		d->node_id = s->arb.node_id;
@@ -231,16 +220,6 @@ static void print_plan(struct drill *d, const struct ipc_status *s)
 	(void)printf("The fault ends by itself after at most %u s.\n", d->seconds);
 }
 
-/* A fenced node may be back before it is missed. Its corosync instance has changed then. */
-static bool went_down(const struct drill *d, const struct arb_status *s, uint32_t node_id)
-{
-	const struct peer_status *old = disk_status_peer(&d->before, node_id);
-	const struct peer_status *now = disk_status_peer(&s->disk[0], node_id);
-
-	return arb_status_gone(s, node_id) ||
-	       (old != NULL && now != NULL && now->live && now->host_life != old->host_life);
-}
-
 /* Pacemaker expects a lost node back until it has fenced it. */
 static bool is_fenced(const struct drill *d, const struct ipc_status *s)
 {
@@ -252,15 +231,12 @@ static bool is_fenced(const struct drill *d, const struct ipc_status *s)
 
 static bool is_seen(const struct drill *d, enum sign sign, const struct ipc_status *s)
 {
-	bool apart = true, down = true;
+	bool apart = true;
 
-	for (uint32_t i = 0; i < d->hit.count; i++) {
+	for (uint32_t i = 0; i < d->hit.count; i++)
 		apart = apart && !members_contain(&s->arb.view.members, d->hit.node_id[i]);
-		down = down && went_down(d, &s->arb, d->hit.node_id[i]);
-	}
 	return (const bool[]){ [SIGN_WON] = apart && status_has_vote(s),
 			       [SIGN_NO_QUORUM] = !s->arb.quorate,
-			       [SIGN_DOWN] = down,
 			       [SIGN_FENCED] = is_fenced(d, s),
 			       [SIGN_NO_VOTE] = !status_has_vote(s),
 			       [SIGN_LOST] = !status_current(s),
@@ -418,7 +394,6 @@ int drill_main(int argc, char **argv)
 	change_confirm(&o);
 	/* The question may have waited for hours. */
 	h = require_health();
-	d.before = h->s->arb.disk[0];
 	fault = start_on_node(&d, h->s);
 	/* Even if the fault was slow to begin, no rest may hide it. */
 	(void)ipc_wake(0);

@@ -44,7 +44,7 @@ scenario()
 
 	lab_require 20 "the cluster is healthy" is_healthy
 	lab_expect fenced node1
-	drill 0 'node1 is down' --yes split
+	drill 0 'node1 is fenced' --yes split
 	lab_demand 15 drill "the split has ended" blocks_nothing
 
 	lab_bg node2 drill.log "$LAB_QARBCTL" drill --yes --cause=3 split
