@@ -42,6 +42,7 @@ struct announcements {
 /* Votequorum has told its clients of a ring, or of a change of quorum. */
 void announced_note(const struct world *w, struct node *n);
 void announced_answer(const struct world *w, struct node *n, uint32_t arbiter);
+void announced_network_changed(struct world *w);
 /* Call it when time has passed, before the next event. */
 void announced_judge(struct world *w);
 

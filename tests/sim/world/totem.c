@@ -125,6 +125,7 @@ void totem_topology(struct world *w)
 {
 	uint64_t seen = 0;
 
+	announced_network_changed(w);
 	gather_topology(w);
 	for (uint32_t i = 0; i < FORMS; i++) {
 		bool live = false;
