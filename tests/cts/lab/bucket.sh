@@ -66,10 +66,10 @@ lab_bucket_start()
 {
 	lab_power_on bucket
 	# shellcheck disable=SC2046,SC2016
-	lab_bg bucket server.out sh -c '"$@"; touch /run/ended' sh nice -n -10 $(lab_bucket_env) \
+	lab_bg bucket server.out sh -c '"$@"; touch /run/ended' sh "$LAB_HOME/favoured" $(lab_bucket_env) \
 		"$LAB_BUCKET_TOOLS/server" "$LAB_STORE" "$(lab_bucket_programs)" /var/lib/store
 	LAB_WAIT_STEP=0.5 lab_require 120 "$LAB_STORE takes objects" lab_bucket_made
-	lab_bg bucket proxy.out nice -n -10 "$LAB_BUCKET_TOOLS/proxy" 9000 9001 /run/lab/proxy
+	lab_bg bucket proxy.out "$LAB_HOME/favoured" "$LAB_BUCKET_TOOLS/proxy" 9000 9001 /run/lab/proxy
 	lab_require 20 "the proxy listens" lab_bucket_serves
 	lab_stamp bucket serving start
 }
