@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
 SCENARIO_TEXT="The standby dies while the qnetd is away: health counts down, and the serving node keeps quorum although its qarbd is restarted"
+SCENARIO_ALONE=yes # all steps must fit into the wait of 16 s
 lab_qnetd_pair
 
 scenario()
@@ -12,9 +13,9 @@ scenario()
 	sleep 8
 	scene_health 'next: corosync and Pacemaker wait for the arbiter.* and quorum in' node1
 	lab_device_restart node1
-	sleep 2
+	sleep 1
 	lab_heal
 	lab_require 30 "node1 has quorum alone" lab_has_quorum_alone node1
 	lab_expect fenced node2
-	sleep 10
+	lab_require 30 "node2 is fenced" lab_was_fenced node2
 }
