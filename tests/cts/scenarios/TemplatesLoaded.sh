@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="Every template is loaded into a running cluster by crm, pcs and cibadmin; crm_verify, qarb-crm check and crm_simulate judge what the cluster then has"
-SCENARIO_SECONDS=1200
+SCENARIO_TEXT="Two templates are loaded into a running cluster by crm, pcs and cibadmin; crm_verify, qarb-crm check and crm_simulate judge what the cluster then has"
+SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
 LAB_FENCING=no
 LAB_QARB=gateway:127.0.0.1 # with weights, qarb-crm check asks for a heuristic
@@ -17,7 +17,9 @@ scenario()
 	lab_in node1 cibadmin --delete --xml-text '<rsc_location id="service-at"/>'
 	lab_in node1 cibadmin --delete --xml-text '<primitive id="service"/>'
 	lab_require 20 "the service is gone" gone
-	lab_in node1 "$LAB_TOP/tests/golden/crm/templates" --live "$program" >"$LAB_DIR/templates.out" 2>&1 || code=$?
+	# make check-templates loads all of them, into files.
+	lab_in node1 "$LAB_TOP/tests/golden/crm/templates" --live "$program" drbd fencing-topology \
+		>"$LAB_DIR/templates.out" 2>&1 || code=$?
 	sed 's/^/  /' "$LAB_DIR/templates.out" >"$LAB_DIR/timeline"
 	((code == 0)) || lab_fail "$(grep -v ' load it;' "$LAB_DIR/templates.out" | head -n 3 | paste -sd ' ')"
 	lab_expect voting node1 node2
