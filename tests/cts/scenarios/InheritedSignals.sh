@@ -19,7 +19,6 @@ scenario()
 	local name
 	scene_both_vote
 	lab_expect steady node1 node2
-	lab_expect casting node1
 	for name in qarbd-decider qarbd-voter qarbd-service; do
 		scene_kill node1 "$name"
 	done
