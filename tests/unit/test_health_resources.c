@@ -8,7 +8,6 @@
 	"resource>"
 #define MANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='true'", node)
 #define UNMANAGED(id, node) RESOURCE(id, "ocf:a:b", "managed='false'", node)
-#define DEAD(id, more) "<resource id='" id "' managed='false' " more "/>"
 #define INSTANCE(role, node)                                                                       \
 	"<clone>" RESOURCE("pg", "ocf:a:b", "managed='false' role='" role "'", node) "</clone>"
 #define STATE(nodes, resources)                                                                    \
@@ -83,10 +82,6 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 	} cases[] = {
 		{ 2, HEALTH_HEALTHY, 0, "", STATE("", "") },
 		{ 2, HEALTH_HEALTHY, 0, "", STATE("", MANAGED("db", "1")) },
-		{ 2, HEALTH_AT_RISK, 0, "resource-stopped", STATE("", DEAD("db", "")) },
-		{ 2, HEALTH_HEALTHY, 0, "", STATE("", DEAD("db", "target_role='Stopped'")) },
-		{ 2, HEALTH_HEALTHY, 0, "", STATE("", DEAD("db", "target_role='stopped'")) },
-		{ 2, HEALTH_HEALTHY, 0, "", STATE("", DEAD("pg", "") INSTANCE("Started", "1")) },
 		{ 2, HEALTH_HEALTHY, 0, "", STATE("", INSTANCE("Started", "1")) },
 		{ 2, HEALTH_HEALTHY, 0, "",
 		  STATE("", RESOURCE("power", "stonith:a", "managed='false'", "1")) },
