@@ -186,7 +186,7 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	/* Counted by the fastest clock of another node, from the moment when it could see this
 	 * block. If the block lands after a reset, the watchdog has fired already. */
 	if (s->watchdog_armed && s->state != SLOT_LEAVING)
-		queue_push(w, w->now + (uint64_t)s->watchdog_ms * 985, EV_DOG_CHECK, n->index,
+		queue_push(w, w->now + (uint64_t)s->watchdog_ms * 990, EV_DOG_CHECK, n->index,
 			   b->boot, b->number);
 }
 
