@@ -137,7 +137,7 @@ static const char *condition_of_recovery(const struct health *h)
 	FOR_EACH_SLOT (i, h->members) {
 		votes += h->s->node[i].votes;
 		/* The slot of a slow node shows a vote that the node may not have. */
-		if (h->node[i].peer->beat_ms_max > h->s->arb.policy.hold_ms / 2)
+		if (health_is_slow(h, &h->node[i]))
 			doubtful |= slot_bit(i);
 	}
 	if ((doubtful & ~h->self) == 0 || votes >= h->s->quorum_votes)
