@@ -62,3 +62,10 @@ lab_bmc_repair()
 	lab_bmc_start "$1"
 	lab_stamp "$1" fault bmc-alive
 }
+
+# Let the fence device of TARGET wait before it acts: lab_delay_fencing ON-NODE TARGET DELAY
+lab_delay_fencing()
+{
+	lab_in "$1" crm_resource --resource "fence-$2" --set-parameter pcmk_delay_base --parameter-value "$3" >/dev/null
+	lab_in "$1" crm_resource --wait --timeout 30s
+}

@@ -9,8 +9,7 @@ drill_says() { grep -q "$1" "$LAB_DIR/node1/drill.log"; }
 scenario()
 {
 	scene_bridges
-	lab_in node1 crm_resource --resource fence-node2 --set-parameter pcmk_delay_base --parameter-value 15s >/dev/null
-	lab_in node1 crm_resource --wait --timeout 30s
+	lab_delay_fencing node1 node2 15s
 	lab_expect steady node1
 	lab_expect fenced node2
 	lab_bg node1 drill.log "$LAB_QARBCTL" drill --yes split

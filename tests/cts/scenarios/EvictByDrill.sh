@@ -25,8 +25,7 @@ start_drill()
 scenario()
 {
 	scene_bridges
-	lab_in node2 crm_resource --resource fence-node1 --set-parameter pcmk_delay_base --parameter-value 30s >/dev/null
-	lab_in node2 crm_resource --wait --timeout 30s
+	lab_delay_fencing node2 node1 30s
 	lab_expect steady node2
 	lab_expect fenced node1
 	lab_expect mayexpel node1
