@@ -293,18 +293,6 @@ static void healed(struct world *w)
 		final(w);
 }
 
-/* The limit impaired-member: such a node may hold up its ring with the long wait. */
-static bool has_waiting_member(const struct world *w, const struct node *n)
-{
-	FOR_EACH_SLOT (i, w->net.ring[n->vq.ring].members) {
-		const struct node *member = &w->node[i];
-
-		if (path_lost(w, member) && member->conf.extras.wait_ms != 0)
-			return true;
-	}
-	return false;
-}
-
 static void check_soon(struct world *w)
 {
 	uint64_t winner = winner_nodes(w);
@@ -314,8 +302,8 @@ static void check_soon(struct world *w)
 	if (winner == 0)
 		return;
 	check_votes(w, winner, "by the first deadline");
-	FOR_EACH_SLOT (i, winner)
-		if (w->node[i].vq.sync && !has_waiting_member(w, &w->node[i]))
+	for (uint32_t i = 0; i < w->nodes; i++)
+		if ((winner & slot_bit(i)) != 0 && w->node[i].vq.sync)
 			fail(w, "L1: node %u won, and corosync still waits at the first deadline",
 			     w->node[i].id);
 }
