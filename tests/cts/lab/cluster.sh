@@ -453,6 +453,9 @@ lab_cluster_stop()
 	lab_wait 20 lab_not_running "$node" corosync || lab_fail "corosync on $node does not end"
 }
 
+# Tell qarbd that its next stop is part of a restart, as its systemd unit does.
+lab_announce_restart() { lab_in "$1" touch /run/qarb/restarting; }
+
 lab_device_restart()
 {
 	lab_device_stop "$1"

@@ -17,7 +17,7 @@ scenario()
 	lab_in node1 sed -i 's/algorithm: /&x/' /etc/corosync/corosync.conf
 	lab_in node1 corosync-cfgtool -R >/dev/null
 	lab_require 10 "qarbd refuses the file" scene_logged node1 "configuration refused"
-	lab_in node1 touch /run/qarb/restarting
+	lab_announce_restart node1
 	lab_device_restart node1
 	sleep 35
 	lab_expect voting node1

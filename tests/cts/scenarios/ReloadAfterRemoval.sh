@@ -9,7 +9,7 @@ scenario()
 {
 	scene_both_vote
 	LAB_DEVICE=absent lab_reload "no device"
-	lab_in node2 touch /run/qarb/restarting
+	lab_announce_restart node2
 	lab_device_restart node2
 	lab_require 10 "node2 waits for a device" scene_logged node2 "has no quorum device yet"
 	LAB_ARBITER="devcie: /dev/other" lab_reload "a typo"

@@ -13,7 +13,7 @@ scenario()
 	lab_cluster_stop node3
 	sleep 8 # the others share a lease
 	lab_expect steady node1
-	lab_in node2 touch /run/qarb/restarting
+	lab_announce_restart node2
 	lab_cluster_stop node2
 	lab_require 30 "node1 has its own ring" lab_ring_is_active node1 1
 	lab_cluster_start node2

@@ -10,7 +10,7 @@ scenario()
 {
 	scene_two_of_three
 	lab_require 20 "node2 has a grace" scene_has_grace node2
-	lab_in node2 touch /run/qarb/restarting
+	lab_announce_restart node2
 	lab_fault_signal node2 TERM qarbd
 	scene_spared 100 node1 "Pacemaker has not lost the node"
 }

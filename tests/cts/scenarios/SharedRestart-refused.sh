@@ -14,7 +14,7 @@ restart_after()
 	sleep 2
 	lab_demand 20 grace "node2 has a grace" scene_has_grace node2
 	sleep 1
-	lab_in node2 touch /run/qarb/restarting
+	lab_announce_restart node2
 	scene_restart node2 TERM 0
 	lab_demand 10 voting "node2 has its last configuration" has_resumed "$2"
 	sleep 12

@@ -12,7 +12,7 @@ scenario()
 	for n in node1 node2; do
 		lab_demand 20 grace "$n has a grace" scene_has_grace "$n"
 		sleep 1
-		lab_in "$n" touch /run/qarb/restarting
+		lab_announce_restart "$n"
 		scene_restart "$n" TERM 0
 		sleep 12
 	done

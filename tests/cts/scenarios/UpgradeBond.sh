@@ -13,7 +13,7 @@ scenario()
 
 	lab_require 20 "node1 has a grace" scene_has_grace node1
 	lab_install node1 today
-	lab_in node1 touch /run/qarb/restarting
+	lab_announce_restart node1
 	LAB_BRIDGE=no scene_restart node1 TERM 0
 	lab_demand 20 tenure "node1 has no tenure" lab_tenure_is node1 false
 	lab_demand 20 voting "node1 has the vote alone" scene_alone_with_vote node1

@@ -15,7 +15,7 @@ scenario()
 	[[ $(lab_in node1 cat /etc/corosync/corosync.conf) == "$file" ]] || lab_blame reported "corosync.conf was edited"
 	lab_answers node1 0 Done corosync-cfgtool -R
 	sleep 4
-	lab_in node1 touch /run/qarb/restarting
+	lab_announce_restart node1
 	lab_device_restart node1
 	sleep 4
 	lab_signal node1 KILL qarbd-decider

@@ -17,7 +17,7 @@ scenario()
 	sleep 5
 	lab_demand 5 counted "node1 has quorum after the reload" lab_is_quorate node1
 	lab_expect steady node1
-	lab_in node1 touch /run/qarb/restarting
+	lab_announce_restart node1
 	lab_device_restart node1
 	sleep 3
 	scene_boot_and_join node2
