@@ -423,6 +423,8 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 		  "is-managed of db-clone",
 		  { OFF("app"), THEN, UNMANAGED("db-clone"), DONE("db", "demote") } },
 		{ "", { UNMANAGED("app"), OFF("app") } },
+		{ "", { UNMANAGED("app"), SET("app", "target-role", "stopped") } },
+		{ "", { PING, THEN, UNMANAGED("pings"), DONE("ping", "stop") } },
 		{ "", { TICKET("app"), OFF("app") } },
 		{ "", { OFF("db-clone"), UNSCORED("1"), UNSCORED("2") } },
 		{ "", { SET("db-clone", "target-role", "Slave") } },
