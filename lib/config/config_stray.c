@@ -57,9 +57,22 @@ static const char *stray_sibling(const char *name, const char *key)
 	return strchr(key, '.') == NULL ? word : NULL;
 }
 
-/* out: hint, which names a similar key of the same section, or is empty.
- * returns: the entry of the key in config_keys, or NULL if the key is unknown. */
-static const struct config_key *stray_find(const char *key, char hint[STRAY_HINT_SIZE])
+/* returns: the entry of the key in config_keys, or NULL if the key is unknown. */
+static const struct config_key *stray_find(const char *key)
+{
+	const char *last = strrchr(key, '.') + 1;
+
+	FOR_EACH_KEY (k) {
+		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
+
+		if (word != NULL && fnmatch(word, last, 0) == 0)
+			return k;
+	}
+	return NULL;
+}
+
+/* returns: hint, which names a similar key of the same section, or is empty. */
+static const char *stray_hint(const char *key, char hint[STRAY_HINT_SIZE])
 {
 	const char *last = strrchr(key, '.') + 1;
 	uint32_t nearest = STRAY_DISTANCE_MAX + 1;
@@ -68,15 +81,13 @@ static const struct config_key *stray_find(const char *key, char hint[STRAY_HINT
 	FOR_EACH_KEY (k) {
 		const char *word = k->name != NULL ? stray_sibling(k->name, key) : NULL;
 
-		if (word != NULL && fnmatch(word, last, 0) == 0)
-			return k;
 		if (word != NULL && !(k->flags & KEY_RESERVED) &&
 		    stray_distance(last, word) < nearest) {
 			nearest = stray_distance(last, word);
 			(void)snprintf(hint, STRAY_HINT_SIZE, "; did you mean %s?", word);
 		}
 	}
-	return NULL;
+	return hint;
 }
 
 void config_check_keys(struct config_parser *p)
@@ -95,7 +106,7 @@ void config_check_keys(struct config_parser *p)
 
 		if (!stray_begins(i->key, QARB))
 			continue;
-		k = stray_find(i->key, hint);
+		k = stray_find(i->key);
 		if (k != NULL) {
 			if (k->flags & KEY_RESERVED)
 				config_problem(p->problems,
@@ -105,7 +116,7 @@ void config_check_keys(struct config_parser *p)
 			   strchr(i->key + strlen(section[s]), '.') != NULL) {
 			config_problem(p->problems,
 				       "%s = %s: unknown key; it must be listed in qarb.conf(5)%s",
-				       i->key, i->value, hint);
+				       i->key, i->value, stray_hint(i->key, hint));
 		} else if (!reported[s]) {
 			reported[s] = true;
 			config_problem(p->problems,
@@ -131,12 +142,12 @@ static void stray_warn_of_key(const struct config_item *item, struct config_prob
 	char hint[STRAY_HINT_SIZE];
 
 	(void)snprintf(moved, sizeof(moved), QARB "%s", item->key + strlen(DEVICE));
-	if (stray_find(moved, hint) != NULL)
+	if (stray_find(moved) != NULL)
 		config_problem(w, "%s = %s: has no effect there; it belongs in the section qarb",
 			       item->key, item->value);
-	else if (stray_find(item->key, hint) == NULL)
+	else if (stray_find(item->key) == NULL)
 		config_problem(w, "%s = %s: has no effect, because there is no such key%s",
-			       item->key, item->value, hint);
+			       item->key, item->value, stray_hint(item->key, hint));
 }
 
 /* Warn of a section only at its first key. The section is the first `length` bytes of key. */
