@@ -152,9 +152,15 @@ static enum rc take_line(struct confile *f, char *raw)
 	return RC_OK;
 }
 
+/* The large array is left as it is: nothing reads it beyond the count. */
+static void confile_clear(struct config_items *items)
+{
+	memset(items, 0, offsetof(struct config_items, item));
+}
+
 struct confile confile_begin(const char *text, size_t size, struct config_items *items)
 {
-	memset(items, 0, sizeof(*items));
+	confile_clear(items);
 	return (struct confile){ .line = text, .end = text + size, .items = items };
 }
 
@@ -238,7 +244,7 @@ enum rc confile_read(const char *path, struct config_items *items, char *error, 
 	size_t size;
 	enum rc rc = confile_load(path, &text, &size, error, error_size);
 
-	memset(items, 0, sizeof(*items));
+	confile_clear(items);
 	if (rc != RC_OK)
 		return rc;
 	rc = confile_parse(text, size, items, fault, sizeof(fault));
