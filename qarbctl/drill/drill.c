@@ -181,8 +181,8 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 			     "node that hangs cannot watch the result");
 	if (!p->evict || !fencing_works(&s->arb.evict))
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
-	(void)printf("Drill: make qarbd and Pacemaker on %s hang.\nIt should be evicted after "
-		     "about %.1f s.\n",
+	(void)printf("Drill: make qarbd and Pacemaker on %s hang.\nIts eviction should begin "
+		     "after about %.1f s.\n",
 		     status_node_called(s, d->node_id), (double)after_ms / 1000);
 	/* The bridge ends its corosync, so the node looks down even if its fencing fails. */
 	expect(d, SIGN_FENCED, after_ms + DRILL_FENCING_MS);
