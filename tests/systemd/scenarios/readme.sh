@@ -16,7 +16,7 @@ make_cluster --enable
 step "the third machine gets its commands" type_block arbiter "on the third machine"
 step "each node gets its commands" both type_block "on each node"
 step "they have started nothing" both stopped qarbd qarb-fence-bridge
-step "one node gets its commands, and the cluster is healthy" eval 'type_block node1 "on one node" | grep HEALTHY'
+step "one node gets its commands, and the cluster is healthy" eval 'type_block node1 "on one node, .*" | grep HEALTHY'
 arrived arbiter.example.org
 step "pcs shows the vote" eval "pcs quorum device status | grep '^vote: YES'"
 
