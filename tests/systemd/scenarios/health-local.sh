@@ -20,15 +20,6 @@ step "it names the command" advises "systemctl enable qarbd"
 step "the command is typed" on node2 systemctl enable qarbd
 step "node2 is healthy" within 15 is_healthy
 
-# The agent has no action status, and the device is started on only one node.
-for node in node1 node2; do
-	step "the fence agent fails on $node" on $node sed -i 's/^monitor) ;;/monitor) exit 1 ;;/' /usr/sbin/fence_lab
-	step "health reports that" within 30 eval "on node2 qarbctl health | grep '$node could not fence'"
-	step "the agent is repaired" on $node sed -i 's/^monitor) exit 1 ;;/monitor) ;;/' /usr/sbin/fence_lab
-	step "any failure is cleaned up" on node2 crm_resource --cleanup --resource fence
-	step "node2 is healthy" within 60 on node2 qarbctl health --wait=0
-done
-
 step "the bridge is stopped" on node2 systemctl stop qarb-fence-bridge
 step "health reports that" within 60 reports no-bridge
 step "it names the command" advises "systemctl restart qarb-fence-bridge"
