@@ -46,18 +46,16 @@ static bool is_own(const struct failback *b, const char *id)
 
 /* Does the local qarbd see the target as available on all arbiters?
  * returns: 1 for yes, 0 for no, -1 if qarbd does not report it. */
-static int ask_qarbd(const struct failback *b)
+static int ask_qarbd(const struct cluster_node *target)
 {
 	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
-	/* qarbd uses corosync's node names. */
-	const struct cluster_node *n = cluster_find_node(b->cfg, b->to);
-	const char *name = n != NULL && n->corosync_name != NULL ? n->corosync_name : b->to;
+	/* qarbd takes its names from the nodelist, which need not have any. */
+	const char *id = text_make("%u", target->id);
 	int rc, answer = -1;
 	xmlNode *root = runner_read(NULL, command, RUNNER_QUICK, &rc);
 
 	for (DOM_EACH(x, root, "node"))
-		if (cibxml_is(x->parent->parent, "arbiter") &&
-		    cluster_same_name(cibxml_attribute(x, "name"), name))
+		if (cibxml_is(x->parent->parent, "arbiter") && cibxml_has(x, "node_id", id))
 			answer = answer != 0 &&
 				 cibvalue_truth(cibxml_attribute(x, "available")) == 1;
 	cibxml_free(root);
@@ -66,16 +64,17 @@ static int ask_qarbd(const struct failback *b)
 
 static void check_vote(struct failback *b, const char *vote)
 {
+	const struct cluster_node *target = cluster_find_node(b->cfg, b->to);
 	int available;
 
 	/* A remote or guest node has neither a vote nor a slot on the arbiters. */
-	if (cluster_find_node(b->cfg, b->to) == NULL)
+	if (target == NULL)
 		return;
 	if (vote != NULL && strcmp(vote, "0") == 0)
 		failback_refuse(b, "%s does not have the arbiters' vote", b->to);
 	if (vote != NULL || b->cib != NULL || !b->cfg->qarb)
 		return;
-	available = ask_qarbd(b);
+	available = ask_qarbd(target);
 	if (available == 0)
 		failback_refuse(b, "%s is not available on the arbiters, see qarbctl status",
 				b->to);
