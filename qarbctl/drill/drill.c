@@ -59,6 +59,7 @@ struct drill {
 	struct members hit;   /* the nodes that lose */
 	char name[NAME_SIZE]; /* of those nodes */
 	bool loses;	      /* this node is to lose its quorum */
+	bool awaits_fencing;  /* and then to be fenced */
 	/* What this node should see, in this order. Times count from the start of the fault. */
 	uint32_t count;
 	struct {
@@ -142,6 +143,9 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 	/* A loser that goes down by itself says nothing about its fence device. */
 	if (!d->loses && fencing_works(&s->arb.evict))
 		expect(d, SIGN_FENCED, by_ms + DRILL_FENCING_MS);
+	d->awaits_fencing = d->loses && fencing_works(&s->arb.evict);
+	if (d->awaits_fencing)
+		d->seconds += DRILL_FENCING_MS / 1000;
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
 		d->node_id = s->arb.node_id;
@@ -344,6 +348,16 @@ static int compare(const struct drill *d)
 	return COMMAND_DONE;
 }
 
+/* A loser must not rejoin while its fencing is pending. It could get services again before it is
+ * switched off, or its Pacemaker could hear of the fencing and stay down. */
+static void keep_cut(FILE *fault)
+{
+	(void)puts("This node stays cut off until it is fenced, or the fault ends by itself.");
+	(void)fflush(stdout);
+	while (fgetc(fault) != EOF)
+		continue;
+}
+
 int drill_main(int argc, char **argv)
 {
 	static struct drill d;
@@ -398,6 +412,8 @@ int drill_main(int argc, char **argv)
 	/* Even if the fault was slow to begin, no rest may hide it. */
 	(void)ipc_wake(0);
 	code = compare(&d);
+	if (code == COMMAND_DONE && d.awaits_fencing)
+		keep_cut(fault);
 	(void)fclose(fault);
 	return code;
 }
