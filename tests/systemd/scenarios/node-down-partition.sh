@@ -40,6 +40,7 @@ step "the witness is replaced, with a warning" \
 	answers 0 'cannot be reached, so it is not retired' node1 arbiter replace --yes witness witness:arbiter2.example.org
 step "node1 has its usual votes" has_usual_votes node1
 step "both use the new witness" within 15 both uses arbiter2.example.org
+step "the new witness ends alone" within 20 not answers 0 "is in force" node2 health
 step "health repeats the warning" answers 0 'keep the old arbiter off' node2 health
 
 step "node3 boots" power_on node3
