@@ -29,6 +29,12 @@ enum { MOCK_FILES = 32, MOCK_TEXT_SIZE = 1536 };
 
 enum mock_fault { FAULT_NONE, FAULT_FAIL, FAULT_SIGNAL, FAULT_KILL, FAULT_NODE_LOST };
 
+/* A test causes a fault only at every n-th change. With LONG=1, it does so at each. */
+static inline int mock_stride(int n)
+{
+	return getenv("LONG") != NULL ? 1 : n;
+}
+
 struct mock_file {
 	char path[80];
 	char text[MOCK_TEXT_SIZE];

@@ -10,8 +10,6 @@
 #include "qarbctl/node/unfinished.h"
 #include "sys/smallfile.h"
 
-static int stride = 7; /* 1 for a fault at every change */
-
 /* in: text, NULL for any. */
 static int count_dated_copies(int node, const char *text)
 {
@@ -362,6 +360,7 @@ static void try_faults(int (*command)(int, char **), const char *text, enum mock
 {
 	static const char *const argv[] = { "command", "--yes", NULL };
 	static struct mock start;
+	int stride = mock_stride(7);
 	int changes;
 
 	begin_with_setup(text);
@@ -468,7 +467,7 @@ static void set_warns_where_a_new_gateway_does_not_answer(void **state)
 	demand(run(set, "--yes", "cold_start=all") == 0 && !said("would fail here"));
 }
 
-int main(int argc, char **argv)
+int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_refusal_names_the_real_mistake_and_the_right_command),
@@ -499,7 +498,5 @@ int main(int argc, char **argv)
 		cmocka_unit_test(set_warns_where_a_new_gateway_does_not_answer),
 	};
 
-	if (argc > 1 && strcmp(argv[1], "--all") == 0)
-		stride = 1;
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -155,6 +155,7 @@ static void try_faults(bool in, enum mock_fault fault, bool back)
 	static const char *const argv[] = { "command", "--yes", NULL };
 	int (*command)(int, char **) = in ? setup_main : remove_main;
 	static struct mock start;
+	int stride = mock_stride(5);
 	int changes;
 
 	mock_reset(pair);
@@ -163,7 +164,7 @@ static void try_faults(bool in, enum mock_fault fault, bool back)
 	start = *mock;
 	demand(mock_run(command, argv) == 0);
 	changes = mock->changes;
-	for (int at = 1 + ((int)fault + back) % 2; at <= changes; at += 2) {
+	for (int at = 1 + ((int)fault + back) % stride; at <= changes; at += stride) {
 		*mock = start;
 		mock->fault = fault;
 		mock->fault_at = at;
