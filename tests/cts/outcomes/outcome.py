@@ -15,11 +15,12 @@ class Outcome:
     # The story is over at this time, and the repair begins. The control has no repair.
     end: float = 0
     serves: bool = True  # at that time
+    lost: int = 0  # the acknowledged commits that a primary lacked by then
     waits: list[tuple[float, float]] = field(default_factory=list)  # the client waited from, to
     # (when, node, whether the story had left the cluster running there). A node that ends itself counts too.
     fencings: list[tuple[float, int, bool]] = field(default_factory=list)
     reigns: list[tuple[int, float, float]] = field(default_factory=list)  # a node was a primary from, to
-    # (node, how many, when it acknowledged the last of them)
+    # (node, how many, when it acknowledged the last of them), also those that the repair has shown
     losses: list[tuple[int, int, float]] = field(default_factory=list)
     harms: list[tuple[float, int]] = field(default_factory=list)  # the story made a node unfit to be the primary
     # The story took a node away from its clients. No quorum device could have kept the service there.
@@ -54,9 +55,6 @@ class Outcome:
         """The node, for each time that the cluster stopped or fenced a primary that could have served on."""
         return [node for node, begin, end in self.ended_reigns if 0 <= end <= self.end
                 and not any(removed == node and begin <= at <= end for at, removed in self.removals)]
-
-    def lost(self) -> int:
-        return sum(count for _, count, at in self.losses if at <= self.end)
 
 
 def load(fields: dict[str, Any]) -> Outcome:

@@ -11,7 +11,7 @@ from story import Story
 from tags import arbiters_in_faults
 
 MEASURES: dict[str, Callable[[Outcome], float]] = {
-    "commits lost": Outcome.lost,
+    "commits lost": lambda seen: seen.lost,
     "healthy primaries stopped or fenced": lambda seen: len(seen.healthy_primaries_ended()),
     "running nodes fenced": lambda seen: len(seen.healthy_fenced()),
     "seconds without service": Outcome.seconds_out,
