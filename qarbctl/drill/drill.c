@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "client/ipc.h"
+#include "client/peer.h"
 #include "qarbctl/change/ssh.h"
 #include "qarbctl/drill/fault.h"
 #include "qarbctl/health/accept.h"
@@ -59,7 +60,7 @@ struct drill {
 	struct members hit;   /* the nodes that lose */
 	char name[NAME_SIZE]; /* of those nodes */
 	bool loses;	      /* this node is to lose its quorum */
-	bool awaits_fencing;  /* and then to be fenced */
+	bool keeps_cut;	      /* for a fencing that this node cannot see */
 	/* What this node should see, in this order. Times count from the start of the fault. */
 	uint32_t count;
 	struct {
@@ -119,6 +120,16 @@ static bool fencing_works(const struct evict_status *e)
 	return e->bridge && e->fencer && e->fencing_enabled && !e->maintenance;
 }
 
+/* Only the fence bridge of a winner reports the fencing. */
+static bool may_fence_unseen(const struct drill *d, const struct evict_status *e)
+{
+	int32_t fencer;
+
+	if (e->bridge)
+		return d->loses && fencing_works(e);
+	return peer_find("stonith-ng", &fencer) == RC_OK;
+}
+
 static void plan_split(struct drill *d, const struct health *h, const struct ipc_status *s)
 {
 	const struct policy *p = &s->arb.policy;
@@ -143,8 +154,8 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 	/* A loser that goes down by itself says nothing about its fence device. */
 	if (!d->loses && fencing_works(&s->arb.evict))
 		expect(d, SIGN_FENCED, by_ms + DRILL_FENCING_MS);
-	d->awaits_fencing = d->loses && fencing_works(&s->arb.evict);
-	if (d->awaits_fencing)
+	d->keeps_cut = may_fence_unseen(d, &s->arb.evict);
+	if (d->keeps_cut)
 		d->seconds += DRILL_FENCING_MS / 1000;
 	/* With two nodes it is the same cut from either side, so no ssh is needed. */
 	if (s->node_count == 2)
@@ -350,9 +361,10 @@ static int compare(const struct drill *d)
 
 /* A loser must not rejoin while its fencing is pending. It could get services again before it is
  * switched off, or its Pacemaker could hear of the fencing and stay down. */
-static void keep_cut(FILE *fault)
+static void keep_cut(const struct drill *d, FILE *fault)
 {
-	(void)puts("This node stays cut off until it is fenced, or the fault ends by itself.");
+	(void)printf("The cut stays for its %u s, so that Pacemaker can fence %s.\n", d->seconds,
+		     d->name);
 	(void)fflush(stdout);
 	while (fgetc(fault) != EOF)
 		continue;
@@ -412,8 +424,8 @@ int drill_main(int argc, char **argv)
 	/* Even if the fault was slow to begin, no rest may hide it. */
 	(void)ipc_wake(0);
 	code = compare(&d);
-	if (code == COMMAND_DONE && d.awaits_fencing)
-		keep_cut(fault);
+	if (code == COMMAND_DONE && d.keeps_cut)
+		keep_cut(&d, fault);
 	(void)fclose(fault);
 	return code;
 }
