@@ -135,16 +135,21 @@ enum command_form ctl_parse_form(const char *name, const char *help, const char 
 uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word)
 {
 	static struct config c;
+	const char *known = "";
 	uint32_t i;
 
 	c.nodes.count = s->node_count;
 	for (i = 0; i < s->node_count; i++) {
 		c.nodes.node_id[i] = s->node[i].node_id;
 		memcpy(c.node_name[i], s->node[i].name, NAME_SIZE);
+		known = status_text("%s%s%u (%s)", known, i == 0 ? "" : ", ", s->node[i].node_id,
+				    c.node_name[i][0] != 0 ? c.node_name[i] : "no name");
 	}
 	i = ctl_find_node(&c, word, "", ": nothing was ordered");
 	if (i == c.nodes.count)
-		COMMAND_FAIL(COMMAND_USAGE, "%s: no node of this cluster has this name or id",
-			     word);
+		COMMAND_FAIL(
+			COMMAND_USAGE,
+			"%s: no node of this cluster has this name or id; corosync.conf has %s",
+			word, known);
 	return c.nodes.node_id[i];
 }

@@ -30,7 +30,7 @@ scenario()
 	lab_require 20 "the cluster is healthy" is_healthy
 	drill 1 'nothing was changed' split
 	drill 2 'another node' hang
-	drill 2 'no node of this cluster' hang node3
+	drill 2 'no node of this cluster.*has 1 .node1., 2 .node2.' hang node3
 	drill 0 'The rest should win by workload' --dry-run split node1
 	drill 0 'as expected' --yes arbiter
 	# The samples can still show the end of that fault, which would pass for the next one.
