@@ -37,10 +37,10 @@ void rest_fit_totem(struct conf *f)
 		conf_set(f, ROTATIONS_KEY, ROTATIONS_AT_REST);
 		config_problem(&f->notes,
 			       ROTATIONS_KEY ": " ROTATIONS_AT_REST
-					     " is chosen: it keeps corosync idle during a rest.");
+					     " is chosen: an idle corosync then sends less.");
 	} else if (!rest_is_on(f) && conf_has(f, ROTATIONS_KEY, ROTATIONS_AT_REST)) {
 		conf_remove(f, ROTATIONS_KEY);
-		config_problem(&f->notes, ROTATIONS_KEY " is removed: only a rest needs it.");
+		config_problem(&f->notes, ROTATIONS_KEY " is removed: only rest_ms needs it.");
 	}
 }
 
