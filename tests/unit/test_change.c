@@ -37,38 +37,39 @@ static void try_each_change(const char *text, enum mock_fault fault, int stride)
 	assert_true(undone > 0 || fault == FAULT_KILL || fault == FAULT_NODE_LOST);
 }
 
+/* All combinations take too long for every run. */
+static void try_fault(const char *usual_text, enum mock_fault fault)
+{
+	const char *const texts[] = { two_node, qdevice, one_witness };
+	int stride = mock_stride(3);
+
+	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
+		if (stride == 1 || texts[i] == usual_text)
+			try_each_change(texts[i], fault, stride);
+}
+
 static void a_failed_step_is_undone(void **state)
 {
 	(void)state;
-	try_each_change(two_node, FAULT_FAIL, 3);
+	try_fault(two_node, FAULT_FAIL);
 }
 
 static void a_signal_undoes_the_change(void **state)
 {
 	(void)state;
-	try_each_change(qdevice, FAULT_SIGNAL, 3);
+	try_fault(qdevice, FAULT_SIGNAL);
 }
 
 static void the_same_command_finishes_after_a_kill(void **state)
 {
 	(void)state;
-	try_each_change(one_witness, FAULT_KILL, 3);
+	try_fault(one_witness, FAULT_KILL);
 }
 
 static void a_lost_node_never_leaves_two_quorums(void **state)
 {
 	(void)state;
-	try_each_change(two_node, FAULT_NODE_LOST, 3);
-}
-
-static void every_fault_at_every_change_of_every_cluster(void **state)
-{
-	const char *const texts[] = { two_node, qdevice, one_witness };
-
-	(void)state;
-	for (size_t i = 0; i < ARRAY_SIZE(texts); i++)
-		for (enum mock_fault f = FAULT_FAIL; f <= FAULT_NODE_LOST; f++)
-			try_each_change(texts[i], f, 1);
+	try_fault(two_node, FAULT_NODE_LOST);
 }
 
 static void a_second_run_changes_nothing(void **state)
@@ -332,11 +333,8 @@ static void the_plan_names_what_a_dropout_would_cost(void **state)
 	demand(said("/etc/pve can be read-only"));
 }
 
-int main(int argc, char **argv)
+int main(void)
 {
-	const struct CMUnitTest all[] = {
-		cmocka_unit_test(every_fault_at_every_change_of_every_cluster),
-	};
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_failed_step_is_undone),
 		cmocka_unit_test(a_signal_undoes_the_change),
@@ -361,8 +359,5 @@ int main(int argc, char **argv)
 		cmocka_unit_test(the_plan_names_what_a_dropout_would_cost),
 	};
 
-	/* All combinations take too long for every run. */
-	if (argc > 1 && strcmp(argv[1], "--all") == 0)
-		return cmocka_run_group_tests(all, NULL, NULL);
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
