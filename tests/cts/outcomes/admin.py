@@ -231,7 +231,7 @@ class Admin:
         if self.changes_within(LASTING_SECONDS, health):
             self.idle = ""
             return False
-        if re.search(r"run 'qarbctl status' on node\d", health.advice):
+        if re.search(r"run 'qarbctl (status|health)' on node\d", health.advice):
             return self.change_desk(health)
         if "take load off the line" in health.advice:
             return self.repair("slow")
