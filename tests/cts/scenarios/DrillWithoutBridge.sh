@@ -10,7 +10,7 @@ scenario()
 	lab_delay_fencing node1 node2 15s
 	lab_expect steady node1
 	lab_expect fenced node2
-	lab_answers node1 0 HEALTHY "$LAB_QARBCTL" health --wait=60
+	lab_answers node1 0 HEALTHY "$LAB_QARBCTL" health --wait=60 --accept=no-bridge
 	lab_bg node1 drill.log "$LAB_QARBCTL" drill --yes split
 	lab_require 60 "node1 wins" grep -q 'Result: as expected' "$LAB_DIR/node1/drill.log"
 	sleep 2
