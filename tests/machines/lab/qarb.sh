@@ -79,12 +79,12 @@ fence_with() {
 # shellcheck disable=SC2016 # expanded in the guest
 has_open() { on "$1" sh -c 'readlink /proc/$(pgrep qarbd-disk0)/fd/*' | grep "^$2"; }
 health_has() { { on "$1" qarbctl health || :; } | tr -s ' \n' ' ' | tee /dev/stderr | grep -qF -e "$2"; }
-# vote_is_off NODE: in corosync's last answer to the sampler. On an emulated machine, `qarbctl status` can take longer
+# vote_is_on NODE: in corosync's last answer to the sampler. On an emulated machine, `qarbctl status` can take longer
 # than a path failover.
-vote_is_off() {
+vote_is_on() {
 	local flags casts_vote=256
 	flags=$(sed -n 's/^I .* flags=\([0-9]*\) .*/\1/p' "${shared:?}/$1.quorum" | tail -n 1)
-	[ -n "$flags" ] && ((!(flags & casts_vote)))
+	[ -n "$flags" ] && ((flags & casts_vote))
 }
 is_watched() { status_has "$1" '^watchdog: armed'; }
 console_has() { grep -F -e "$2" "${shared:?}/$1.log"; }

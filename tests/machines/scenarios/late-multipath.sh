@@ -16,7 +16,8 @@ step "qarbd switches to it" within 30 has_open node2 /dev/dm-
 step "the status names it" within 10 status_has node2 "$(lun 1)"
 
 step "the path that node2 uses fails" cables down node2 "$(active_network node2 1)"
-step "the vote pauses" within 20 vote_is_off node2
-step "it is back after the path failover" within 30 votes node2
+step "the disk is lost" within 20 console_has node2 disk-lost
+step "the vote stays" throughout 20 vote_is_on node2
+step "the disk is back after the path failover" within 30 console_has node2 disk-back
 step "no write has failed" not logged node2 qarbd "write failed"
 steady

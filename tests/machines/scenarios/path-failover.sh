@@ -7,7 +7,7 @@ cut_active_path() { cables down "$1" "$(active_network "$1" 1)"; }
 use_disk 'watchdog: /dev/watchdog'
 step "the watchdogs are armed" within 20 both is_watched
 step "on each node, the path in use fails" both cut_active_path
-step "the vote pauses" within 20 both vote_is_off
+step "the disk is lost" within 20 both console_has disk-lost
 step "nothing happens for 35 s" throughout 35 happened
 recovers
 steady
