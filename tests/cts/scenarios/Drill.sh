@@ -19,7 +19,7 @@ drill()
 
 is_healthy() { lab_in node2 "$LAB_QARBCTL" health | grep -q HEALTHY; }
 lacks_vote() { ! lab_votes node2; }
-blocks_nothing() { ! lab_in node2 nft list ruleset | grep -q 5405; }
+blocks_nothing() { [[ $(lab_in node2 nft list ruleset) != *5405* ]]; }
 
 scenario()
 {
@@ -47,9 +47,9 @@ scenario()
 	drill 0 'node1 is fenced' --yes split
 	lab_demand 15 drill "the split has ended" blocks_nothing
 
-	lab_bg node2 drill.log "$LAB_QARBCTL" drill --yes --cause=3 split
+	lab_bg node2 drill.log "$LAB_QARBCTL" drill --yes --cause=10 split
 	lab_require 15 "the ports are blocked" eval '! blocks_nothing'
 	lab_signal node2 KILL qarbctl
-	lab_demand 15 drill "the ports expire after the kill" blocks_nothing
+	lab_demand 25 drill "the ports expire after the kill" blocks_nothing
 	lab_expect voting node2
 }
