@@ -50,6 +50,6 @@ scenario()
 	lab_bg node2 drill.log "$LAB_QARBCTL" drill --yes --cause=10 split
 	lab_require 15 "the ports are blocked" eval '! blocks_nothing'
 	lab_signal node2 KILL qarbctl
-	lab_demand 25 drill "the ports expire after the kill" blocks_nothing
+	lab_demand 22 drill "the ports expire after the kill" blocks_nothing
 	lab_expect voting node2
 }
