@@ -8,7 +8,7 @@ use_disk 'watchdog: /dev/watchdog'
 step "the watchdogs are armed" within 20 both is_watched
 step "on each node, the path in use fails" both cut_active_path
 step "the disk is lost" within 20 both console_has disk-lost
-step "nothing happens for 35 s" throughout 35 happened
+step "the votes stay, and nothing happens for 35 s" throughout 35 eval "both vote_is_on && happened"
 recovers
 steady
 
