@@ -6,6 +6,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "cib/cibfence.h"
 #include "client/ipc.h"
 #include "client/peer.h"
 #include "qarbctl/change/ssh.h"
@@ -60,6 +61,7 @@ struct drill {
 	struct members hit;   /* the nodes that lose */
 	char name[NAME_SIZE]; /* of those nodes */
 	bool loses;	      /* this node is to lose its quorum */
+	bool goes_off;	      /* this node is to be switched off */
 	bool keeps_cut;	      /* for a fencing that this node cannot see */
 	/* What this node should see, in this order. Times count from the start of the fault. */
 	uint32_t count;
@@ -154,6 +156,8 @@ static void plan_split(struct drill *d, const struct health *h, const struct ipc
 	/* A loser that goes down by itself says nothing about its fence device. */
 	if (!d->loses && fencing_works(&s->arb.evict))
 		expect(d, SIGN_FENCED, by_ms + DRILL_FENCING_MS);
+	d->goes_off = d->loses && fencing_works(&s->arb.evict) &&
+		      !cibfence_decide(CIBFENCE_SAVED).leaves_running;
 	d->keeps_cut = may_fence_unseen(d, &s->arb.evict);
 	if (d->keeps_cut)
 		d->seconds += DRILL_FENCING_MS / 1000;
@@ -355,19 +359,24 @@ static int compare(const struct drill *d)
 		(void)fflush(stdout);
 		clock_sleep_ms(DRILL_LOOK_MS);
 	}
-	(void)puts("Result: as expected.");
 	return COMMAND_DONE;
 }
 
 /* A loser must not rejoin while its fencing is pending. It could get services again before it is
  * switched off, or its Pacemaker could hear of the fencing and stay down. */
-static void keep_cut(const struct drill *d, FILE *fault)
+static int keep_cut(const struct drill *d, FILE *fault)
 {
 	(void)printf("The cut stays for its %u s, so that Pacemaker can fence %s.\n", d->seconds,
 		     d->name);
 	(void)fflush(stdout);
 	while (fgetc(fault) != EOF)
 		continue;
+	if (d->goes_off)
+		return command_refuse(COMMAND_FAILED,
+				      "NOT as expected: this node still runs, so its "
+				      "fence device has failed, is slow, or has the wrong plug");
+	(void)puts("The fencing was NOT checked: see crm_mon --one-shot --fence-history=3");
+	return COMMAND_DONE;
 }
 
 int drill_main(int argc, char **argv)
@@ -425,7 +434,9 @@ int drill_main(int argc, char **argv)
 	(void)ipc_wake(0);
 	code = compare(&d);
 	if (code == COMMAND_DONE && d.keeps_cut)
-		keep_cut(&d, fault);
+		code = keep_cut(&d, fault);
+	if (code == COMMAND_DONE)
+		(void)puts("Result: as expected.");
 	(void)fclose(fault);
 	return code;
 }

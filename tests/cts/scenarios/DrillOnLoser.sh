@@ -11,7 +11,7 @@ scenario()
 	lab_expect steady node1
 	lab_expect fenced node2
 	lab_bg node2 drill.log "$LAB_QARBCTL" drill --yes split
-	lab_require 60 "node2 loses" grep -q 'Result: as expected' "$LAB_DIR/node2/drill.log"
+	lab_require 60 "node2 loses" grep -q 'The cut stays' "$LAB_DIR/node2/drill.log"
 	! lab_wait 10 lab_is_quorate node2 || lab_blame drill "node2 is back before its fencing"
 	lab_demand 60 drill "node2 is fenced" lab_was_fenced node2
 }
