@@ -159,6 +159,16 @@ static void preference_by_tie(const struct cluster_config *cfg, struct preferenc
 	}
 }
 
+static _Noreturn void refuse_unknown_node(const struct cluster_config *cfg, const char *name)
+{
+	const char *known = "";
+
+	for (ARRAY_EACH(n, cfg->node))
+		known = text_join(known, ", ", n->name);
+	crm_end(COMMAND_FAILED, "--prefer: the cluster has no node '%s'; the nodes are %s", name,
+		known);
+}
+
 static void preference_by_list(const struct cluster_config *cfg, const char *list,
 			       struct preference *w)
 {
@@ -167,7 +177,7 @@ static void preference_by_list(const struct cluster_config *cfg, const char *lis
 		const struct cluster_node *n = cluster_find_node(cfg, name);
 
 		if (n == NULL)
-			crm_end(COMMAND_FAILED, "--prefer: the cluster has no node '%s'", name);
+			refuse_unknown_node(cfg, name);
 		for (size_t i = 0; i < w->count; i++)
 			if (w->node[i] == n->name)
 				crm_end(COMMAND_FAILED, "--prefer names %s twice", name);
