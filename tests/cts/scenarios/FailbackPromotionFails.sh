@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2034
+SCENARIO_TEXT="A role that follows a sticky address cannot be promoted on the target: failback brings both back"
+LAB_DEVICE=qarb
+LAB_SERVICE_NODE=node1
+
+# runs RESOURCE ROLE NODE
+runs() { lab_crm node1 | xmllint --xpath "//resource[@id='$1'][@role='$2']/node[@name='$3']" - >/dev/null 2>&1; }
+serves() { runs db Promoted node1 && runs address Started node1 && runs db Unpromoted node2; }
+is_clean() { ! lab_crm node1 | grep -q '<failure '; }
+
+scenario()
+{
+	local out=$LAB_DIR/failback.out agent=/usr/lib/ocf/resource.d/pacemaker/Stateful moved code
+	scene_both_vote
+	# shellcheck disable=SC2016 # the agent's own argument
+	sed '1a [ "$1" != promote ] || exit 1' "$agent" | install /dev/stdin "$LAB_DIR/Stateful"
+	lab_in node2 sh -c "cp '$LAB_DIR/Stateful' /run/Stateful && mount --bind /run/Stateful $agent"
+	lab_configure_live node1 '<resources>
+		<primitive id="address" class="ocf" provider="pacemaker" type="Dummy">
+		 <meta_attributes id="address-m">
+		  <nvpair id="address-stick" name="resource-stickiness" value="INFINITY"/>
+		 </meta_attributes>
+		</primitive>
+		<clone id="db-clone">
+		 <meta_attributes id="db-m"><nvpair id="db-promotable" name="promotable" value="true"/></meta_attributes>
+		 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/>
+		</clone></resources><constraints>
+		<rsc_location id="address-on" rsc="address" node="node1" score="10"/>
+		<rsc_colocation id="db-with" rsc="db-clone" rsc-role="Promoted" with-rsc="address" score="INFINITY"/>
+		</constraints>'
+	for moved in db-clone address; do
+		lab_require 40 "node1 serves" serves
+		code=0
+		lab_qarb_crm node1 failback $moved --to node2 --force --timeout=60 >"$out" 2>&1 || code=$?
+		((code == 1)) || lab_blame failback "failback $moved: code $code, not 1: $(tail -n 1 "$out")"
+		grep -q 'promote of db has failed on node2' "$out" || lab_fail "no promotion has failed: $(tail -n 1 "$out")"
+		serves || lab_blame failback "failback $moved has left the service down: $(tail -n 1 "$out")"
+		! lab_in node1 cibadmin --query --scope constraints | grep -q 'id="cli-' ||
+			lab_blame failback "failback $moved has left a constraint"
+		lab_in node1 crm_resource --cleanup >/dev/null
+		lab_require 20 "the failures are forgotten" is_clean
+	done
+}
