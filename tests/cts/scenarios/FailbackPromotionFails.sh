@@ -12,9 +12,11 @@ is_clean() { ! lab_crm node1 | grep -q '<failure '; }
 scenario()
 {
 	local out=$LAB_DIR/failback.out agent=/usr/lib/ocf/resource.d/pacemaker/Stateful moved code
+	# Two slow promotions together take longer than --timeout.
+	local -A promotion_s=([db-clone]=0 [address]=16)
 	scene_both_vote
 	# shellcheck disable=SC2016 # the agent's own argument
-	sed '1a [ "$1" != promote ] || exit 1' "$agent" | install /dev/stdin "$LAB_DIR/Stateful"
+	sed '1a [ "$1" != promote ] || { sleep "$(cat /run/promotion)"; exit 1; }' "$agent" | install /dev/stdin "$LAB_DIR/Stateful"
 	lab_in node2 sh -c "cp '$LAB_DIR/Stateful' /run/Stateful && mount --bind /run/Stateful $agent"
 	lab_configure_live node1 '<resources>
 		<primitive id="address" class="ocf" provider="pacemaker" type="Dummy">
@@ -24,15 +26,18 @@ scenario()
 		</primitive>
 		<clone id="db-clone">
 		 <meta_attributes id="db-m"><nvpair id="db-promotable" name="promotable" value="true"/></meta_attributes>
-		 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful"/>
+		 <primitive id="db" class="ocf" provider="pacemaker" type="Stateful">
+		  <operations><op id="db-promote" name="promote" interval="0" timeout="60s"/></operations>
+		 </primitive>
 		</clone></resources><constraints>
 		<rsc_location id="address-on" rsc="address" node="node1" score="10"/>
 		<rsc_colocation id="db-with" rsc="db-clone" rsc-role="Promoted" with-rsc="address" score="INFINITY"/>
 		</constraints>'
 	for moved in db-clone address; do
 		lab_require 40 "node1 serves" serves
+		lab_in node2 sh -c "echo ${promotion_s[$moved]} >/run/promotion"
 		code=0
-		lab_qarb_crm node1 failback $moved --to node2 --force --timeout=60 >"$out" 2>&1 || code=$?
+		lab_qarb_crm node1 failback $moved --to node2 --force --timeout=30 >"$out" 2>&1 || code=$?
 		((code == 1)) || lab_blame failback "failback $moved: code $code, not 1: $(tail -n 1 "$out")"
 		grep -q 'promote of db has failed on node2' "$out" || lab_fail "no promotion has failed: $(tail -n 1 "$out")"
 		serves || lab_blame failback "failback $moved has left the service down: $(tail -n 1 "$out")"
