@@ -12,7 +12,7 @@ is_clean() { ! lab_crm node1 | grep -q '<failure '; }
 scenario()
 {
 	local out=$LAB_DIR/failback.out agent=/usr/lib/ocf/resource.d/pacemaker/Stateful moved code
-	# Two slow promotions together take longer than --timeout.
+	# With the slow promotion, --timeout ends before the second failure.
 	local -A promotion_s=([db-clone]=0 [address]=16)
 	scene_both_vote
 	# shellcheck disable=SC2016 # the agent's own argument
