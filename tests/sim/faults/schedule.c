@@ -18,6 +18,12 @@ static uint64_t boot_us(const struct world *w)
 	return w->class == CLASS_GENTLE ? w->plan.bound_us : w->takeover_ms * 1000 + 2 * SEC;
 }
 
+/* One of several witnesses that has crashed shows no slot until the watchdogs must have fired. */
+static uint64_t lost_slots_us(const struct world *w)
+{
+	return w->arbiters > 1 && w->witnesses != 0 ? w->evict.dog_ms * MS : 0;
+}
+
 void schedule_plan(struct world *w)
 {
 	uint64_t scale = timing_detection_ms(&w->policy);
@@ -45,6 +51,7 @@ void schedule_plan(struct world *w)
 	w->plan.heal_at = w->plan.end_at - w->plan.bound_us - SEC;
 	if (w->plan.final)
 		w->plan.heal_at -= w->plan.bound_us;
+	w->plan.end_at += lost_slots_us(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if ((w->unlisted & slot_bit(i)) != 0)
 			continue;
@@ -323,7 +330,7 @@ void schedule_phase(struct world *w, bool first_deadline)
 		break;
 	case PHASE_HEALED:
 		heal(w);
-		queue_push(w, w->now + w->plan.bound_us, EV_PHASE, 0, 0, 0);
+		queue_push(w, w->now + w->plan.bound_us + lost_slots_us(w), EV_PHASE, 0, 0, 0);
 		break;
 	case PHASE_FINAL:
 		if (w->class == CLASS_PRIVATE) {
