@@ -300,6 +300,21 @@ static void healed(struct world *w)
 		final(w);
 }
 
+/* The limit impaired-member. A member without its arbiters takes n's report of one lost arbiter for
+ * an outage that they share, and lets corosync wait. Q1 and Q2 bound that wait. */
+static bool is_held_up(const struct world *w, const struct node *n)
+{
+	bool lacks_one = path_lost(w, n);
+
+	for (uint32_t s = 0; s < w->arbiters; s++)
+		lacks_one |= !arbiter_intact(&w->arbiter[s]);
+	FOR_EACH_SLOT (i, w->net.ring[n->vq.ring].members) {
+		if (w->node[i].vq.wait && !winner_can_cast(w, &w->node[i]))
+			return lacks_one;
+	}
+	return false;
+}
+
 static void check_soon(struct world *w)
 {
 	uint64_t winner = winner_nodes(w);
@@ -310,7 +325,8 @@ static void check_soon(struct world *w)
 		return;
 	check_votes(w, winner, "by the first deadline");
 	for (uint32_t i = 0; i < w->nodes; i++)
-		if ((winner & slot_bit(i)) != 0 && w->node[i].vq.sync)
+		if ((winner & slot_bit(i)) != 0 && w->node[i].vq.sync &&
+		    !is_held_up(w, &w->node[i]))
 			fail(w, "L1: node %u won, and corosync still waits at the first deadline",
 			     w->node[i].id);
 }
