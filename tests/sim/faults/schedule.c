@@ -301,16 +301,13 @@ static void healed(struct world *w)
 }
 
 /* The limit impaired-member. A member without its arbiters takes n's report of one lost arbiter for
- * an outage that they share, and lets corosync wait. Q1 and Q2 bound that wait. */
+ * an outage that they share, and lets corosync wait. The story wait-impaired-minority bounds that.
+ */
 static bool is_held_up(const struct world *w, const struct node *n)
 {
-	bool lacks_one = path_lost(w, n);
-
-	for (uint32_t s = 0; s < w->arbiters; s++)
-		lacks_one |= !arbiter_intact(&w->arbiter[s]);
 	FOR_EACH_SLOT (i, w->net.ring[n->vq.ring].members) {
 		if (w->node[i].vq.wait && !winner_can_cast(w, &w->node[i]))
-			return lacks_one;
+			return winner_arbiters_reached(w, n) < w->arbiters;
 	}
 	return false;
 }

@@ -238,5 +238,6 @@ void check_dropped(struct world *w, const struct node *n, uint64_t dropped);
 /* returns: the nodes that must cast, the network being as it is. */
 uint64_t winner_nodes(struct world *w);
 bool winner_can_cast(const struct world *w, const struct node *n);
+uint32_t winner_arbiters_reached(const struct world *w, const struct node *n);
 
 #endif

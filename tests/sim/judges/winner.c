@@ -12,13 +12,18 @@ struct party {
 	bool able, fit_and_able;
 };
 
-static bool reaches_most(const struct world *w, const struct node *n)
+uint32_t winner_arbiters_reached(const struct world *w, const struct node *n)
 {
 	uint32_t count = 0;
 
 	for (uint32_t s = 0; s < w->arbiters; s++)
 		count += !n->worker[s].lost && arbiter_intact(&w->arbiter[s]);
-	return 2 * count > w->arbiters;
+	return count;
+}
+
+static bool reaches_most(const struct world *w, const struct node *n)
+{
+	return 2 * winner_arbiters_reached(w, n) > w->arbiters;
 }
 
 /* With ffsplit, the nodes that have a slot may be too few to be granted the vote. The slot of a
