@@ -63,6 +63,7 @@ struct operation {
 	xmlNode *
 		primitive; /* NULL if the CIB lacks it, like the containers that a bundle creates */
 	const xmlNode *xml; /* valid as long as the graph */
+	uint64_t timeout_s; /* 0 for a fencing */
 };
 
 /* returns: an array with the operations that can be run, in a valid order. */

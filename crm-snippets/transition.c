@@ -3,6 +3,13 @@
 
 #include "cib/cibgraph.h"
 
+static uint64_t timeout_s(const xmlNode *action)
+{
+	const char *ms = cibxml_attribute(cibxml_child(action, "attributes"), "CRM_meta_timeout");
+
+	return ms != NULL ? (strtoull(ms, NULL, 10) + 999) / 1000 : 0;
+}
+
 struct operation *transition_read(const struct cluster_config *cfg, const xmlNode *graph)
 {
 	const xmlNode **actions = cibgraph_actions(graph);
@@ -18,6 +25,7 @@ struct operation *transition_read(const struct cluster_config *cfg, const xmlNod
 		if (cibxml_is(action, "rsc_op")) {
 			op.resource = g_intern_string(cibxml_id(cibxml_child(action, "primitive")));
 			op.primitive = simulate_resource(cfg, op.resource);
+			op.timeout_s = timeout_s(action);
 		}
 		*ARRAY_APPEND(all) = op;
 	}

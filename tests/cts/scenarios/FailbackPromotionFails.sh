@@ -11,9 +11,8 @@ is_clean() { ! lab_crm node1 | grep -q '<failure '; }
 
 scenario()
 {
-	local out=$LAB_DIR/failback.out agent=/usr/lib/ocf/resource.d/pacemaker/Stateful moved code
-	# With the slow promotion, --timeout ends before the second failure.
-	local -A promotion_s=([db-clone]=0 [address]=16)
+	local out=$LAB_DIR/failback.out agent=/usr/lib/ocf/resource.d/pacemaker/Stateful
+	local round moved promotion_s timeout_s code
 	scene_both_vote
 	# shellcheck disable=SC2016 # the agent's own argument
 	sed '1a [ "$1" != promote ] || { sleep "$(cat /run/promotion)"; exit 1; }' "$agent" | install /dev/stdin "$LAB_DIR/Stateful"
@@ -33,11 +32,13 @@ scenario()
 		<rsc_location id="address-on" rsc="address" node="node1" score="10"/>
 		<rsc_colocation id="db-with" rsc="db-clone" rsc-role="Promoted" with-rsc="address" score="INFINITY"/>
 		</constraints>'
-	for moved in db-clone address; do
+	# --timeout ends after both failures, before the second, and before the first.
+	for round in "db-clone 0 30" "address 16 30" "address 14 10"; do
+		read -r moved promotion_s timeout_s <<<"$round"
 		lab_require 40 "node1 serves" serves
-		lab_in node2 sh -c "echo ${promotion_s[$moved]} >/run/promotion"
+		lab_in node2 sh -c "echo $promotion_s >/run/promotion"
 		code=0
-		lab_qarb_crm node1 failback $moved --to node2 --force --timeout=30 >"$out" 2>&1 || code=$?
+		lab_qarb_crm node1 failback "$moved" --to node2 --force --timeout="$timeout_s" >"$out" 2>&1 || code=$?
 		((code == 1)) || lab_blame failback "failback $moved: code $code, not 1: $(tail -n 1 "$out")"
 		grep -q 'promote of db has failed on node2' "$out" || lab_fail "no promotion has failed: $(tail -n 1 "$out")"
 		serves || lab_blame failback "failback $moved has left the service down: $(tail -n 1 "$out")"
