@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "cib/cibproperty.h"
 #include "cib/cibusage.h"
 
 /* The fencer has a device of this name for sbd's watchdog. A resource can limit its nodes. */
@@ -24,22 +25,14 @@ static const char *cibfencer_name(const xmlNode *node)
 
 static bool cibfencer_is_off(const char *timeout)
 {
-	return timeout != NULL && timeout[0] != '-' && cibvalue_ms(timeout) <= 0;
+	return timeout == NULL || (timeout[0] != '-' && cibvalue_ms(timeout) <= 0);
 }
 
-/* Pacemaker's version decides which name of the timeout applies, so neither may be 0. */
 bool cibfencer_has_watchdog(xmlHashTable *ids, const xmlNode *configuration)
 {
-	static const char set[] = "cluster_property_set";
-	const xmlNode *all = cibxml_child(configuration, "crm_config");
-	const char *timeout = cibxml_setting(ids, all, set, "fencing-watchdog-timeout", NULL);
-	const char *old = cibxml_setting(ids, all, set, "stonith-watchdog-timeout", NULL);
-
-	if (timeout == NULL && old == NULL)
+	if (cibfencer_is_off(cibproperty_get(ids, configuration, "stonith-watchdog-timeout").value))
 		return false;
-	if (cibfencer_is_off(timeout) || cibfencer_is_off(old))
-		return false;
-	return cibvalue_truth(cibxml_setting(ids, all, set, "have-watchdog", NULL)) == 1;
+	return cibvalue_truth(cibproperty_get(ids, configuration, "have-watchdog").value) == 1;
 }
 
 static struct method cibfencer_watchdog(const struct cibfencer_question *q)

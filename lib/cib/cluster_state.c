@@ -4,10 +4,16 @@
 #include <stdio.h>
 
 #include "cib/cibfence.h"
+#include "cib/cibproperty.h"
+
+static const char *cluster_state_name(const struct cibusage_cluster *c, const char *name)
+{
+	return cibproperty_get(c->ids, c->configuration, name).name;
+}
 
 static const char *cluster_state_property(const struct cibusage_cluster *c, const char *name)
 {
-	return cibxml_property(c->properties, "cluster_property_set", name);
+	return cibxml_property(c->properties, "cluster_property_set", cluster_state_name(c, name));
 }
 
 /* ---- one node ---- */
@@ -184,10 +190,21 @@ const struct cibnode *cluster_state_find(const struct cluster_state *f, const ch
 	return NULL;
 }
 
-/* "poweroff" is a deprecated name of "off". */
-static bool cluster_state_says_off(const struct cibusage_cluster *c, const char *name)
+static const char *cluster_state_why_disabled(const struct cibusage_cluster *c)
 {
-	const char *action = cluster_state_property(c, name);
+	static const char name[] = "stonith-enabled";
+
+	if (cibvalue_truth(cluster_state_property(c, name)) != 0)
+		return NULL;
+	if (strcmp(cluster_state_name(c, name), name) == 0)
+		return "fencing is disabled in Pacemaker (stonith-enabled=false)";
+	return "fencing is disabled in Pacemaker (fencing-enabled=false)";
+}
+
+/* "poweroff" is a deprecated name of "off". */
+static bool cluster_state_says_off(const struct cibusage_cluster *c)
+{
+	const char *action = cluster_state_property(c, "stonith-action");
 
 	return cibvalue_is(action, "off") || cibvalue_is(action, "poweroff");
 }
@@ -196,7 +213,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 {
 	struct cibusage_cluster c;
 	struct cibweight_scale scale;
-	const char *timeout, *policy;
+	const char *policy;
 	long long timeout_ms;
 	bool services_stay;
 
@@ -206,15 +223,8 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 		return;
 	cibusage_open(&c, cib);
 	scale = cibweight_scale_of(&c);
-	/* Pacemaker before 3.0.2 reads only the old name, later versions prefer the new one, and
-	 * during an upgrade either may decide. So each name can disable fencing, and each can
-	 * keep a fenced node off. */
-	if (cibvalue_truth(cluster_state_property(&c, "fencing-enabled")) == 0)
-		f->disabled = "fencing is disabled in Pacemaker (fencing-enabled=false)";
-	else if (cibvalue_truth(cluster_state_property(&c, "stonith-enabled")) == 0)
-		f->disabled = "fencing is disabled in Pacemaker (stonith-enabled=false)";
-	f->fences_off = cluster_state_says_off(&c, "fencing-action") ||
-			cluster_state_says_off(&c, "stonith-action");
+	f->disabled = cluster_state_why_disabled(&c);
+	f->fences_off = cluster_state_says_off(&c);
 	f->leaves_running = c.ids != NULL && cibfence_leaves_running(c.ids, c.configuration);
 	f->maintenance = cibvalue_truth(cluster_state_property(&c, "maintenance-mode")) == 1;
 	policy = cluster_state_property(&c, "no-quorum-policy");
@@ -222,9 +232,7 @@ void cluster_state_read(const xmlNode *cib, struct cluster_state *f)
 	services_stay = f->quorum_ignored || cibvalue_is(policy, "freeze");
 	if (cibvalue_truth(cibxml_attribute(cib, "have-quorum")) == 0 && !services_stay)
 		f->inquorate_dc_id = (uint32_t)cibvalue_number(cibxml_attribute(cib, "dc-uuid"), 0);
-	timeout = cluster_state_property(&c, "fencing-timeout");
-	timeout_ms = cibvalue_ms(timeout != NULL ? timeout
-						 : cluster_state_property(&c, "stonith-timeout"));
+	timeout_ms = cibvalue_ms(cluster_state_property(&c, "stonith-timeout"));
 	f->stonith_timeout_ms = timeout_ms > 0 && timeout_ms < 86400000
 					? (uint32_t)timeout_ms
 					: CLUSTER_STATE_STONITH_TIMEOUT_MS;

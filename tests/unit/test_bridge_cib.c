@@ -105,7 +105,8 @@ static enum fence_action action_for(const char *properties, bool follow, enum fe
 
 	(void)setup(NULL);
 	(void)snprintf(text, sizeof(text),
-		       "<cib><configuration><crm_config><cluster_property_set>%s"
+		       "<cib crm_feature_set='3.20.5'><configuration><crm_config>"
+		       "<cluster_property_set>%s"
 		       "</cluster_property_set></crm_config></configuration></cib>",
 		       properties);
 	cib = xmlReadMemory(text, (int)strlen(text), NULL, NULL, CIBXML_PARSE);

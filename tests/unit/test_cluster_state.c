@@ -88,46 +88,45 @@ static void properties_of_the_cluster(void **state)
 	assert_true(facts.node[0].maintenance);
 }
 
-/* Pacemaker 3.0.2 calls them fencing-..., and looks for stonith-... where no set has that. */
+#define BOTH(rest, old, new) SET("p", NVPAIR("stonith-" rest, old) NVPAIR("fencing-" rest, new))
+
+/* Pacemaker 3.0.2, with the feature set 3.20.5, prefers fencing-X to stonith-X. */
 static void properties_under_both_names(void **state)
 {
 	static const struct {
-		const char *properties;
+		const char *features, *properties;
 		const char *disabled;
 		uint32_t timeout_ms;
 	} cases[] = {
-		{ SET("p", NVPAIR("fencing-enabled", "false") NVPAIR("fencing-timeout", "90s")),
-		  "(fencing-enabled=false)", 90000 },
-		{ SET("p", NVPAIR("stonith-enabled", "false") NVPAIR("stonith-timeout", "90s")),
-		  "(stonith-enabled=false)", 90000 },
-		{ SET("p",
-		      NVPAIR("stonith-enabled", "true") NVPAIR("fencing-enabled", "false")
-			      NVPAIR("fencing-timeout", "90s") NVPAIR("stonith-timeout", "5s")),
-		  "(fencing-enabled=false)", 90000 },
-		/* Pacemaker before 3.0.2 reads only the old name, and fences no node. */
-		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "false")),
-		  "(stonith-enabled=false)", 60000 },
-		{ SET("cib-bootstrap-options", NVPAIR("fencing-enabled", "true"))
-			  SET("p", NVPAIR("stonith-enabled", "false")),
-		  "(stonith-enabled=false)", 60000 },
-		{ SET("p", NVPAIR("fencing-enabled", "true") NVPAIR("stonith-enabled", "true")), "",
+		{ "3.20.5", BOTH("enabled", "false", "true"), "", 60000 },
+		{ "3.100.0", BOTH("enabled", "false", "true"), "", 60000 },
+		{ "3.20.4", BOTH("enabled", "false", "true"), "(stonith-enabled=false)", 60000 },
+		{ "3.9.0", BOTH("enabled", "false", "true"), "(stonith-enabled=false)", 60000 },
+		{ "3.20.5", BOTH("enabled", "true", "false"), "(fencing-enabled=false)", 60000 },
+		{ "3.20.4", BOTH("enabled", "true", "false"), "", 60000 },
+		{ "3.20.5", BOTH("timeout", "5s", "90s"), "", 90000 },
+		{ "3.20.4", BOTH("timeout", "5s", "90s"), "", 5000 },
+		{ "3.20.5", SET("p", NVPAIR("stonith-enabled", "false")), "(stonith-enabled=false)",
 		  60000 },
-		/* A value that is no boolean counts as missing. */
-		{ SET("p", NVPAIR("fencing-enabled", "maybe") NVPAIR("stonith-enabled", "false")),
-		  "(stonith-enabled=false)", 60000 },
-		{ SET("p", NVPAIR("stonith-enabled", "maybe")), "", 60000 },
+		/* An invalid value gives the default, not the value of the old name. */
+		{ "3.20.5", BOTH("enabled", "false", "maybe"), "", 60000 },
+		{ "3.20.4", SET("p", NVPAIR("stonith-enabled", "maybe")), "", 60000 },
 	};
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const char *disabled;
+		char text[1024];
 
-		read_cib(cases[i].properties, "", UP);
+		(void)snprintf(text, sizeof(text),
+			       "<cib crm_feature_set='%s'><configuration><crm_config>%s"
+			       "</crm_config></configuration></cib>",
+			       cases[i].features, cases[i].properties);
+		read_text(text);
 		disabled = facts.disabled != NULL ? strchr(facts.disabled, '(') : "";
 		if (strcmp(disabled, cases[i].disabled) != 0 ||
 		    facts.stonith_timeout_ms != cases[i].timeout_ms)
-			fail_msg("%s: '%s', %u ms", cases[i].properties, disabled,
-				 facts.stonith_timeout_ms);
+			fail_msg("%s: '%s', %u ms", text, disabled, facts.stonith_timeout_ms);
 	}
 }
 
