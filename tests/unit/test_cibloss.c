@@ -373,6 +373,20 @@ static void the_scheduler_accepts_a_recorded_transition_as_done(void **state)
 	cibxml_free(cib);
 }
 
+/* crm_simulate would put its working copy into that directory. */
+static void a_simulation_needs_no_disk(void **state)
+{
+	const struct row sound = { 2, "", { NULL } };
+	xmlNode *cib = scheduler_cib(sound.nodes, sound.edit);
+	const char *got;
+
+	(void)state;
+	assert_int_equal(setenv("CIB_shadow_dir", "/dev/null/nowhere", 1), 0);
+	got = lost_with(cib, 1);
+	assert_int_equal(unsetenv("CIB_shadow_dir"), 0);
+	assert_string_equal(got, sound.expected);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -380,6 +394,7 @@ int main(void)
 		cmocka_unit_test(without_an_answer_nothing_is_known),
 		cmocka_unit_test(constraints_and_states_keep_services_down),
 		cmocka_unit_test(promotion_scores_count_as_their_agents_mean_them),
+		cmocka_unit_test(a_simulation_needs_no_disk),
 		cmocka_unit_test(some_losses_are_intended),
 		cmocka_unit_test(groups_clones_and_remote_nodes),
 		cmocka_unit_test(guest_nodes_and_bundles),
