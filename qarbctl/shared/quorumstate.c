@@ -13,10 +13,11 @@ enum { QUORUMSTATE_TRIES = 50, QUORUMSTATE_PAUSE_MS = 100 };
 /* returns: whether corosync has answered. */
 static bool quorumstate_get(uint32_t node_id, struct votequorum_info *info)
 {
+	votequorum_callbacks_t none = { 0 }; /* corosync after 3.1.10 crashes on NULL */
 	votequorum_handle_t handle;
 	cs_error_t error = CS_ERR_TRY_AGAIN;
 
-	if (votequorum_initialize(&handle, NULL) != CS_OK)
+	if (votequorum_initialize(&handle, &none) != CS_OK)
 		return false;
 	for (int i = 0; i < QUORUMSTATE_TRIES && error == CS_ERR_TRY_AGAIN; i++) {
 		if (i > 0)
