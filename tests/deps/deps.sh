@@ -164,7 +164,7 @@ missing=$(missing_packages)
 if [ -z "$missing" ] && [ ! -e "$notes" ] && [ ! -e "$saved" ]; then
 	exit 0
 fi
-[ "$(id -u)" = 0 ] || die "needs root to install: $missing"
+[ "$(id -u)" = 0 ] || die "needs root to install: ${missing% } (\"make quick\" needs no root)"
 
 mkdir -p "$root/run/lock"
 exec 9>"$root/run/lock/qarb-deps"
