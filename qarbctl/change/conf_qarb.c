@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Writes the device and its arbiters into corosync.conf. */
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -185,5 +186,23 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 				 kind_key_value(word));
 		else
 			conf_add_arbiter(f, &now, word);
+	}
+}
+
+void conf_name_nodes(struct conf *f)
+{
+	char *rest = CHANGE_ASK("crm_node", "--list") ? change_output : NULL;
+
+	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);
+		const char *name = strsep(&line, " ");
+		const char *key;
+
+		/* Pacemaker also lists nodes that were removed from corosync.conf. */
+		if (line == NULL || strcmp(line, "member") != 0 || !name_is_valid(name))
+			continue;
+		key = conf_node_key(f, id, "name");
+		if (config_find(&f->items, key) == NULL)
+			conf_set(f, key, name);
 	}
 }

@@ -30,5 +30,7 @@ void conf_choose_algorithm(struct conf *f);
 void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count);
 /* in: word, as for conf_set_arbiters().  returns: its index, or the number of arbiters. */
 uint32_t conf_find_arbiter(const struct config *c, const char *word);
+/* Evictions need the names by which Pacemaker knows the nodes, and crm does not write them. */
+void conf_name_nodes(struct conf *f);
 
 #endif
