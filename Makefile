@@ -47,7 +47,7 @@ LIBRARIES   := $(SHARED) daemon tool witness bridge agent crm check
 LIBS.qarbd             := daemon $(SHARED)
 LIBS.qarbctl           := tool $(SHARED)
 LIBS.qarb-check        := check cli sys model base
-LIBS.qarb-fence-bridge := bridge cib client cli sys wire model base
+LIBS.qarb-fence-bridge := bridge cib client cli sys wire rules model base
 LIBS.fence_qarb        := agent client cli sys wire rules model base
 LIBS.qarb-crm          := crm cib client config arbiter cli sys wire rules model base
 LIBS.qarb-witness      := witness cli sys wire rules model base
@@ -60,7 +60,7 @@ PKGS.lib/sys      := gnutls
 PKGS.qarbd        := libqb libvotequorum libcmap libcpg libcorosync_common libnbd libseccomp
 PKGS.qarbctl      := libqb libvotequorum libcmap libcpg blkid libnbd libxml-2.0
 PKGS.witness      := gnutls
-PKGS.fence-bridge := pacemaker-fencing pacemaker-cib pacemaker glib-2.0 libxml-2.0 libqb libcpg libvotequorum
+PKGS.fence-bridge := pacemaker-fencing pacemaker-cib pacemaker glib-2.0 libxml-2.0 libqb libcpg
 PKGS.crm-snippets := pacemaker glib-2.0 libxml-2.0
 
 # libcurl is loaded at run time, so only its headers are needed.

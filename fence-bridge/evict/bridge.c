@@ -70,7 +70,7 @@ static struct bridge_entry *bridge_new_entry(struct bridge *b)
  * entry, so that the same incarnation is not fenced twice. */
 static void bridge_withdraw(struct bridge_entry *e, uint64_t now_ms)
 {
-	if (e->phase == BRIDGE_WAITING || e->phase == BRIDGE_CHECKING)
+	if (e->phase == BRIDGE_WAITING || e->phase == BRIDGE_PROBING || e->phase == BRIDGE_CHECKING)
 		bridge_set_phase(e, BRIDGE_WITHDRAWN, now_ms, "");
 }
 
@@ -82,9 +82,10 @@ static void bridge_begin(struct bridge_entry *e, const struct evict_order *o, ui
 
 	e->since_ms = min_u64(given_ms, now_ms);
 	e->failed_count = 0;
+	e->probed = false;
 	e->next_ms = 0;
 	/* These targets read their poison, and reboot. The fencer would go on waiting for one that
-	 * got its query and died without an answer (ring.h). */
+	 * got its query and died without an answer (probe.h). */
 	if ((o->why == EVICT_ADMIN || o->why == EVICT_UNFIT) && RULE(the_fencer_needs_no_hung_node))
 		e->next_ms = e->since_ms + BRIDGE_POISON_MS;
 	bridge_set_phase(e, BRIDGE_WAITING, now_ms, "");
@@ -110,24 +111,14 @@ static void bridge_take_order(struct bridge *b, uint64_t now_ms, const struct ev
 		bridge_withdraw(e, now_ms);
 }
 
-/* A controller that has stopped cleanly owes no answer. */
-static void bridge_watch_silent(struct bridge *b)
+void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *of_qarbd)
 {
-	for (uint32_t i = 0; i < b->answer.node_count; i++) {
-		const struct evict_node *n = &b->answer.node[i];
-		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
-		bool runs = f != NULL && !f->shutting_down && !f->controller_left;
+	const struct evict_answer *a = &b->answer;
 
-		contact_watch(&b->contact[i], n->silent && runs ? n->node_id : 0);
-	}
-}
-
-void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a)
-{
 	b->qarbd = true;
 	b->answered_ms = now_ms;
-	b->answer = *a;
-	bridge_watch_silent(b);
+	b->answer = *of_qarbd;
+	hang_decide(b, now_ms);
 	memmove(b->seen, b->seen + b->reported_count,
 		(b->seen_count - b->reported_count) * sizeof(b->seen[0]));
 	b->seen_count -= b->reported_count;
@@ -169,7 +160,9 @@ void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected)
 	if (!connected)
 		pending_lose_fencer(&b->pending);
 	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES && !connected; e++) {
-		if (e->phase != BRIDGE_ASKED && e->phase != BRIDGE_CHECKING)
+		e->probed = false;
+		if (e->phase != BRIDGE_ASKED && e->phase != BRIDGE_PROBING &&
+		    e->phase != BRIDGE_CHECKING)
 			continue;
 		e->pending_elsewhere = false;
 		e->next_ms = e->phase == BRIDGE_ASKED ? now_ms + BRIDGE_ORPHAN_MS : 0;
@@ -191,6 +184,31 @@ static void bridge_fail(struct bridge_entry *e, uint64_t now_ms, const char *tex
 			 now_ms, text);
 	if (!RULE(a_fencing_is_retried))
 		e->next_ms = UINT64_MAX;
+}
+
+/* The request follows even if no device has answered. Another node may have one that works. */
+static void bridge_end_probe(struct bridge_entry *e, uint64_t now_ms)
+{
+	e->probed = true;
+	bridge_set_phase(e, BRIDGE_WAITING, now_ms, NULL);
+}
+
+void bridge_probing(struct bridge *b, uint64_t now_ms, uint64_t token, uint32_t count)
+{
+	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
+		if (e->phase != BRIDGE_PROBING || e->token != token)
+			continue;
+		e->probe_count = count;
+		if (count == 0)
+			bridge_end_probe(e, now_ms);
+	}
+}
+
+void bridge_probed(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok)
+{
+	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++)
+		if (e->phase == BRIDGE_PROBING && e->token == token)
+			bridge_probing(b, now_ms, token, ok ? 0 : e->probe_count - 1);
 }
 
 void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, const char *text)
@@ -345,26 +363,27 @@ static const char *bridge_obstacle(const struct bridge *b, const struct cibnode 
 	return NULL;
 }
 
-/* A silent member must leave the ring if the fencer may wait for it. So must one that fencing may
- * leave running: if its Pacemaker recovered within the ring, sbd would not reset it. */
-static bool bridge_must_expel(const struct bridge *b, uint32_t node_id)
+/* A node that has recovered must not be fenced. So the request follows a missed question at once.
+ */
+static bool bridge_awaits_miss(const struct bridge *b, const struct bridge_entry *e,
+			       uint64_t now_ms)
 {
-	for (uint32_t i = 0; i < b->answer.node_count; i++) {
-		if (b->answer.node[i].node_id != node_id)
-			continue;
-		if (b->cib.leaves_running)
-			return b->answer.node[i].silent;
-		/* After a new ring, the first echo can overtake an answer. */
-		return b->contact[i].misses > 1 && RULE(the_fencer_needs_no_hung_node);
-	}
-	return false;
+	uint32_t i = bridge_index_of(b, e->order.node_id);
+
+	if (e->order.why != EVICT_HUNG || !e->probed)
+		return false;
+	return i == b->answer.node_count || !contact_is_fresh(&b->contact[i], now_ms);
 }
 
 static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t now_ms,
 			   struct bridge_action *a)
 {
 	(void)snprintf(a->name, sizeof(a->name), "%s", bridge_name_of(b, e->order.node_id));
-	if (e->phase == BRIDGE_WAITING) {
+	if (!e->probed) {
+		a->type = BRIDGE_ASK_DEVICES;
+		a->timeout_s = BRIDGE_PROBE_MS / 1000;
+		bridge_set_phase(e, BRIDGE_PROBING, now_ms, NULL);
+	} else if (e->phase == BRIDGE_WAITING) {
 		a->type = BRIDGE_ASK_HISTORY;
 		e->pending_elsewhere = false;
 		bridge_set_phase(e, BRIDGE_CHECKING, now_ms, NULL);
@@ -376,8 +395,7 @@ static void bridge_request(struct bridge *b, struct bridge_entry *e, uint64_t no
 		a->timeout_s = (b->cib.stonith_timeout_ms + 999) / 1000;
 		/* Only a fencing after the order counts: qarbd knew about the earlier ones. */
 		a->tolerance_s = (uint32_t)((now_ms - e->since_ms) / 1000) + 1;
-		if (bridge_must_expel(b, e->order.node_id))
-			a->expel_id = e->order.node_id;
+		e->probed = false;
 		e->asked_count++;
 		bridge_set_phase(e, BRIDGE_ASKED, now_ms, NULL);
 	}
@@ -396,6 +414,8 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 
 	if (e->phase == BRIDGE_ASKED && now_ms - e->phase_ms >= bridge_answer_ms(b))
 		bridge_fail(e, now_ms, "the fencer does not answer");
+	if (e->phase == BRIDGE_PROBING && now_ms - e->phase_ms >= BRIDGE_PROBE_MS)
+		bridge_end_probe(e, now_ms);
 	if (e->phase != BRIDGE_WAITING && e->phase != BRIDGE_CHECKING)
 		return;
 	due = e->phase == BRIDGE_WAITING ? now_ms >= e->next_ms : e->token == 0;
@@ -407,6 +427,9 @@ static void bridge_step(struct bridge *b, struct bridge_entry *e, uint64_t now_m
 	} else if (due && obstacle != NULL) {
 		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
 		bridge_set_phase(e, BRIDGE_WAITING, now_ms, obstacle);
+	} else if (due && bridge_awaits_miss(b, e, now_ms)) {
+		e->next_ms = now_ms + BRIDGE_PAUSE_MS / 4;
+		bridge_set_phase(e, BRIDGE_WAITING, now_ms, NULL);
 	} else if (due) {
 		bridge_request(b, e, now_ms, a);
 	}
@@ -441,6 +464,8 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 			least = min_u64(least, min_u64(e->next_ms, e->order.deadline_ms));
 		else if (e->phase == BRIDGE_CHECKING)
 			least = min_u64(least, e->token == 0 ? 0 : e->order.deadline_ms);
+		else if (e->phase == BRIDGE_PROBING)
+			least = min_u64(least, e->phase_ms + BRIDGE_PROBE_MS);
 		else if (e->phase == BRIDGE_ASKED)
 			least = min_u64(least, e->phase_ms + bridge_answer_ms(b));
 	}
@@ -457,8 +482,66 @@ static enum evict_progress bridge_progress(const struct bridge_entry *e)
 	return failed ? EVICT_FAILED : progress[e->phase];
 }
 
+static void bridge_report_order(const struct bridge_entry *e, struct evict_report *r)
+{
+	r->id = e->order.id;
+	r->incarnation = e->order.incarnation;
+	r->node_id = e->order.node_id;
+	r->progress = bridge_progress(e);
+	r->attempts = e->asked_count;
+	(void)snprintf(r->text, sizeof(r->text), "%s", e->text);
+}
+
+/* An order is shown until the node hangs again, or until a gate holds the next one back. */
+static const struct bridge_entry *bridge_shown_order(struct bridge *b, uint32_t i)
+{
+	const struct bridge_entry *e = bridge_find(b, &b->hang[i].order);
+
+	if (e == NULL || e->order.node_id != b->answer.node[i].node_id)
+		return NULL;
+	if (b->contact[i].misses == 0)
+		return e;
+	if (e->order.incarnation != b->contact[i].first_ms)
+		return NULL;
+	return e->listed || e->phase == BRIDGE_ASKED || e->phase == BRIDGE_DONE ? e : NULL;
+}
+
+static void bridge_report_hang(struct bridge *b, uint32_t i, struct hang_reports *out)
+{
+	const struct bridge_entry *e = bridge_shown_order(b, i);
+	const struct contact *c = &b->contact[i];
+	struct hang_report *h;
+
+	if ((c->misses == 0 && e == NULL) || out->count == EVICT_ORDERS_MAX)
+		return;
+	h = &out->item[out->count++];
+	h->node_id = b->answer.node[i].node_id;
+	h->lasts = c->misses != 0;
+	if (e != NULL) {
+		h->since_ms = e->since_ms;
+		bridge_report_order(e, &h->order);
+	} else {
+		h->since_ms = c->first_ms;
+		h->gate = b->hang[i].gate;
+		h->due_ms = contact_reaches_ms(c, b->answer.hang_ms);
+	}
+}
+
+/* The hangs that last come first, because the list may become full. */
+static void bridge_report_hangs(struct bridge *b, struct hang_reports *out)
+{
+	for (uint32_t i = 0; i < b->answer.node_count; i++)
+		if (b->contact[i].misses != 0)
+			bridge_report_hang(b, i, out);
+	for (uint32_t i = 0; i < b->answer.node_count; i++)
+		if (b->contact[i].misses == 0)
+			bridge_report_hang(b, i, out);
+}
+
 static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out)
 {
+	out->connected = true;
+	out->leaves_running = b->cib.leaves_running;
 	out->fencer = b->fencer;
 	out->known = b->cib.known;
 	out->fencing_enabled = b->cib.known && b->cib.disabled == NULL;
@@ -472,8 +555,9 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 		o->known = f != NULL && f->node_id == n->node_id;
 		if (!o->known)
 			continue;
-		o->lost = contact_is_lost(&b->contact[i]) ||
-			  (n->silent && n->node_id == b->cib.inquorate_dc_id);
+		/* An older qarbd would evict a lost node even if fencing leaves it running. */
+		o->lost = n->silent && n->node_id == b->cib.inquorate_dc_id &&
+			  !b->cib.leaves_running;
 		o->maintenance = f->maintenance;
 		o->shutting_down = f->shutting_down || f->controller_left;
 	}
@@ -498,18 +582,12 @@ void bridge_make_sync(struct bridge *b, struct evict_sync *s)
 	memset(s, 0, sizeof(*s));
 	bridge_report_facts(b, &s->facts);
 	bridge_report_pacemaker(b, &s->pacemaker);
+	bridge_report_hangs(b, &s->hangs);
 	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
-		struct evict_report *r;
+		bool of_qarbd = e->phase != BRIDGE_FREE && e->listed && e->order.why != EVICT_HUNG;
 
-		if (e->phase == BRIDGE_FREE || !e->listed || s->report_count == EVICT_ORDERS_MAX)
-			continue;
-		r = &s->report[s->report_count++];
-		r->id = e->order.id;
-		r->incarnation = e->order.incarnation;
-		r->node_id = e->order.node_id;
-		r->progress = bridge_progress(e);
-		r->attempts = e->asked_count;
-		(void)snprintf(r->text, sizeof(r->text), "%s", e->text);
+		if (of_qarbd && s->report_count < EVICT_ORDERS_MAX)
+			bridge_report_order(e, &s->report[s->report_count++]);
 	}
 	b->reported_count = 0;
 	if (b->answer.node_count == 0)

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Decides when to ask Pacemaker's fencer, when to retry, when to give up, and what to report to
- * qarbd. qarbd decides which node is evicted (protocol.md#eviction). The rules here are:
+ * qarbd. The orders come from qarbd (protocol.md#eviction) and from hang.c. The rules here are:
  * 1. Each incarnation of a node is fenced once. The fencer's history is read before each request,
  * and a fencing that ended after the order fulfils the order.
- * 2. An order counts only while qarbd repeats it and has the vote.
+ * 2. An order counts only while it is repeated, and this node has the vote.
  * 3. A failed request is retried after a growing pause, until the order's deadline.
  * These files do no I/O. The caller reports events, and then calls bridge_next() until no action is
  * left. Times are CLOCK_BOOTTIME milliseconds.
@@ -73,6 +73,7 @@ enum {
 	BRIDGE_ANSWER_MS = 15000, /* how long to wait for the fencer beyond its own timeout */
 	BRIDGE_ORPHAN_MS = PENDING_AGENT_MS,
 	BRIDGE_POISON_MS = 1000, /* for a target to read its poison: a few heartbeats */
+	BRIDGE_PROBE_MS = 20000, /* for the status of a fence device */
 	BRIDGE_NAME_MS = 5000,	 /* how long to wait for Pacemaker to know a node's name */
 };
 
@@ -81,6 +82,7 @@ enum {
 #define BRIDGE_PHASES(X) \
 	X(BRIDGE_FREE, "forgotten", 0) \
 	X(BRIDGE_WAITING, "waiting", EVICT_ACCEPTED) /* for the fencer, the CIB, or a pause */ \
+	X(BRIDGE_PROBING, "trying the fence devices", EVICT_ACCEPTED) \
 	X(BRIDGE_CHECKING, "reading the history", EVICT_ACCEPTED) /* it is read if token is 0 */ \
 	X(BRIDGE_ASKED, "asked the fencer", EVICT_REQUESTED) \
 	X(BRIDGE_DONE, "fenced", EVICT_DONE) /* by any node */ \
@@ -99,6 +101,8 @@ struct bridge_entry {
 	uint64_t token;		  /* identifies the request that is waiting for an answer */
 	uint32_t asked_count;	  /* requests made */
 	uint32_t failed_count;
+	bool probed;		    /* the fence devices have been tried since the last request */
+	uint32_t probe_count;	    /* of devices that have not answered yet */
 	bool pending_elsewhere;	    /* the history shows a pending fencing of the node */
 	char text[EVICT_TEXT_SIZE]; /* why it waits, failed or was given up; may be empty */
 };
@@ -110,7 +114,14 @@ struct bridge_seen {
 	struct fencing_seen fencing; /* node_id is set when it is reported */
 };
 
-/* Initialise it to zero. The caller keeps `cib` up to date. */
+/* hang.c's decision about one member. */
+struct hang {
+	bool ours; /* no member between this node and that one answers */
+	enum evict_gate gate;
+	struct evict_order order; /* the last one; in force while the gate is open */
+};
+
+/* Initialise it to zero. The caller keeps `cib` and `facts` up to date. */
 struct bridge {
 	bool fencer;	      /* the fencer is connected */
 	bool qarbd;	      /* qarbd has answered */
@@ -118,7 +129,8 @@ struct bridge {
 	uint64_t token;
 	uint64_t history_ms; /* when to read the whole history; UINT64_MAX if it is up to date */
 	struct cluster_state cib;
-	struct evict_answer answer;
+	struct bridge_facts facts;  /* of the last sync, with the forecast */
+	struct evict_answer answer; /* with the additions of hang_decide() */
 	struct bridge_entry entry[BRIDGE_ENTRIES];
 	uint32_t seen_count;
 	uint32_t reported_count; /* how many of `seen` were in the last sync */
@@ -127,12 +139,14 @@ struct bridge {
 	/* By index of answer.node: the node's newest finished fencing, if that has failed. */
 	struct failed_fencing failed[NODES_MAX];
 	struct contact contact[NODES_MAX]; /* by the same index */
+	struct hang hang[NODES_MAX];	   /* likewise */
 };
 
 enum bridge_action_type {
 	BRIDGE_NOTHING = 0,
 	BRIDGE_ASK_HISTORY, /* read the history of `name`, or of all nodes if it is empty; then call
 			       bridge_take_fencing() for each entry, and bridge_history() */
+	BRIDGE_ASK_DEVICES, /* for the status of `name` (probe.h); then call bridge_probing() */
 	BRIDGE_ASK_FENCE,   /* pass the answer to bridge_result() */
 };
 
@@ -143,16 +157,32 @@ struct bridge_action {
 	enum fence_action fence;
 	uint32_t timeout_s;
 	uint32_t tolerance_s; /* a fencing that ended this recently is good enough */
-	uint32_t expel_id;    /* take this node out of the ring before the request; or 0 */
 };
 
+/* returns: the index of the node in b->answer, or node_count. */
+static inline uint32_t bridge_index_of(const struct bridge *b, uint32_t node_id)
+{
+	uint32_t i = 0;
+
+	while (i < b->answer.node_count && b->answer.node[i].node_id != node_id)
+		i++;
+	return i;
+}
+
+/* hang.c: choose the controllers to ask. Mark those that hang in b->answer, and add their orders.
+ */
+void hang_decide(struct bridge *b, uint64_t now_ms);
+
 /* Process a successful answer from qarbd. */
-void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *a);
+void bridge_take_answer(struct bridge *b, uint64_t now_ms, const struct evict_answer *of_qarbd);
 /* The connection to qarbd is lost: no new request is made. */
 void bridge_lose_qarbd(struct bridge *b);
 void bridge_set_fencer(struct bridge *b, uint64_t now_ms, bool connected);
 /* The history has changed: read it again. */
 void bridge_reread_history(struct bridge *b);
+/* So many devices were asked for BRIDGE_ASK_DEVICES. Each answers by bridge_probed(). */
+void bridge_probing(struct bridge *b, uint64_t now_ms, uint64_t token, uint32_t count);
+void bridge_probed(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok);
 /* The answer to BRIDGE_ASK_FENCE. */
 void bridge_result(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok, const char *text);
 /* A fencing of any node, from a notification or from the history. */

@@ -1,41 +1,48 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finds the silent members whose controller does not answer. No I/O.
+ * Counts the questions that the controller of one member misses. No I/O.
  *
  * A missing answer proves nothing while this node's controller hangs, or while corosync delivers no
- * messages. So time is not counted, but echoes: this node's controller has answered, and then a
- * message has gone round the ring.
+ * messages. So a question counts as missed only after an echo: this node's controller has answered
+ * the same question, and then a message has gone round the ring. If the echo is late, this node has
+ * stalled too, and that question does not count.
  */
 #ifndef QARB_FENCE_BRIDGE_EVICT_CONTACT_H
 #define QARB_FENCE_BRIDGE_EVICT_CONTACT_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "model/evict.h"
 
 enum {
-	CONTACT_PING_MS = 1000,
-	CONTACT_SETTLED_MS = 5000, /* between pings once the result is clear: each one is logged */
-	CONTACT_MISSES = 4,
-	/* A controller that has outlived its qarbd is more likely to be busy than to hang. */
-	CONTACT_MISSES_AFTER_ANSWER = 15,
+	CONTACT_ANSWER_MS = 2000, /* from a question to the request for its echo */
+	CONTACT_LATE_MS = 7000,	  /* from the time at which a question was due to its echo */
+	CONTACT_FRESH_MS = 5000,  /* for this long, a miss shows the present */
 };
 
-/* One node. It is all zero while the node is not watched. */
+enum contact_phase { CONTACT_IDLE = 0, CONTACT_ASKED, CONTACT_ECHOING };
+enum contact_step { CONTACT_WAIT = 0, CONTACT_ASK, CONTACT_ECHO };
+
+/* It is all zero while the node is not watched. */
 struct contact {
 	uint32_t node_id;
-	uint64_t ping_ms; /* of the last ping */
-	bool awaited;	  /* no answer has come since the last ping */
-	bool overdue;	  /* nor since the one before, and no echo has counted that yet */
-	bool has_answered;
-	uint32_t misses;
+	enum contact_phase phase;
+	uint64_t due_ms; /* of the open question, or else of the next one */
+	uint64_t asked_ms;
+	uint32_t misses;    /* since the last answer */
+	uint64_t first_ms;  /* when the first of them was asked */
+	uint64_t missed_ms; /* when the last of them was counted */
 };
 
 /* in: node_id, 0 to end the watch. */
-void contact_watch(struct contact *c, uint32_t node_id);
-/* returns: whether to ping the node now. If c->overdue is then set, ask for an echo too. */
-bool contact_take_ping(struct contact *c, uint64_t now_ms);
+void contact_watch(struct contact *c, uint32_t node_id, uint64_t now_ms);
+/* returns: what the caller must send now. */
+enum contact_step contact_take_step(struct contact *c, uint64_t now_ms);
 void contact_answered(struct contact *c);
-void contact_echoed(struct contact *c);
-bool contact_is_lost(const struct contact *c);
+void contact_echoed(struct contact *c, uint64_t now_ms);
+/* returns: for how long the controller has missed the questions that count. */
+uint64_t contact_missed_ms(const struct contact *c);
+/* returns: when that time will reach hang_ms, if it has not yet. */
+uint64_t contact_reaches_ms(const struct contact *c, uint64_t hang_ms);
+/* Has it missed a question just now? */
+bool contact_is_fresh(const struct contact *c, uint64_t now_ms);
 
 #endif

@@ -9,6 +9,7 @@
 #include <crm/common/ipc_controld.h>
 
 #include "client/peer.h"
+#include "sys/clock.h"
 
 static struct {
 	struct bridge *bridge;
@@ -39,7 +40,7 @@ static void controller_on_echo(cpg_handle_t handle, const struct cpg_name *group
 	if (node_id != controller.bridge->answer.own_node_id)
 		return;
 	for (uint32_t i = 0; i < NODES_MAX; i++)
-		contact_echoed(&controller.bridge->contact[i]);
+		contact_echoed(&controller.bridge->contact[i], clock_now_ms());
 }
 
 static gboolean controller_on_group(gint fd, GIOCondition condition, gpointer user)
@@ -85,13 +86,12 @@ static void controller_send_echo(void)
 
 /* ---- the controllers ---- */
 
-/* returns: Pacemaker's name for this node, which need not be corosync's; empty if it is unknown. */
-static const char *controller_own_name(const struct bridge *b)
+/* returns: Pacemaker's name for a node, which need not be corosync's; empty if it is unknown. */
+static const char *controller_name(const struct bridge *b, uint32_t node_id)
 {
-	for (uint32_t i = 0; i < b->cib.node_count; i++)
-		if (b->cib.node[i].node_id == b->answer.own_node_id)
-			return b->cib.node[i].name;
-	return "";
+	const struct cibnode *n = cluster_state_find_id(&b->cib, node_id);
+
+	return n != NULL ? n->name : "";
 }
 
 /* in: name, NULL if the answer has not come through corosync. */
@@ -99,13 +99,13 @@ static void controller_take_answer(const char *name)
 {
 	struct bridge *b = controller.bridge;
 
-	if (name == NULL || strcmp(name, controller_own_name(b)) == 0) {
+	if (name == NULL || cibvalue_is(name, controller_name(b, b->answer.own_node_id))) {
 		controller.own_awaited = false;
 		controller_send_echo();
 		return;
 	}
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (strcmp(name, b->answer.node[i].name) == 0)
+		if (cibvalue_is(name, controller_name(b, b->answer.node[i].node_id)))
 			contact_answered(&b->contact[i]);
 }
 
@@ -142,28 +142,28 @@ static bool controller_connect(struct bridge *b)
 	return pcmk_connect_ipc(controller.api, pcmk_ipc_dispatch_main) == pcmk_rc_ok;
 }
 
-static bool controller_ping(const char *name)
+static bool controller_ping(const struct bridge *b, uint32_t node_id)
 {
-	return pcmk_controld_api_ping(controller.api, name) == pcmk_rc_ok;
+	const char *name = controller_name(b, node_id);
+
+	return name[0] != 0 && pcmk_controld_api_ping(controller.api, name) == pcmk_rc_ok;
 }
 
 void controller_run(struct bridge *b, uint64_t now_ms)
 {
-	bool overdue = false;
+	bool needs_echo = false;
 
 	controller.bridge = b;
 	/* More requests to a controller that hangs would fill its queue, and then block. */
 	if (!controller_connect(b) || controller.own_awaited)
 		return;
-	for (uint32_t i = 0; i < b->answer.node_count; i++) {
-		struct contact *c = &b->contact[i];
+	for (struct contact *c = b->contact; c < b->contact + b->answer.node_count; c++) {
+		enum contact_step step = contact_take_step(c, now_ms);
 
-		if (!contact_take_ping(c, now_ms))
-			continue;
-		if (!controller_ping(b->answer.node[i].name))
-			contact_watch(c, 0);
-		overdue = overdue || c->overdue;
+		if (step == CONTACT_ASK && !controller_ping(b, c->node_id))
+			contact_watch(c, 0, now_ms);
+		needs_echo = needs_echo || step == CONTACT_ECHO;
 	}
-	if (overdue && controller_own_name(b)[0] != 0)
-		controller.own_awaited = controller_ping(controller_own_name(b));
+	if (needs_echo)
+		controller.own_awaited = controller_ping(b, b->answer.own_node_id);
 }

@@ -127,6 +127,28 @@ static bool fencer_connected(void)
 	return fencer_api != NULL && fencer_api->state != stonith_disconnected;
 }
 
+static void fencer_on_status(stonith_t *st, stonith_callback_data_t *data)
+{
+	(void)st;
+	bridge_probed(fencer_bridge, clock_now_ms(), (uint64_t)(uintptr_t)data->userdata,
+		      data->rc == pcmk_ok);
+}
+
+bool fencer_probe(const char *device, const struct bridge_action *a)
+{
+	int call;
+
+	if (!fencer_connected() || fencer_answer_overdue)
+		return false;
+	call = fencer_api->cmds->status(fencer_api, st_opt_none, device, a->name,
+					(int)a->timeout_s);
+	if (call > 0)
+		(void)fencer_api->cmds->register_callback(fencer_api, call, (int)a->timeout_s,
+							  st_opt_none, (void *)(uintptr_t)a->token,
+							  "qarb_status", fencer_on_status);
+	return call > 0;
+}
+
 void fencer_fence(const struct bridge_action *a)
 {
 	int rc = fencer_answer_overdue ? -ETIMEDOUT : -ENOTCONN;

@@ -22,6 +22,9 @@ typedef void fencer_result(uint64_t token, bool ok, const char *text);
 RC_MUST_CHECK enum rc fencer_connect(struct bridge *b, fencer_result *on_result);
 void fencer_disconnect(void);
 
+/* Ask a device for the status of the target. returns: whether bridge_probed() will get an answer.
+ */
+bool fencer_probe(const char *device, const struct bridge_action *a);
 /* Request a fencing. on_result() gets the answer, even if the request fails. */
 void fencer_fence(const struct bridge_action *a);
 

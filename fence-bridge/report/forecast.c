@@ -46,7 +46,7 @@ static bool forecast_matches_cib(const struct forecast *f, const struct forecast
 
 /* ---- the child ---- */
 
-/* DRBD is not asked about a node that Pacemaker has lost, because a hang also breaks the link. */
+/* DRBD is not asked about a node that Pacemaker has lost, because it stops DRBD too. */
 static struct forecast_reply forecast_loss(const struct forecast *f,
 					   const struct forecast_item *item,
 					   struct cibloss_cluster *cluster)
@@ -203,8 +203,8 @@ static void forecast_collect(struct forecast *f, uint64_t now_ms)
 /* ---- the questions ---- */
 
 /* A service does not count as recovered on an unfit node, unless all nodes are unfit. Nor does it
- * on a silent one, which may be evicted too: the CIB shows its death only seconds later. But any
- * node is better than one that Pacemaker has lost. */
+ * on one that is silent or hangs, which may be evicted too: the CIB shows its death only seconds
+ * later. But any node is better than one that Pacemaker has lost. */
 static struct cibloss_question forecast_question(const struct evict_answer *a,
 						 const struct node_facts *target)
 {
@@ -220,7 +220,9 @@ static struct cibloss_question forecast_question(const struct evict_answer *a,
 	for (uint32_t i = 0; i < a->node_count; i++)
 		some_fit = some_fit || (!a->node[i].unfit && !a->node[i].gone);
 	for (const struct evict_node *n = a->node; n < a->node + a->node_count; n++) {
-		bool away = trusts_silence && (n->silent || n->gone);
+		bool silent = trusts_silence && (n->silent || n->gone);
+		/* A DC that hangs does not record that a node has left. */
+		bool away = silent || n->hangs || (a->has_members && !n->member);
 
 		if (away || (n->unfit && some_fit))
 			(void)members_add(&q.nodes, n->node_id);
@@ -238,22 +240,27 @@ static void forecast_pose(struct forecast *f, struct forecast_item *item, uint32
 	*item = (struct forecast_item){ .node_id = node_id, .question = *q };
 }
 
-/* The fault that made a node a candidate may also have broken its replication. */
-static bool forecast_is_certain(const struct forecast_item *item, uint64_t now_ms)
+/* The fault that made a node a candidate may also have broken its replication. A node without a
+ * copy of DRBD leaves the eviction to one that has it, but a node that hangs has only one evictor.
+ */
+static bool forecast_is_certain(const struct forecast_item *item, bool hangs, uint64_t now_ms)
 {
 	if (!item->answer.known)
 		return false;
 	if (item->answer.down != 0)
 		return true;
-	return !item->answer.unseen && now_ms - item->wanted_ms >= item->answer.lag_ms;
+	if (item->answer.unseen && !hangs)
+		return false;
+	return now_ms - item->wanted_ms >= item->answer.lag_ms;
 }
 
-/* Pacemaker no longer manages the services of a node that it has lost. Such a node is spared only
+/* The services of a DC without quorum stop anyway, and so do all others. Such a node is spared only
  * for a promoted role. */
-static void forecast_report(const struct forecast_item *item, uint64_t now_ms, struct node_facts *n)
+static void forecast_report(const struct forecast_item *item, bool hangs, uint64_t now_ms,
+			    struct node_facts *n)
 {
 	bool fresh = item->version != 0 && now_ms - item->current_ms <= FORECAST_STALE_MS;
-	bool usable = n->lost || forecast_is_certain(item, now_ms);
+	bool usable = n->lost || forecast_is_certain(item, hangs, now_ms);
 
 	n->successor_unknown = !item->wanted || !fresh || !usable;
 	n->no_successor = false;
@@ -283,7 +290,7 @@ static void forecast_update_nodes(struct forecast *f, uint64_t now_ms, const str
 		item->wanted = a->node[i].candidate || older;
 		if (f->cib() != NULL && item->version == f->version && item->drbd_digest == 0)
 			item->current_ms = now_ms;
-		forecast_report(item, now_ms, n);
+		forecast_report(item, a->node[i].hangs, now_ms, n);
 		n->no_successor = n->no_successor || (older && n->successor_unknown);
 	}
 }

@@ -150,6 +150,14 @@ static bool cibnode_fenced_if_missing(const struct cibweight_scale *scale, const
 	       cibxml_has(state, "expected", "member") || cibweight_of_node(scale, state).active;
 }
 
+/* Each election resets `join`, and a controller that hangs never joins again. */
+static bool cibnode_has_joined(const xmlNode *state)
+{
+	if (!cibvalue_online(cibxml_attribute(state, "crmd")))
+		return false;
+	return cibxml_has(state, "join", "member") || cibxml_has(state, "expected", "member");
+}
+
 /* Read everything about a node that has a uname. out: out, which the caller has zeroed. */
 static void cibnode_read(const struct cibweight_scale *scale, const xmlNode *node,
 			 struct cibnode *out)
@@ -172,6 +180,7 @@ static void cibnode_read(const struct cibweight_scale *scale, const xmlNode *nod
 		/* A crashed controller still has expected=member, and Pacemaker fences its node. */
 		out->controller_left = !cibvalue_online(cibxml_attribute(state, "crmd")) &&
 				       !cibxml_has(state, "expected", "member");
+		out->controller_joined = cibnode_has_joined(state);
 		out->fenced_if_missing = cibnode_fenced_if_missing(scale, state);
 	}
 	out->maintenance = cibnode_in_maintenance(&a);
@@ -186,6 +195,14 @@ const struct cibnode *cluster_state_find(const struct cluster_state *f, const ch
 {
 	for (uint32_t i = 0; i < f->node_count; i++)
 		if (strcmp(f->node[i].name, name) == 0)
+			return &f->node[i];
+	return NULL;
+}
+
+const struct cibnode *cluster_state_find_id(const struct cluster_state *f, uint32_t node_id)
+{
+	for (uint32_t i = 0; i < f->node_count; i++)
+		if (f->node[i].node_id == node_id)
 			return &f->node[i];
 	return NULL;
 }

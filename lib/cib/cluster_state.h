@@ -28,11 +28,12 @@ struct node_serving {
 };
 
 struct cibnode {
-	char name[NAME_SIZE]; /* Pacemaker's name for the node */
-	uint32_t node_id;     /* its id in the CIB; 0 if that is not a number */
-	bool maintenance;     /* the node or the whole cluster is in maintenance mode */
-	bool shutting_down;   /* the transient attribute "shutdown" is set */
-	bool controller_left; /* its controller is offline, and is not expected to be online */
+	char name[NAME_SIZE];	/* Pacemaker's name for the node */
+	uint32_t node_id;	/* its id in the CIB; 0 if that is not a number */
+	bool maintenance;	/* the node or the whole cluster is in maintenance mode */
+	bool shutting_down;	/* the transient attribute "shutdown" is set */
+	bool controller_left;	/* its controller is offline, and is not expected to be online */
+	bool controller_joined; /* it is online, and has joined this DC or an earlier one */
 	/* If it is no member, Pacemaker fences it before it recovers anything. */
 	bool fenced_if_missing;
 	struct node_serving serving;
@@ -59,5 +60,7 @@ struct node_serving cibnode_serving(const struct cibweight_scale *scale, const x
 void cluster_state_read(const xmlNode *cib, struct cluster_state *f);
 /* returns: the node of this name, or NULL. */
 const struct cibnode *cluster_state_find(const struct cluster_state *f, const char *name);
+/* The same by corosync's node ID. */
+const struct cibnode *cluster_state_find_id(const struct cluster_state *f, uint32_t node_id);
 
 #endif

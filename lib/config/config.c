@@ -85,6 +85,7 @@ enum rc config_parse(const struct config_items *items, struct config *c,
 			config_take(&p, id);
 	c->policy.workload = config_value(&p, KEY_workload_source) != WORKLOAD_OFF;
 	c->policy.workload_auto = config_workload_is_auto(items);
+	c->evict_is_set = config_find(items, config_keys[KEY_evict].name) != NULL;
 	c->evict_action_is_set = config_find(items, config_keys[KEY_evict_action].name) != NULL;
 	c->model_net = config_model_is_net(items);
 	if (config_suits_qdevice(items))

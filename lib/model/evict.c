@@ -20,6 +20,16 @@ const char *const self_act_words[SELF_ACT_COUNT] = {
 	[SELF_LEAVE] = "leave",
 };
 
+const struct node_facts *bridge_facts_node(const struct bridge_facts *f, uint32_t node_id)
+{
+	static const struct node_facts nothing;
+
+	for (uint32_t i = 0; i < f->count; i++)
+		if (f->node[i].node_id == node_id)
+			return &f->node[i];
+	return &nothing;
+}
+
 uint32_t fencings_find(const struct fencings *f, uint32_t node_id)
 {
 	uint32_t i = 0;

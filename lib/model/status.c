@@ -25,6 +25,22 @@ const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t
 	return NULL;
 }
 
+bool arb_status_usable(const struct arb_status *s, uint32_t index)
+{
+	const struct disk_status *d = &s->disk[index];
+
+	return d->phase == DISK_BEATING && d->shared && d->beat_age_ms <= s->policy.hold_ms;
+}
+
+bool arb_status_current(const struct arb_status *s)
+{
+	uint32_t usable = 0;
+
+	for (uint32_t i = 0; i < s->arbiter_count; i++)
+		usable |= (uint32_t)arb_status_usable(s, i) << i;
+	return arbiters_are_majority(usable, s->arbiter_count);
+}
+
 /* Silence counts only up to the last time that the arbiter was read. */
 static bool shows_silence(const struct disk_status *d, uint32_t node_id)
 {

@@ -120,6 +120,10 @@ struct arb_status {
 /* returns: the node's status on this arbiter, or NULL if the node has no slot there. */
 const struct peer_status *disk_status_peer(const struct disk_status *d, uint32_t node_id);
 
+/* Whether this node's heartbeats reach that arbiter, and a majority of the arbiters. */
+bool arb_status_usable(const struct arb_status *s, uint32_t index);
+bool arb_status_current(const struct arb_status *s);
+
 /* Whether the node has left the ring and has been silent for its takeover time on a majority of the
  * arbiters. As far as this node can see, it is then completely down. */
 bool arb_status_gone(const struct arb_status *s, uint32_t node_id);

@@ -36,9 +36,11 @@ static void ipc_bridge_publish(void)
 static void ipc_bridge_disconnected(void)
 {
 	static const struct pacemaker_report nothing;
+	static const struct hang_reports no_hangs;
 
 	bridge->c = NULL;
 	LATEST_PUT(&bridge->m->pacemaker, &nothing);
+	ipc_hang_record(bridge->m, &no_hangs);
 	memset(&bridge->record.facts, 0, sizeof(bridge->record.facts));
 	ipc_bridge_publish();
 }
@@ -99,6 +101,7 @@ static void ipc_bridge_record_sync(const struct evict_sync *s)
 	for (uint32_t i = 0; i < s->fencing_count; i++)
 		(void)fencings_add(&r->fenced, &s->fencing[i]);
 	LATEST_PUT(&bridge->m->pacemaker, &s->pacemaker);
+	ipc_hang_record(bridge->m, &s->hangs);
 	atomic_store(&bridge->m->fences_off, s->pacemaker.fences_off);
 	ipc_bridge_publish();
 }
@@ -116,12 +119,17 @@ static bool ipc_bridge_is_unfit(const struct arb_status *report, uint32_t node_i
 	return false;
 }
 
-/* Mark the nodes that are down or suspect in the decider's last report, and request a new one. */
+bool ipc_bridge_is_fresh(const struct arb_status *report)
+{
+	return report->now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
+}
+
+/* Mark the nodes that are down or suspect in the decider's last report. */
 static void ipc_bridge_mark_nodes(struct evict_answer *a)
 {
 	struct arb_status report;
 	bool known = LATEST_GET(&bridge->m->report, &report) != 0;
-	bool fresh = known && report.now_ms + 2 * (uint64_t)EVICTWIRE_SYNC_MS > clock_now_ms();
+	bool fresh = known && ipc_bridge_is_fresh(&report);
 
 	for (uint32_t i = 0; i < a->node_count; i++) {
 		struct evict_node *n = &a->node[i];
@@ -131,8 +139,6 @@ static void ipc_bridge_mark_nodes(struct evict_answer *a)
 		n->candidate = known && members_contain(&report.suspects.candidates, n->node_id);
 		n->unfit = known && ipc_bridge_is_unfit(&report, n->node_id);
 	}
-	atomic_fetch_add(&bridge->m->report_wanted, 1);
-	shm_wake(bridge->m, PROC_DECIDER);
 }
 
 static void ipc_bridge_fill(struct evict_answer *a)
@@ -155,6 +161,12 @@ static void ipc_bridge_fill(struct evict_answer *a)
 	/* A qnetd does not show whether a node is down. */
 	if (policy_has_slots(&c.policy))
 		ipc_bridge_mark_nodes(a);
+	ipc_hang_fill(bridge->m, &c, a);
+	/* The next answer needs a new report. */
+	if (policy_has_slots(&c.policy) || c.policy.evict) {
+		atomic_fetch_add(&bridge->m->report_wanted, 1);
+		shm_wake(bridge->m, PROC_DECIDER);
+	}
 	a->voting = bridge->voting = ipc_bridge_voting();
 	bridge->orders_count = LATEST_GET(&bridge->m->orders, &a->orders);
 }
@@ -183,6 +195,7 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 		ipc_bridge_record_sync(&sync);
 		answer.has_follow = sync.can_follow;
 		answer.has_suspects = sync.examines;
+		answer.has_members = sync.has_hangs;
 		ipc_bridge_fill(&answer);
 	}
 	ipc_server_reply(connection, EVICTWIRE_SYNC_ID, body,

@@ -11,6 +11,7 @@
 #include <qb/qbloop.h>
 
 #include "qarbd/shared/shm.h"
+#include "wire/evictwire.h"
 
 /* If the server cannot listen, it retries until it succeeds.
  * returns: RC_OK | RC_AGAIN: no memory. */
@@ -54,5 +55,16 @@ void ipc_bridge_sync(qb_ipcs_connection_t *connection, const uint8_t *data, size
 void ipc_bridge_closed(const qb_ipcs_connection_t *connection);
 /* Ask the bridge to sync if the orders or the vote have changed. */
 void ipc_bridge_wake(void);
+/* Has the decider made this report since one of the bridge's last syncs? */
+bool ipc_bridge_is_fresh(const struct arb_status *report);
+
+/* ipc_hang.c: members whose Pacemaker hangs. */
+
+/* out: a, which has its nodes: the members, and what the bridge must know to evict one. */
+void ipc_hang_fill(const struct shm *m, const struct config *c, struct evict_answer *a);
+/* The caller then wakes the decider. */
+void ipc_hang_record(struct shm *m, const struct hang_reports *hangs);
+/* Add the hangs to the evictions that the decider has reported. */
+void ipc_hang_status(const struct shm *m, struct evict_status *e);
 
 #endif

@@ -105,6 +105,8 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 	(void)LATEST_GET(&m->pacemaker, &s->pacemaker);
 	if (atomic_load(&m->fences_off) && !config->evict_action_is_set)
 		s->arb.policy.evict_action = FENCE_OFF;
+	s->evict_is_set = config->evict_is_set;
+	ipc_hang_status(m, &s->arb.evict);
 	fill_fitness(m, s);
 	s->device_votes = config->device_votes;
 	s->node_count = config->nodes.count;

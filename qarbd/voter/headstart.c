@@ -13,17 +13,29 @@
 
 enum { HEADSTART_MS = 150 };
 
+static bool headstart_is_evicted(const struct shm *m, uint32_t node_id)
+{
+	struct evict_orders orders = { 0 };
+	struct hang_reports hangs = { 0 };
+
+	(void)LATEST_GET(&m->orders, &orders);
+	for (uint32_t i = 0; i < orders.count; i++)
+		if (orders.order[i].node_id == node_id)
+			return true;
+	(void)LATEST_GET(&m->hangs, &hangs);
+	for (uint32_t i = 0; i < hangs.count; i++)
+		if (hangs.item[i].node_id == node_id)
+			return hangs.item[i].order.progress == EVICT_REQUESTED;
+	return false;
+}
+
 uint32_t headstart_ms(const struct voter *v, const struct members *next)
 {
-	struct evict_orders orders;
+	const struct members *now = &v->state.members;
 
-	if (LATEST_GET(&v->m->orders, &orders) == 0 || !RULE(an_eviction_is_announced_first))
-		return 0;
-	for (uint32_t i = 0; i < orders.count; i++) {
-		uint32_t node_id = orders.order[i].node_id;
-
-		if (members_contain(&v->state.members, node_id) && !members_contain(next, node_id))
+	for (uint32_t i = 0; i < now->count && RULE(an_eviction_is_announced_first); i++)
+		if (!members_contain(next, now->node_id[i]) &&
+		    headstart_is_evicted(v->m, now->node_id[i]))
 			return min_u32(HEADSTART_MS, v->sync_timeout_ms / 4);
-	}
 	return 0;
 }

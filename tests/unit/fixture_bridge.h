@@ -70,12 +70,24 @@ static inline void pass(uint64_t ms)
 	send_answer();
 }
 
+/* The next action, if there is no fence device to try. */
+static inline struct bridge_action step(void)
+{
+	for (;;) {
+		struct bridge_action a = bridge_next(&bridge, now_ms);
+
+		if (a.type != BRIDGE_ASK_DEVICES)
+			return a;
+		bridge_probing(&bridge, now_ms, a.token, 0);
+	}
+}
+
 /* Answer requests for the history, which shows nothing new, until the bridge wants
  * something else. */
 static inline struct bridge_action next(void)
 {
 	for (;;) {
-		struct bridge_action a = bridge_next(&bridge, now_ms);
+		struct bridge_action a = step();
 
 		if (a.type != BRIDGE_ASK_HISTORY)
 			return a;

@@ -207,10 +207,46 @@ static void no_answer_of_the_fencer_is_not_waited_for_without_end(void **state)
 	(void)asks("beta");
 }
 
+/* returns: the token for the answers of two devices. */
+static uint64_t ask_two_devices(void)
+{
+	struct bridge_action a;
+
+	(void)setup(NULL);
+	assert_nothing();
+	order(2, LIFE);
+	send_answer();
+	a = bridge_next(&bridge, now_ms);
+	assert_int_equal(a.type, BRIDGE_ASK_DEVICES);
+	bridge_probing(&bridge, now_ms, a.token, 2);
+	assert_nothing();
+	return a.token;
+}
+
+static void the_request_waits_until_one_device_works_or_none_does(void **state)
+{
+	uint64_t token = ask_two_devices();
+
+	(void)state;
+	bridge_probed(&bridge, now_ms, token, true);
+	(void)asks("beta");
+
+	token = ask_two_devices();
+	bridge_probed(&bridge, now_ms, token, false);
+	assert_nothing();
+	bridge_probed(&bridge, now_ms, token, false);
+	(void)asks("beta");
+
+	(void)ask_two_devices();
+	pass(BRIDGE_PROBE_MS);
+	(void)asks("beta");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(an_order_is_asked_once_and_reported_done, setup),
+		cmocka_unit_test(the_request_waits_until_one_device_works_or_none_does),
 		cmocka_unit_test_setup(the_own_node_is_never_asked_for, setup),
 		cmocka_unit_test_setup(two_orders_for_two_nodes_run_side_by_side, setup),
 		cmocka_unit_test_setup(what_fails_three_times_is_repeated_with_growing_pauses,

@@ -49,7 +49,7 @@ static void a_fencing_under_way_is_waited_for(void **state)
 	order(2, LIFE);
 	send_answer();
 	for (int i = 0; i < 10; i++) {
-		a = bridge_next(&bridge, now_ms);
+		a = step();
 		if (a.type == BRIDGE_ASK_HISTORY) {
 			asked = true;
 			assert_string_equal(a.name, "beta");
@@ -78,7 +78,7 @@ static void a_fencing_that_nobody_can_end_is_not_waited_for(void **state)
 	order(2, LIFE);
 	send_answer();
 	for (; steps < 60; steps++) {
-		a = bridge_next(&bridge, now_ms);
+		a = step();
 		if (a.type == BRIDGE_ASK_FENCE)
 			break;
 		if (a.type == BRIDGE_ASK_HISTORY) {
@@ -103,7 +103,7 @@ struct past {
 static int steps_until_asked(const struct past *past, int most)
 {
 	for (int steps = 0; steps < most; steps++) {
-		struct bridge_action a = bridge_next(&bridge, now_ms);
+		struct bridge_action a = step();
 
 		if (a.type == BRIDGE_ASK_FENCE)
 			return steps;
@@ -144,11 +144,11 @@ static void a_fencing_led_by_a_node_that_was_fenced_since_has_failed(void **stat
 	pass(5000);
 	see_led("gamma", "alpha", FENCE_REBOOT, FENCING_DONE, now_ms);
 	pass(BRIDGE_ORPHAN_MS - 1);
-	(void)bridge_next(&bridge, now_ms);
+	(void)step();
 	assert_true(!reported_as(FENCING_FAILED));
 	assert_true(bridge_deadline_ms(&bridge) <= now_ms + 1);
 	pass(1);
-	(void)bridge_next(&bridge, now_ms);
+	(void)step();
 	/* The daemon does not wait for the end either. This is reported once. */
 	assert_true(reported_as(FENCING_FAILED));
 	order(2, LIFE);
@@ -266,7 +266,7 @@ static void what_our_own_fencer_worked_on_before_it_went_away_ends(void **state)
 	assert_nothing();
 	assert_false(reported_as(FENCING_FAILED));
 	pass(10000 + BRIDGE_ANSWER_MS);
-	(void)bridge_next(&bridge, now_ms);
+	(void)step();
 	assert_true(reported_as(FENCING_FAILED));
 }
 
@@ -292,7 +292,7 @@ static void a_request_that_outlived_its_fencer_is_found_in_the_history(void **st
 	pass(BRIDGE_ORPHAN_MS - 801);
 	assert_nothing();
 	pass(1);
-	a = bridge_next(&bridge, now_ms);
+	a = step();
 	assert_int_equal(a.type, BRIDGE_ASK_HISTORY);
 	assert_string_equal(a.name, "beta");
 	see("beta", FENCE_REBOOT, FENCING_DONE, now_ms - 300);
@@ -322,10 +322,10 @@ static void an_unreadable_history_holds_the_request_back(void **state)
 	assert_nothing();
 	order(2, LIFE);
 	send_answer();
-	a = bridge_next(&bridge, now_ms);
+	a = step();
 	assert_int_equal(a.type, BRIDGE_ASK_HISTORY);
 	bridge_history(&bridge, now_ms, a.token, false);
-	assert_int_equal(bridge_next(&bridge, now_ms).type, BRIDGE_NOTHING);
+	assert_int_equal(step().type, BRIDGE_NOTHING);
 	assert_int_equal(report().progress, EVICT_FAILED);
 	pass(BRIDGE_PAUSE_MS);
 	(void)asks("beta");

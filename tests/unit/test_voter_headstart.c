@@ -31,6 +31,20 @@ static void the_ring_without_an_evicted_node_waits_a_moment(void **state)
 	assert_true(has_polled_in(12));
 }
 
+static void so_does_the_ring_without_a_node_that_the_bridge_evicts(void **state)
+{
+	const struct hang_reports hangs = {
+		1, { { .node_id = 2, .order.progress = EVICT_REQUESTED } }
+	};
+
+	(void)state;
+	LATEST_PUT(&shm->hangs, &hangs);
+	lose_node_2(3);
+	assert_false(has_polled_in(12));
+	pass_ms(100);
+	assert_true(has_polled_in(12));
+}
+
 static void the_death_of_another_node_is_not_delayed(void **state)
 {
 	(void)state;
@@ -42,6 +56,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		STEPPED_TEST(the_ring_without_an_evicted_node_waits_a_moment),
+		STEPPED_TEST(so_does_the_ring_without_a_node_that_the_bridge_evicts),
 		STEPPED_TEST(the_death_of_another_node_is_not_delayed),
 	};
 

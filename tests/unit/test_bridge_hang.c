@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The fence bridge of alpha, and members whose controller hangs. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "fence-bridge/evict/bridge.h"
+
+#include "fixture_bridge.h"
+
+enum { ALPHA = 0, BETA, GAMMA, NODES, TICK_MS = 500 };
+
+static struct {
+	bool hangs[NODES];
+	bool no_successor, no_scheduler, no_ring;
+	uint32_t questions[NODES];
+	struct bridge_action request; /* the last one */
+	struct evict_sync sync;
+} t;
+
+static int setup_members(void **state)
+{
+	(void)setup(state);
+	memset(&t, 0, sizeof(t));
+	answer.has_members = true;
+	answer.hang_ms = EVICT_HANG_MS;
+	answer.spare_votes = 2;
+	for (uint32_t i = 0; i < NODES; i++) {
+		answer.node[i].member = bridge.cib.node[i].controller_joined = true;
+		answer.node[i].registered = true;
+		answer.node[i].votes = 1;
+	}
+	return 0;
+}
+
+static void ask_controllers(void)
+{
+	for (uint32_t i = 0; i < NODES; i++) {
+		struct contact *c = &bridge.contact[i];
+
+		t.questions[i] += contact_take_step(c, now_ms) == CONTACT_ASK;
+		if (t.hangs[ALPHA] || t.no_ring)
+			continue;
+		if (!t.hangs[i])
+			contact_answered(c);
+		contact_echoed(c, now_ms);
+	}
+}
+
+/* returns: the ms until the fencer was asked, or 0 if it was not. */
+static uint32_t run(uint32_t seconds)
+{
+	for (uint32_t ms = TICK_MS; ms <= seconds * 1000; ms += TICK_MS) {
+		struct bridge_action a;
+
+		now_ms += TICK_MS;
+		ask_controllers();
+		bridge_make_sync(&bridge, &t.sync);
+		bridge.facts = t.sync.facts;
+		for (uint32_t i = 0; i < NODES; i++) {
+			bridge.facts.node[i].no_successor = t.no_successor;
+			bridge.facts.node[i].successor_unknown = t.no_scheduler ||
+								 !bridge.answer.node[i].candidate;
+		}
+		send_answer();
+		a = next();
+		if (a.type == BRIDGE_ASK_FENCE) {
+			t.request = a;
+			return ms;
+		}
+	}
+	return 0;
+}
+
+static void only_the_next_member_is_asked_and_only_every_15_s(void **state)
+{
+	(void)state;
+	assert_int_equal(run(150), 0);
+	assert_int_equal(t.questions[BETA], 10);
+	assert_int_equal(t.questions[ALPHA] + t.questions[GAMMA], 0);
+	t.hangs[BETA] = t.no_successor = true;
+	assert_int_equal(run(150), 0);
+	assert_int_equal(t.questions[BETA], 20);
+}
+
+static void a_node_that_owes_no_answer_is_not_asked(void **state)
+{
+	bool *const needs[] = { &answer.node[BETA].member, &bridge.cib.node[BETA].controller_joined,
+				&answer.evict };
+
+	for (size_t i = 0; i < ARRAY_SIZE(needs); i++) {
+		(void)setup_members(state);
+		*needs[i] = false;
+		t.hangs[BETA] = true;
+		assert_int_equal(run(150), 0);
+		assert_int_equal(t.questions[BETA], 0);
+		assert_int_equal(t.questions[GAMMA], answer.evict ? 10 : 0);
+	}
+}
+
+static void a_hang_is_fenced_once_when_its_countdown_ends(void **state)
+{
+	for (uint32_t phase = 1; phase <= 15; phase++) {
+		uint64_t due_ms;
+
+		(void)setup_members(state);
+		(void)run(phase);
+		t.hangs[BETA] = true;
+		assert_int_equal(run(20), 0);
+		assert_int_equal(t.sync.hangs.item[0].gate, EVICT_GATE_NOT_DUE);
+		due_ms = t.sync.hangs.item[0].due_ms;
+		assert_in_range(20000 + run(100), 62000, 77000);
+		assert_int_equal(now_ms, due_ms);
+		assert_string_equal(t.request.name, "beta");
+		bridge_result(&bridge, now_ms, t.request.token, true, "");
+		assert_int_equal(run(400), 0);
+		assert_int_equal(t.sync.hangs.item[0].order.progress, EVICT_DONE);
+		assert_int_equal(t.sync.report_count, 0);
+	}
+}
+
+static void the_keys_of_qarbd_apply(void **state)
+{
+	(void)state;
+	answer.hang_ms = 120000;
+	answer.action = FENCE_OFF;
+	answer.in_maintenance = bridge.cib.maintenance = true;
+	t.hangs[BETA] = true;
+	assert_in_range(run(200), 122000, 137000);
+	assert_int_equal(t.request.fence, FENCE_OFF);
+}
+
+static void one_answer_begins_the_count_again(void **state)
+{
+	(void)state;
+	for (int i = 0; i < 20; i++) {
+		t.hangs[BETA] = true;
+		assert_int_equal(run(61), 0);
+		t.hangs[BETA] = false;
+		assert_int_equal(run(1), 0);
+	}
+}
+
+static void time_in_which_this_node_stalls_does_not_count(void **state)
+{
+	bool *const stalls[] = { &t.hangs[ALPHA], &t.no_ring };
+
+	for (size_t i = 0; i < ARRAY_SIZE(stalls); i++) {
+		(void)setup_members(state);
+		t.hangs[BETA] = true;
+		assert_int_equal(run(25), 0);
+		*stalls[i] = true;
+		assert_int_equal(run(300), 0);
+		*stalls[i] = false;
+		assert_in_range(run(100), 30000, 55000);
+	}
+}
+
+static void after_a_pause_of_the_bridge_the_target_gets_another_question(void **state)
+{
+	(void)state;
+	t.hangs[BETA] = true;
+	assert_int_equal(run(55), 0);
+	now_ms += 100000;
+	assert_in_range(run(100), 15000, 20000);
+}
+
+static void each_gate_spares_the_node_until_it_opens(void **state)
+{
+	static const struct {
+		bool *fact;
+		enum evict_gate gate;
+	} cases[] = {
+		{ &answer.voting, EVICT_GATE_NO_VOTE },
+		{ &answer.node[BETA].registered, EVICT_GATE_UNREGISTERED },
+		{ &bridge.cib.maintenance, EVICT_GATE_MAINTENANCE },
+		{ &bridge.cib.node[BETA].maintenance, EVICT_GATE_MAINTENANCE },
+		{ &bridge.cib.node[BETA].shutting_down, EVICT_GATE_SHUTTING_DOWN },
+		{ &bridge.cib.leaves_running, EVICT_GATE_LEFT_RUNNING },
+		{ &t.no_successor, EVICT_GATE_LAST_ABLE },
+		{ &t.no_scheduler, EVICT_GATE_SCHEDULER },
+		{ &t.hangs[GAMMA], EVICT_GATE_NEEDED },
+		{ &answer.node[GAMMA].candidate, EVICT_GATE_NEEDED },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		(void)setup_members(state);
+		answer.spare_votes = 1;
+		t.hangs[BETA] = true;
+		*cases[i].fact = !*cases[i].fact;
+		assert_int_equal(run(160), 0);
+		assert_int_equal(t.sync.hangs.item[0].gate, cases[i].gate);
+		*cases[i].fact = !*cases[i].fact;
+		/* The last miss is 7 s old, so the request waits for the next one. */
+		assert_in_range(run(100), 7000, 9000);
+	}
+}
+
+static void a_node_that_answers_after_a_failed_fencing_is_left_alone(void **state)
+{
+	(void)state;
+	t.hangs[BETA] = true;
+	assert_int_not_equal(run(100), 0);
+	bridge_result(&bridge, now_ms, t.request.token, false, "no route");
+	t.hangs[BETA] = false;
+	assert_int_equal(run(400), 0);
+	assert_false(t.sync.hangs.item[0].lasts);
+	assert_int_equal(t.sync.hangs.item[0].order.progress, EVICT_WITHDRAWN);
+}
+
+static void an_order_that_was_given_up_is_repeated(void **state)
+{
+	(void)state;
+	t.hangs[BETA] = true;
+	while (run(80) != 0)
+		bridge_result(&bridge, now_ms, t.request.token, false, "no route");
+	assert_int_equal(t.sync.hangs.item[0].order.progress, EVICT_GAVE_UP);
+	assert_int_not_equal(run(80), 0);
+}
+
+static void the_duty_of_a_member_that_hangs_passes_on(void **state)
+{
+	(void)state;
+	t.hangs[GAMMA] = true;
+	assert_int_equal(run(150), 0);
+	t.hangs[BETA] = true;
+	assert_int_not_equal(run(80), 0);
+	assert_string_equal(t.request.name, "beta");
+	assert_int_not_equal(run(20), 0);
+	assert_string_equal(t.request.name, "gamma");
+}
+
+static void an_order_of_qarbd_is_not_doubled(void **state)
+{
+	(void)state;
+	t.hangs[BETA] = true;
+	assert_int_equal(run(50), 0);
+	order(2, LIFE);
+	assert_int_not_equal(run(1), 0);
+	assert_int_equal(run(50), 0);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(only_the_next_member_is_asked_and_only_every_15_s,
+				       setup_members),
+		cmocka_unit_test_setup(a_node_that_owes_no_answer_is_not_asked, setup_members),
+		cmocka_unit_test_setup(a_hang_is_fenced_once_when_its_countdown_ends,
+				       setup_members),
+		cmocka_unit_test_setup(the_keys_of_qarbd_apply, setup_members),
+		cmocka_unit_test_setup(one_answer_begins_the_count_again, setup_members),
+		cmocka_unit_test_setup(time_in_which_this_node_stalls_does_not_count,
+				       setup_members),
+		cmocka_unit_test_setup(after_a_pause_of_the_bridge_the_target_gets_another_question,
+				       setup_members),
+		cmocka_unit_test_setup(each_gate_spares_the_node_until_it_opens, setup_members),
+		cmocka_unit_test_setup(a_node_that_answers_after_a_failed_fencing_is_left_alone,
+				       setup_members),
+		cmocka_unit_test_setup(an_order_that_was_given_up_is_repeated, setup_members),
+		cmocka_unit_test_setup(the_duty_of_a_member_that_hangs_passes_on, setup_members),
+		cmocka_unit_test_setup(an_order_of_qarbd_is_not_doubled, setup_members),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
