@@ -194,7 +194,7 @@ static void poison_outlives_the_evictors_restart(void **state)
 }
 
 /* Its target may have come back since, with a slot that still shows its previous incarnation. */
-static void a_restarted_evictor_goes_on_only_if_the_target_still_hangs(void **state)
+static void a_restarted_evictor_does_not_go_on_for_silence_alone(void **state)
 {
 	struct bridge_facts f;
 	struct lab *l = lab_evicting(2);
@@ -211,7 +211,7 @@ static void a_restarted_evictor_goes_on_only_if_the_target_still_hangs(void **st
 	f = good_facts(l);
 	send_facts(l, 0, &f);
 	lab_run(l, 1000);
-	assert_int_equal(l->node[0].orders, 1);
+	assert_int_equal(l->node[0].orders, 0);
 	free(l);
 }
 
@@ -225,21 +225,6 @@ static struct lab *lab_restarted_in_silence(void)
 	lab_start(l, 0, 101);
 	introduce(l, 0);
 	return l;
-}
-
-static void a_hang_from_before_the_start_is_evicted_in_any_ring(void **state)
-{
-	(void)state;
-	for (uint64_t ring = 5; ring <= 6; ring++) {
-		struct lab *l = lab_restarted_in_silence();
-
-		lab_view(l, 0, ring, all, 2);
-		lab_run(l, l->policy.evict_after_ms - 500);
-		assert_int_equal(l->node[0].orders, 0);
-		lab_run(l, 20000);
-		assert_int_equal(l->node[0].orders, 1);
-		free(l);
-	}
 }
 
 /* Its slot is from before the boot. Its qarbd starts late, and then cannot reach the disk. */
@@ -261,8 +246,6 @@ static void a_restarted_evictor_spares_a_node_that_boots(void **state)
 		send_event(l, 0, &hello);
 	}
 	assert_int_equal(l->node[0].orders, 0);
-	lab_run(l, 30000);
-	assert_int_equal(l->node[0].orders, 1);
 	free(l);
 }
 
@@ -325,8 +308,7 @@ int main(void)
 		cmocka_unit_test(an_order_is_withdrawn_with_the_vote),
 		cmocka_unit_test(a_new_ring_takes_back_what_the_fencer_was_not_asked_yet),
 		cmocka_unit_test(poison_outlives_the_evictors_restart),
-		cmocka_unit_test(a_restarted_evictor_goes_on_only_if_the_target_still_hangs),
-		cmocka_unit_test(a_hang_from_before_the_start_is_evicted_in_any_ring),
+		cmocka_unit_test(a_restarted_evictor_does_not_go_on_for_silence_alone),
 		cmocka_unit_test(a_restarted_evictor_spares_a_node_that_boots),
 		cmocka_unit_test(a_member_that_never_had_a_daemon_is_spared),
 		cmocka_unit_test(an_order_that_has_expired_is_repeated),

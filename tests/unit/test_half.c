@@ -58,12 +58,12 @@ static void a_half_that_serves_evicts_a_member_only_by_hand(void **state)
 	free(l);
 }
 
-static void a_half_evicts_a_member_that_hangs_with_all_services(void **state)
+static void a_half_spares_even_the_member_that_has_all_services(void **state)
 {
 	struct lab *l = lab_with_silent_member(2, 1);
 
 	(void)state;
-	assert_int_equal(l->node[0].orders, 1);
+	assert_int_equal(held(&l->node[0], l->now_ms, 2), EVICT_GATE_NEEDED);
 	free(l);
 }
 
@@ -147,7 +147,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_half_that_serves_evicts_a_member_only_by_hand),
-		cmocka_unit_test(a_half_evicts_a_member_that_hangs_with_all_services),
+		cmocka_unit_test(a_half_spares_even_the_member_that_has_all_services),
 		cmocka_unit_test(three_of_four_evict_a_member),
 		cmocka_unit_test(the_last_half_wins_although_a_member_lacks_the_disk),
 		cmocka_unit_test(one_half_wins_if_each_has_a_member_without_the_disk),

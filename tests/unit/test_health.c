@@ -149,24 +149,28 @@ static void both_nodes_count_down_to_the_eviction(void **state)
 	free(l);
 }
 
+static void pacemaker_loses_node2(struct lab *l)
+{
+	struct event lost = { .type = EVENT_BRIDGE, .u.bridge = l->node[0].arb.evictor.facts };
+
+	lost.u.bridge.count = 1;
+	lost.u.bridge.node[0] = (struct node_facts){ .node_id = 2, .lost = true };
+	lab_step(l, &l->node[0], &lost);
+}
+
 static void the_countdown_does_not_wait_for_the_lease_of_a_whole_cluster(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .line = true });
-	struct event lost = { .type = EVENT_BRIDGE };
 	unsigned seconds;
 
 	(void)state;
 	lab_run(l, 10000);
 	l->node[1].up = false; /* it hangs, but stays in the ring */
-	lost.u.bridge = l->node[0].arb.evictor.facts;
-	lost.u.bridge.count = 1;
-	lost.u.bridge.node[0] = (struct node_facts){ .node_id = 2, .lost = true };
 	lab_run(l, 8000);
 	health_of(l, 0, 0);
-	assert_printed("if Pacemaker loses it too");
-	lab_step(l, &l->node[0], &lost);
+	assert_not_printed("be fenced");
+	pacemaker_loses_node2(l);
 	health_of(l, 0, 0);
-	assert_not_printed("if Pacemaker loses it too");
 	seconds = countdown();
 	lab_run(l, 1000 * (uint64_t)seconds - 100);
 	assert_int_equal(l->node[0].orders, 0);
@@ -213,6 +217,7 @@ static void the_countdown_begins_again_with_a_new_ring(void **state)
 	(void)state;
 	lab_run(l, 10000);
 	l->node[1].up = false;
+	pacemaker_loses_node2(l);
 	lab_run(l, 8000);
 	health_of(l, 0, 0);
 	seconds = countdown();

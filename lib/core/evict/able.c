@@ -35,16 +35,7 @@ static bool any_can_take_over(const struct arb *a, uint64_t slots, bool must_be_
 
 bool able_lacks_successor(const struct arb *a, uint32_t node_id)
 {
-	const struct node_facts *n = gate_facts(a, node_id);
-
-	return n != NULL && n->no_successor;
-}
-
-bool able_awaits_scheduler(const struct arb *a, uint32_t node_id)
-{
-	const struct node_facts *n = gate_facts(a, node_id);
-
-	return n != NULL && n->successor_unknown;
+	return gate_facts(a, node_id)->no_successor;
 }
 
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why)
@@ -54,9 +45,6 @@ bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why wh
 
 	if (why == EVICT_ADMIN || k == SLOT_NONE || !RULE(an_able_node_remains))
 		return false;
-	/* A disobedient node may give a second partition quorum, which is worse than an outage. */
-	if (why != EVICT_DISOBEDIENT && able_lacks_successor(a, node_id))
-		return true;
 	target = &a->peer[k].slot;
 	/* The last block of a silent node is old. The node may have left standby since then. */
 	if (why != EVICT_DEAD && !is_able(target))

@@ -4,6 +4,7 @@
 #define QARB_CORE_EVICT_H
 
 #include "core/vote/vote.h"
+#include "rules/evictgate.h"
 
 /* --- poison.c: the poison orders in this node's slot */
 bool poison_room(const struct arb *a);
@@ -16,8 +17,6 @@ void poison_status(const struct arb *a, struct evict_status *s);
 /* --- able.c: a node that can run resources must remain */
 /* Would a service stay down without the node, by the fence bridge's report? */
 bool able_lacks_successor(const struct arb *a, uint32_t node_id);
-/* Is the fence bridge still finding that out? */
-bool able_awaits_scheduler(const struct arb *a, uint32_t node_id);
 /* Must the eviction wait, because no other member could run the resources? */
 bool able_spares_target(const struct arb *a, uint32_t node_id, enum evict_why why);
 /* Must on_loss wait for the same reason, if this node is unfit, or if it has lost the vote? */
@@ -55,20 +54,18 @@ uint64_t gate_silence_ms(const struct arb *a, uint8_t i);
 bool gate_policy_tolerates(const struct arb *a, const struct peer *p, bool lost_disk);
 /* Does the node of slot i report a loss of arbiters for which it will not be evicted? */
 bool gate_tolerates_loss(const struct arb *a, uint8_t i);
-/* Would the other members be too few for the vote without this one? */
-bool gate_quorum_needs(const struct arb *a, uint32_t node_id);
 void gate_survey(const struct arb *a, uint32_t node_id, struct target *t);
 /* returns: the first gate that forbids the eviction, or EVICT_GATE_OPEN. */
 enum evict_gate gate_check(const struct arb *a, const struct target *t, enum evict_why why);
 /* The same, but only for the gates that depend on what the bridge reported about Pacemaker. */
 enum evict_gate gate_check_pacemaker(const struct arb *a, uint32_t node_id);
-/* Might this member go on serving after a fencing that is reported as done? */
-bool gate_leaves_running(const struct arb *a, uint32_t node_id);
-/* What the fence bridge has reported about the node; NULL if nothing. */
+/* What this daemon knows, for the conditions that all evictions share. */
+struct evict_case gate_case(const struct arb *a, uint32_t node_id, enum evict_why why);
+/* What the fence bridge has reported about the node. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
 /* --- outlook.c: the evictions that are ahead, for the status */
-/* Fill in evict_at_ms and evict_if_lost for the node of slot i. in: state and silent_ms of s. */
+/* Fill in evict_at_ms for the node of slot i. in: state and silent_ms of s. */
 void outlook_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
 
 /* --- suspects.c: the questions to the fence bridge */
