@@ -27,6 +27,10 @@ static int evict_order(int argc, char **argv, enum ipc_type type, const char *he
 	ctl_parse(&line, &argc, &argv);
 	s = &ctl_answer(&(struct ipc_request){ .type = IPC_STATUS })->status;
 	q.u.evict.node_id = ctl_find_node_id(s, argv[0]);
+	if (!policy_has_slots(&s->arb.policy) && type == IPC_EVICT)
+		return command_refuse(
+			COMMAND_FAILED,
+			"nothing was ordered: with a qnetd, use 'stonith_admin --reboot NODE'");
 	if (!policy_has_slots(&s->arb.policy))
 		return command_refuse(COMMAND_FAILED, "nothing was ordered: " NEEDS_WITNESS);
 	ctl_wake();

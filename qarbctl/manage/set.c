@@ -72,6 +72,8 @@ static void set_one(struct conf *f, const char *word)
 		if (f->items.count == keys_before)
 			command_warn("%.*s is not set", key_length, word);
 	}
+	if (strcmp(word, "evict=on") == 0)
+		conf_name_nodes(f);
 	if (strcmp(key, QARB "rest_ms") == 0)
 		rest_fit_totem(f);
 	if (strcmp(key, QARB "algorithm") != 0)

@@ -167,7 +167,7 @@ static void test_a_wrong_key_is_named(void **state)
 		{ NET "force_ip_version", "5", "4, 6" },
 		{ EXEC "mode", "always", "off, on, sync" },
 		{ QARB "tie_breaker", "highest", "section net" },
-		{ QARB "evict", "on", "qarbctl setup witness:" },
+		{ QARB "evict_on_score", "on", "qarbctl setup witness:" },
 		{ QARB "cold_start", "last", "qarbctl setup witness:" },
 		{ QARB "end_consensus", "on", "qarbctl setup witness:" },
 		{ QARB "on_loss", "reboot", "qarbctl setup witness:" },

@@ -15,6 +15,6 @@ scenario()
 	scene_health 'UNPROTECTED.* problem: node1 was fenced, and is not back.* otherwise repair the cluster network' node2
 	lab_answers node2 0 'by the qnetd' "$LAB_QARBCTL" why
 	lab_answers node2 0 'leader: the qnetd decides.*takeover 6000' "$LAB_QARBCTL" status
-	lab_answers node2 1 'needs a witness' "$LAB_QARBCTL" evict node1
+	lab_answers node2 1 'stonith_admin' "$LAB_QARBCTL" evict node1
 	lab_answers node2 1 'needs a witness' "$LAB_FENCE_AGENT" --action=monitor
 }
