@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds a member whose qarbd works while its Pacemaker hangs. No eviction recovers from that. */
+/* Finds a member whose Pacemaker hangs. */
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "sys/clock.h"
@@ -16,10 +16,26 @@ static uint64_t first_hung(const char *const names[NODES_MAX], uint64_t nodes)
 	return 0;
 }
 
+/* The fence bridge watches only some members, and only while evictions are on. */
+void detect_hangs(struct health *h)
+{
+	const struct evict_status *e = &h->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++) {
+		bool may_be_busy = !t->ordered && t->since_ms < CONTROLLER_WAIT_MS;
+
+		FOR_EACH_SLOT (i, h->members)
+			if (h->node[i].node_id == t->node_id && t->hangs && !may_be_busy)
+				PROBLEM_RAISE(h, CONTROLLER_HANGS, .node = &h->node[i]);
+	}
+}
+
 void detect_controllers(struct health *h, const char *const names[NODES_MAX])
 {
 	static uint64_t hung, keep_until_ms;
 
+	if (health_has(h, PROBLEM_CONTROLLER_HANGS))
+		return;
 	/* corosync may be about to form a ring, and then delivers no ping. */
 	if (h->voters != h->members)
 		return;

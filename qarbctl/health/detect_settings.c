@@ -17,6 +17,16 @@ static bool weighs_without_heuristics(const struct health *h)
 	return p->workload_auto && policy_has_slots(p);
 }
 
+/* Only with a qnetd can evictions be off without the owner having chosen that. */
+static bool could_evict(const struct health *h)
+{
+	const struct arb_status *a = &h->s->arb;
+
+	if (a->policy.evict || policy_has_slots(&a->policy) || h->s->evict_is_set)
+		return false;
+	return h->r->version >= IPCWIRE_0_7 && h->s->fences_first && a->evict.bridge;
+}
+
 /* A weight cannot help a node that would have no quorum with the device. */
 static void check_votes_of_pair(struct health *h)
 {
@@ -46,6 +56,8 @@ void detect_settings(struct health *h)
 		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
 	if (weighs_without_heuristics(h))
 		PROBLEM_RAISE(h, NO_HEURISTICS, 0);
+	if (could_evict(h))
+		PROBLEM_RAISE(h, NO_EVICTIONS, 0);
 }
 
 /* This looks up names, which can take long while the network is broken. So it is done only if

@@ -9,8 +9,6 @@ static const char *condition_of(const struct health *h, const struct health_node
 {
 	if (n->peer->watchdog_armed)
 		return "";
-	if (n->peer->evict_if_lost)
-		return ", if Pacemaker loses it too";
 	if (n == h->this_node && (n->lost & ~policy_remote(&h->s->arb.policy)) == 0)
 		return ", unless only its credentials are wrong";
 	return "";
@@ -57,6 +55,17 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 				   condition_of(h, n));
 	return status_text("%s is due to be fenced%s: see 'qarbctl status' on a node with the vote",
 			   n->name, condition_of(h, n));
+}
+
+static const char *foresee_hang(const struct health *h)
+{
+	const struct evict_status *e = &h->s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
+		if (t->hangs && health_has(h, PROBLEM_CONTROLLER_HANGS))
+			return status_text("%s %s", status_node_called(h->s, t->node_id),
+					   status_hang_outlook(h->s, t));
+	return "";
 }
 
 static bool lacks_successor(const struct health *h, uint32_t node_id)
@@ -185,6 +194,8 @@ const char *health_foresee(const struct health *h)
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);
+	if (next[0] == 0)
+		next = foresee_hang(h);
 	if (next[0] == 0)
 		next = foresee_sparing(h);
 	return next[0] != 0 ? next : foresee_blocked_eviction(h);

@@ -131,6 +131,7 @@ void detect_bond(struct health *h);
 void detect_change(struct health *h);
 void detect_absent(struct health *h);
 void detect_fencing(struct health *h);
+void detect_hangs(struct health *h);
 void detect_pacemaker(struct health *h);
 void detect_waits(struct health *h);
 void detect_settings(struct health *h);

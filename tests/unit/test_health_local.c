@@ -141,6 +141,22 @@ static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void *
 	assert_true(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
 }
 
+static void a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen(void **state)
+{
+	struct ipc_status *s = &shown.status;
+
+	(void)state;
+	ask_without_bridge();
+	shown.version = IPCWIRE_VERSION;
+	s->arb.policy.qnetd = s->arb.evict.bridge = s->fences_first = true;
+	s->arb.policy.evict = false;
+	assert_true(health_has(health_judge(&shown), PROBLEM_NO_EVICTIONS));
+	s->evict_is_set = true;
+	assert_false(health_has(health_judge(&shown), PROBLEM_NO_EVICTIONS));
+	s->evict_is_set = s->fences_first = false;
+	assert_false(health_has(health_judge(&shown), PROBLEM_NO_EVICTIONS));
+}
+
 static void a_disabled_standin_does_not_start_qarbd_at_boot(void **state)
 {
 	static const struct {
@@ -184,6 +200,7 @@ int main(void)
 		cmocka_unit_test(the_bridge_is_missed_wherever_pacemaker_runs),
 		cmocka_unit_test(a_qarbd_that_no_unit_starts_is_a_risk),
 		cmocka_unit_test(a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics),
+		cmocka_unit_test(a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen),
 		cmocka_unit_test(a_disabled_standin_does_not_start_qarbd_at_boot),
 	};
 
