@@ -23,7 +23,7 @@ static const char drill_help[] =
 	"\n"
 	"  split [NODE]   cut corosync on NODE (default: this node) off from the other nodes\n"
 	"  arbiter        take all arbiters away from this node\n"
-	"  hang NODE      make qarbd and Pacemaker on another node hang\n"
+	"  hang NODE      make Pacemaker on another node hang\n"
 	"\n"
 	"  -y, --yes            do not ask before the fault\n"
 	"  -n, --dry-run        only say what would happen\n"
@@ -190,21 +190,24 @@ static void plan_arbiter(struct drill *d, const struct ipc_status *s)
 static void plan_hang(struct drill *d, const struct ipc_status *s)
 {
 	const struct policy *p = &s->arb.policy;
-	uint64_t after_ms = max_u64(p->evict_after_ms, timing_evict_earliest_ms(p));
+	uint32_t least_ms = timing_hang_ms(p), most_ms = least_ms + EVICT_QUESTION_MS;
 
-	if (!policy_has_slots(p))
-		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted: " NEEDS_WITNESS);
 	if (d->node_id == s->arb.node_id)
 		COMMAND_FAIL(COMMAND_USAGE,
 			     "drill hang needs the name of another node, because the "
 			     "node that hangs cannot watch the result");
-	if (!p->evict || !fencing_works(&s->arb.evict))
+	if (!p->evict)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "no node can be evicted: first run 'qarbctl set evict=on'");
+	if (!fencing_works(&s->arb.evict))
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
-	(void)printf("Drill: make qarbd and Pacemaker on %s hang.\nIts eviction should begin "
-		     "after about %.1f s.\n",
-		     status_node_called(s, d->node_id), (double)after_ms / 1000);
-	/* The bridge ends its corosync, so the node looks down even if its fencing fails. */
-	expect(d, SIGN_FENCED, after_ms + DRILL_FENCING_MS);
+	if (cibfence_decide(CIBFENCE_SAVED).leaves_running)
+		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted: %s",
+			     evict_gate_text(EVICT_GATE_LEFT_RUNNING));
+	(void)printf(
+		"Drill: make Pacemaker on %s hang.\nIts eviction should begin after %u to %u s.\n",
+		status_node_called(s, d->node_id), least_ms / 1000, most_ms / 1000);
+	expect(d, SIGN_FENCED, (uint64_t)most_ms + DRILL_FENCING_MS);
 }
 
 /* Without the fence bridge, it is not known whether Pacemaker runs. */
@@ -332,6 +335,20 @@ static FILE *start_on_node(const struct drill *d, const struct ipc_status *s)
 	return fault;
 }
 
+/* returns: why the node that hangs will not be evicted, or NULL. */
+static const char *why_spared(const struct drill *d, const struct ipc_status *s)
+{
+	const struct evict_status *e = &s->arb.evict;
+
+	for (const struct evict_item *t = e->item; t < e->item + e->count; t++) {
+		bool spared = t->gate == EVICT_GATE_LAST_ABLE || t->gate == EVICT_GATE_MAINTENANCE;
+
+		if (t->hangs && t->node_id == d->node_id && spared)
+			return status_hang_outlook(s, t);
+	}
+	return NULL;
+}
+
 static int compare(const struct drill *d)
 {
 	uint64_t start_ms = clock_now_ms();
@@ -348,6 +365,9 @@ static int compare(const struct drill *d)
 					      "NOT as expected: this node lost its "
 					      "quorum after %.1f s; see qarbctl why",
 					      (double)ms / 1000);
+		if (why_spared(d, s) != NULL)
+			return command_refuse(COMMAND_FAILED, "NOT as expected: %s %s", d->name,
+					      why_spared(d, s));
 		if (seen || ms > d->expected[i].by_ms) {
 			(void)printf("%10.1f s  %s%s %s\n", (double)ms / 1000,
 				     seen ? "" : "NOT SEEN: ", d->name,

@@ -119,7 +119,7 @@ static bool fault_begin(enum fault fault, uint32_t seconds)
 		return block_corosync(seconds);
 	if (fault == FAULT_ARBITER)
 		return pause_in_qarbd("qarbd-disk");
-	return pause_in_qarbd("qarbd-decider") && pause_pacemaker();
+	return pause_pacemaker();
 }
 
 int fault_cause(enum fault fault, uint32_t seconds)

@@ -2,17 +2,17 @@
 #
 # The drills do what they predict, also through ssh, and a hang ends when the command is killed.
 
-drill() { on "$1" qarbctl drill --yes "${@:2}"; }
+drill() { deadline=200 on "$1" qarbctl drill --yes "${@:2}"; }
 here=$(serving) there=$(idle)
 
 step "the shells of the nodes print something" both on sh -c 'echo "printf Welcome" >/root/.bashrc'
 step "$here loses its arbiter for a while" drill "$here" arbiter
 steady
 
-step "a drill is killed while qarbd hangs on $there" \
+step "a drill is killed while Pacemaker hangs on $there" \
 	not on "$here" interrupt KILL '       0.0 s' qarbctl drill --yes hang "$there"
-step "qarbd goes on there" within 10 both votes
-step "it is not evicted" throughout 25 happened
+step "Pacemaker goes on there" within 10 on "$here" crmadmin --timeout=3s --status "$there"
+step "it is not evicted" throughout 80 happened
 steady
 
 # This cluster has no workload, so the lowest node id wins a split.
