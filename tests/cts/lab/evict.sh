@@ -96,10 +96,12 @@ scene_asked_once()
 	done
 }
 
+# When the fencer was first asked about a node. The bridge begins with the status of its fence devices.
 lab_request_at()
 {
 	cat "$LAB_DIR"/node*/log/syslog 2>/dev/null |
-		grep -E "qarb-fence-bridge.*request [0-9]+: (reboot|off) $1\$" |
+		grep -E -e "qarb-fence-bridge.*request [0-9]+: (reboot|off) $1\$" \
+			-e "qarb-fence-bridge.*eviction node=$(lab_id_of "$1") .*trying the fence devices" |
 		sort -n | head -n 1 | cut -d ' ' -f 1
 }
 
@@ -181,19 +183,6 @@ scene_serves_within()
 	((ms <= $1)) || lab_blame late "$2 serves after $ms ms, not within $1"
 }
 
-# All but corosync hangs on node1, which serves: scene_hung_replaced MS
-scene_hung_replaced()
-{
-	lab_expect steady node2
-	lab_expect fenced node1
-	lab_expect service start:node2
-	lab_hang node1
-	scene_serves_within "$1" node2 "node1 fault"
-	lab_request_within node1 $(($(scene_evict_after) - 450)) 40000
-	scene_asked_once node1
-	lab_expect voting node2
-}
-
 # Start the fence device for a node on this one: lab_place_device TARGET NODE
 lab_place_device()
 {
@@ -247,7 +236,7 @@ lab_daemon_signal()
 	[[ $2 != CONT ]] || lab_signal "$1" CONT qarbd
 }
 
-# So are Pacemaker's daemons and the fence bridge.
+# So are Pacemaker's daemons.
 lab_pacemaker_signal()
 {
 	lab_stamp "$1" fault signal "$2" all-of-pacemaker
@@ -255,16 +244,8 @@ lab_pacemaker_signal()
 	lab_in "$1" sh -c '
 		for d in /proc/[0-9]*; do
 			read -r name <$d/comm || continue
-			case $name in pacemaker* | qarb-fence-*) kill "-$1" "${d#/proc/}" || : ;; esac
+			case $name in pacemaker*) kill "-$1" "${d#/proc/}" || : ;; esac
 		done 2>/dev/null' sh "$2"
-}
-
-# Of the cluster's daemons on a node, only corosync goes on.
-lab_hang()
-{
-	lab_expect mayexpel "$1"
-	lab_pacemaker_signal "$1" STOP
-	lab_daemon_signal "$1" STOP
 }
 
 # The fencer of a node ends and does not come back, because pacemakerd, which would restart it, is stopped.

@@ -194,7 +194,6 @@ lab_was_fenced() { (($(lab_fenced_times "$1") > 0)); }
 #			one that ends with ? may be left out)
 #	fenced NODE...     is fenced, once
 #	maystop NODE...    its corosync may exit cleanly although the scenario does not stop it
-#	mayexpel NODE...   another node may end its corosync with corosync-cfgtool -k
 lab_expect() { lab_stamp lab expect "$@"; }
 
 # The number of the node that leads on the (first) disk, according to a node's qarbd.

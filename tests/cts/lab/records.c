@@ -217,8 +217,6 @@ static void take_expectation(uint64_t t, char **words, unsigned int count)
 			n->fenced_allowed = 1;
 		else if (strcmp(words[3], "maystop") == 0)
 			n->may_stop = true;
-		else if (strcmp(words[3], "mayexpel") == 0)
-			n->may_be_expelled = true;
 		else
 			records_die("unknown expectation", words[3]);
 	}
@@ -264,15 +262,14 @@ static void take_bmc(struct node *n, const char *what, const char *value)
  * starts counts, too, unless a single round is judged. */
 static void take_exit(uint64_t t, struct node *n, int status)
 {
-	bool expelled = status == 255 && n->may_be_expelled;
 	bool killed = status == 128 + SIGKILL && n->may_be_killed;
-	bool wanted = (status == 0 && n->may_stop) || killed || expelled;
+	bool wanted = (status == 0 && n->may_stop) || killed;
 
 	if (!wanted && !n->crashed_ns && (out->round ? in_time() : !out->end_ns)) {
 		n->crashed_ns = t;
 		n->crashed_status = status;
 	}
-	n->may_stop = n->may_be_killed = n->may_be_expelled = false;
+	n->may_stop = n->may_be_killed = false;
 }
 
 static void take_signal(struct node *n, const char *name)

@@ -63,7 +63,6 @@ struct node {
 	struct instants starts, faults; /* of corosync; by the script */
 	bool switched_off;		/* its BMC's last order was off */
 	bool may_stop, may_be_killed;	/* its present corosync, by the script */
-	bool may_be_expelled;		/* by another node */
 	uint64_t crashed_ns;		/* a corosync ended otherwise; 0: never */
 	int crashed_status;		/* as a shell reports it */
 	bool running;

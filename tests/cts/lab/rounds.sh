@@ -252,12 +252,12 @@ rounds_do()
 	disk-back) lab_disk_repair "$n" ;;
 	daemon-stop)
 		lab_stamp "$n" fault voter-dead
-		lab_hang "$n"
+		lab_pacemaker_signal "$n" STOP
+		lab_daemon_signal "$n" STOP
 		;;
 	daemon-kill)
 		lab_stamp "$n" fault voter-dead
 		lab_fault_signal "$n" KILL qarbd
-		lab_expect mayexpel "$n"
 		lab_pacemaker_signal "$n" STOP
 		;;
 	daemon-crash)
@@ -484,6 +484,9 @@ rounds_one()
 	fi
 	rounds_expect_fenced
 	[[ -z $ROUND_MAY ]] || limit=$((limit + ROUNDS_TAKE_S))
+	if rounds_has daemon-stop || rounds_has daemon-kill; then
+		limit=$((limit + LAB_HANG_SECONDS))
+	fi
 	lab_require "$limit" "fenced: ${ROUND_FENCED:-nobody}, and the service runs" rounds_has_ended
 	sleep 2
 	rounds_heal

@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="qarbctl drill hang gets its node evicted, and reports success only when the slow fence device has acted"
-LAB_DEVICE=qarb
-LAB_BRIDGE=yes
-LAB_EVICT_AFTER=10000
+lab_evicting_pair
 LAB_DC=node1
 
 drill_says() { grep -q "$1" "$LAB_DIR/node2/drill.log"; }
@@ -14,12 +12,12 @@ start_drill()
 	install -D /dev/stdin "$LAB_DIR/mock/ssh" <<-'END'
 		#!/bin/sh
 		echo "The fault has begun."
-		exec sleep 100
+		exec sleep 150
 	END
 	lab_bg node2 drill.log env "PATH=$LAB_DIR/mock:$PATH" "$LAB_QARBCTL" drill --yes hang node1
 	lab_require 40 "the drill has shown its plan" drill_says 'ends by itself'
 	lab_stamp node1 fault drill
-	lab_bg node1 drill.log "$LAB_QARBCTL" drill --yes --cause=80 hang
+	lab_bg node1 drill.log "$LAB_QARBCTL" drill --yes --cause=140 hang
 }
 
 scenario()
@@ -28,10 +26,10 @@ scenario()
 	lab_delay_fencing node2 node1 30s
 	lab_expect steady node2
 	lab_expect fenced node1
-	lab_expect mayexpel node1
 	lab_expect service start:node2
 	start_drill
-	lab_demand 25 asked "the fencer is asked for node1" lab_was_requested node1
+	lab_demand "$LAB_HANG_SECONDS" asked "the fencer is asked for node1" lab_was_requested node1
+	lab_votes node1 || lab_blame drill "the drill has stopped qarbd"
 	lab_demand 70 drill "the drill succeeds" drill_says 'as expected'
 	lab_was_fenced node1 || lab_blame drill "the drill has succeeded while node1 runs"
 	lab_require 40 "node2 serves" lab_service_runs node2

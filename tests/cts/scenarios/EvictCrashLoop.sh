@@ -4,7 +4,6 @@ SCENARIO_TEXT="qarbd on one node is killed and started again every second for lo
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_EVICT_AFTER=10000
-LAB_AGAIN=yes
 
 scenario()
 {
@@ -16,11 +15,6 @@ scenario()
 		lab_stamp node1 fault voter-dead
 		lab_fault_signal node1 KILL qarbd
 		lab_require 10 "qarbd on node1 ends" lab_not_running node1 qarbd-decider
-		if [[ $LAB_AGAIN == no ]]; then
-			lab_expect mayexpel node1
-			lab_pacemaker_signal node1 STOP
-			break
-		fi
 		sleep 0.3
 		LAB_BRIDGE=no lab_device_start node1
 		sleep 2

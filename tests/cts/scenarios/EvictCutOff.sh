@@ -17,7 +17,7 @@ scenario()
 	lab_expect fenced node1
 	lab_expect service start:node2
 	lab_hang node1
-	lab_demand 30 asked "the fencer is asked for node1" lab_was_requested node1
+	lab_demand "$LAB_HANG_SECONDS" asked "the fencer is asked for node1" lab_was_requested node1
 	lab_require 40 "node2 serves" lab_service_runs node2
 	scene_asked_once node1
 	lab_expect voting node2

@@ -9,5 +9,5 @@ LAB_DC=node2
 scenario()
 {
 	scene_bridges
-	scene_hung_replaced 70000
+	scene_hung_replaced lab_hang node1
 }

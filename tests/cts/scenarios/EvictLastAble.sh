@@ -12,16 +12,13 @@ scenario()
 	lab_require 10 "the bridge on node2 reports the standby" lab_bridge_said node2 standby
 	lab_expect steady node2
 	lab_hang node1
-	scene_nobody_evicted 4
+	scene_hang_spared node2 node1 "could not run on another node"
 	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
-	lab_answers node2 0 'node 1 \(node1\) is dead on the disks, but is not evicted: no other node could' \
-		"$LAB_QARBCTL" why
-	lab_answers node2 0 'node1 is not fenced while no other node can run resources' "$LAB_QARBCTL" health
 	lab_expect fenced node1
 	lab_expect service start:node2
 	lab_stamp node1 fault standby-ends
 	lab_in node2 crm_standby --node node2 --delete >/dev/null
-	lab_demand 10 asked "the fencer is asked for node1" lab_was_requested node1
+	lab_demand 25 asked "the fencer is asked for node1" lab_was_requested node1
 	lab_require 30 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
 }

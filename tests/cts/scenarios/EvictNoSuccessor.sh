@@ -17,14 +17,14 @@ scenario()
 	lab_require 30 "node1 is promoted" is_promoted node1
 	lab_expect steady node2
 	lab_hang node1
-	scene_nobody_evicted 4
-	lab_answers node2 0 'node1 is not fenced while no other node may take over' "$LAB_QARBCTL" health
+	scene_hang_spared node2 node1 "could not run on another node"
+	lab_answers node2 0 'node1 is not evicted: one of its services' "$LAB_QARBCTL" health
 	lab_answers node2 0 'does not survive: .*node1' "$LAB_QARBCTL" health
 	lab_expect fenced node1
 	lab_expect service start:node2
 	lab_stamp node1 fault resync-ends
 	lab_in node2 cibadmin --delete --xml-text "<rsc_location id=\"$ban\"/>"
-	lab_demand 10 asked "the fencer is asked for node1" lab_was_requested node1
+	lab_demand 25 asked "the fencer is asked for node1" lab_was_requested node1
 	lab_require 30 "node2 is promoted" is_promoted node2
 	lab_require 30 "node2 serves" lab_service_runs node2
 	lab_expect voting node2
