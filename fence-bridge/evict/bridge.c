@@ -14,8 +14,7 @@ static const char *bridge_name_of(const struct bridge *b, uint32_t node_id)
 	return "";
 }
 
-/* returns: 0 if corosync has no such node. */
-static uint32_t bridge_id_of(const struct bridge *b, const char *name)
+uint32_t bridge_id_of(const struct bridge *b, const char *name)
 {
 	for (uint32_t i = 0; i < b->answer.node_count; i++)
 		if (strcmp(b->answer.node[i].name, name) == 0)
@@ -41,7 +40,7 @@ static void bridge_set_phase(struct bridge_entry *e, enum bridge_phase phase, ui
 
 /* ---- orders ---- */
 
-static struct bridge_entry *bridge_find(struct bridge *b, const struct evict_order *o)
+struct bridge_entry *bridge_find(struct bridge *b, const struct evict_order *o)
 {
 	for (struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
 		if (e->phase != BRIDGE_FREE && e->order.node_id == o->node_id &&
@@ -470,135 +469,4 @@ uint64_t bridge_deadline_ms(const struct bridge *b)
 			least = min_u64(least, e->phase_ms + bridge_answer_ms(b));
 	}
 	return least;
-}
-
-/* ---- reports to the daemon ---- */
-
-static enum evict_progress bridge_progress(const struct bridge_entry *e)
-{
-	static const enum evict_progress progress[] = { BRIDGE_PHASES(ROW_TEXT) };
-	bool failed = progress[e->phase] == EVICT_ACCEPTED && e->failed_count > 0;
-
-	return failed ? EVICT_FAILED : progress[e->phase];
-}
-
-static void bridge_report_order(const struct bridge_entry *e, struct evict_report *r)
-{
-	r->id = e->order.id;
-	r->incarnation = e->order.incarnation;
-	r->node_id = e->order.node_id;
-	r->progress = bridge_progress(e);
-	r->attempts = e->asked_count;
-	(void)snprintf(r->text, sizeof(r->text), "%s", e->text);
-}
-
-/* An order is shown until the node hangs again, or until a gate holds the next one back. */
-static const struct bridge_entry *bridge_shown_order(struct bridge *b, uint32_t i)
-{
-	const struct bridge_entry *e = bridge_find(b, &b->hang[i].order);
-
-	if (e == NULL || e->order.node_id != b->answer.node[i].node_id)
-		return NULL;
-	if (b->contact[i].misses == 0)
-		return e;
-	if (e->order.incarnation != b->contact[i].first_ms)
-		return NULL;
-	return e->listed || e->phase == BRIDGE_ASKED || e->phase == BRIDGE_DONE ? e : NULL;
-}
-
-static void bridge_report_hang(struct bridge *b, uint32_t i, struct hang_reports *out)
-{
-	const struct bridge_entry *e = bridge_shown_order(b, i);
-	const struct contact *c = &b->contact[i];
-	struct hang_report *h;
-
-	if ((c->misses == 0 && e == NULL) || out->count == EVICT_ORDERS_MAX)
-		return;
-	h = &out->item[out->count++];
-	h->node_id = b->answer.node[i].node_id;
-	h->lasts = c->misses != 0;
-	if (e != NULL) {
-		h->since_ms = e->since_ms;
-		bridge_report_order(e, &h->order);
-	} else {
-		h->since_ms = c->first_ms;
-		h->gate = b->hang[i].gate;
-		h->due_ms = contact_reaches_ms(c, b->answer.hang_ms);
-	}
-}
-
-/* The hangs that last come first, because the list may become full. */
-static void bridge_report_hangs(struct bridge *b, struct hang_reports *out)
-{
-	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (b->contact[i].misses != 0)
-			bridge_report_hang(b, i, out);
-	for (uint32_t i = 0; i < b->answer.node_count; i++)
-		if (b->contact[i].misses == 0)
-			bridge_report_hang(b, i, out);
-}
-
-static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out)
-{
-	out->connected = true;
-	out->leaves_running = b->cib.leaves_running;
-	out->fencer = b->fencer;
-	out->known = b->cib.known;
-	out->fencing_enabled = b->cib.known && b->cib.disabled == NULL;
-	out->maintenance = b->cib.maintenance;
-	for (uint32_t i = 0; i < b->answer.node_count; i++) {
-		const struct evict_node *n = &b->answer.node[i];
-		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
-		struct node_facts *o = &out->node[out->count++];
-
-		o->node_id = n->node_id;
-		o->known = f != NULL && f->node_id == n->node_id;
-		if (!o->known)
-			continue;
-		/* An older qarbd would evict a lost node even if fencing leaves it running. */
-		o->lost = n->silent && n->node_id == b->cib.inquorate_dc_id &&
-			  !b->cib.leaves_running;
-		o->maintenance = f->maintenance;
-		o->shutting_down = f->shutting_down || f->controller_left;
-	}
-}
-
-static void bridge_report_pacemaker(const struct bridge *b, struct pacemaker_report *out)
-{
-	out->quorum_ignored = b->cib.known && b->cib.quorum_ignored;
-	for (uint32_t i = 0; i < b->answer.node_count && b->cib.known && b->fencer; i++) {
-		const struct evict_node *n = &b->answer.node[i];
-		const struct cibnode *f = cluster_state_find(&b->cib, n->name);
-
-		if (f != NULL && f->fenced_if_missing)
-			out->expected |= slot_bit(i);
-		if (f != NULL && b->failed[i].node_id == n->node_id)
-			out->failed[out->failed_count++] = b->failed[i];
-	}
-}
-
-void bridge_make_sync(struct bridge *b, struct evict_sync *s)
-{
-	memset(s, 0, sizeof(*s));
-	bridge_report_facts(b, &s->facts);
-	bridge_report_pacemaker(b, &s->pacemaker);
-	bridge_report_hangs(b, &s->hangs);
-	for (const struct bridge_entry *e = b->entry; e < b->entry + BRIDGE_ENTRIES; e++) {
-		bool of_qarbd = e->phase != BRIDGE_FREE && e->listed && e->order.why != EVICT_HUNG;
-
-		if (of_qarbd && s->report_count < EVICT_ORDERS_MAX)
-			bridge_report_order(e, &s->report[s->report_count++]);
-	}
-	b->reported_count = 0;
-	if (b->answer.node_count == 0)
-		return; /* no names are known yet */
-	while (b->reported_count < b->seen_count && s->fencing_count < EVICT_FENCINGS_MAX) {
-		const struct bridge_seen *seen = &b->seen[b->reported_count++];
-		uint32_t node_id = bridge_id_of(b, seen->name);
-
-		if (node_id == 0)
-			continue; /* a remote node */
-		s->fencing[s->fencing_count] = seen->fencing;
-		s->fencing[s->fencing_count++].node_id = node_id;
-	}
 }

@@ -169,6 +169,11 @@ static inline uint32_t bridge_index_of(const struct bridge *b, uint32_t node_id)
 	return i;
 }
 
+/* returns: 0 if corosync has no such node. */
+uint32_t bridge_id_of(const struct bridge *b, const char *name);
+/* returns: the entry for the same node and incarnation, or NULL. */
+struct bridge_entry *bridge_find(struct bridge *b, const struct evict_order *o);
+
 /* hang.c: choose the controllers to ask. Mark those that hang in b->answer, and add their orders.
  */
 void hang_decide(struct bridge *b, uint64_t now_ms);
@@ -194,7 +199,7 @@ void bridge_history(struct bridge *b, uint64_t now_ms, uint64_t token, bool ok);
 struct bridge_action bridge_next(struct bridge *b, uint64_t now_ms);
 /* returns: the latest time for the next call of bridge_next(), or UINT64_MAX. */
 uint64_t bridge_deadline_ms(const struct bridge *b);
-/* out: s, everything to report. The fencings in it are kept until qarbd has answered. */
+/* sync.c. out: s, everything to report. The fencings in it are kept until qarbd has answered. */
 void bridge_make_sync(struct bridge *b, struct evict_sync *s);
 
 #endif
