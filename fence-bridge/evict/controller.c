@@ -149,21 +149,34 @@ static bool controller_ping(const struct bridge *b, uint32_t node_id)
 	return name[0] != 0 && pcmk_controld_api_ping(controller.api, name) == pcmk_rc_ok;
 }
 
+/* One node writes the attributes of all nodes to the CIB, and it may be the one that hangs. The
+ * forecast would then miss a new fail count, promotion score or ban. */
+static void controller_refresh_attributes(void)
+{
+	(void)g_spawn_command_line_async("timeout 10 attrd_updater --refresh", NULL);
+}
+
 void controller_run(struct bridge *b, uint64_t now_ms)
 {
-	bool needs_echo = false;
+	bool needs_echo = false, needs_attributes = false;
 
 	controller.bridge = b;
 	/* More requests to a controller that hangs would fill its queue, and then block. */
 	if (!controller_connect(b) || controller.own_awaited)
 		return;
-	for (struct contact *c = b->contact; c < b->contact + b->answer.node_count; c++) {
+	for (uint32_t i = 0; i < b->answer.node_count; i++) {
+		struct contact *c = &b->contact[i];
 		enum contact_step step = contact_take_step(c, now_ms);
 
 		if (step == CONTACT_ASK && !controller_ping(b, c->node_id))
 			contact_watch(c, 0, now_ms);
-		needs_echo = needs_echo || step == CONTACT_ECHO;
+		if (step == CONTACT_ASK && b->answer.node[i].hangs)
+			needs_attributes = true;
+		if (step == CONTACT_ECHO)
+			needs_echo = true;
 	}
+	if (needs_attributes)
+		controller_refresh_attributes();
 	if (needs_echo)
 		controller.own_awaited = controller_ping(b, b->answer.own_node_id);
 }
