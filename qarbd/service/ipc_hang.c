@@ -64,9 +64,12 @@ static bool ipc_hang_was_done(const struct hang_reports *before, const struct ha
  * hangs in the ring, the device has hit the wrong plug. Its qarbd may still obey a poison. */
 static void ipc_hang_poison(struct shm *m, uint32_t node_id)
 {
-	const struct evict_request ask = { .node_id = node_id, .ask = EVICT_ASK_POISON };
+	struct voter_report voter;
 
-	(void)!queue_put(&m->asks.queue, &ask, sizeof(ask));
+	if (LATEST_GET(&m->voter, &voter) == 0 || !members_contain(&voter.members, node_id))
+		return;
+	atomic_store(&m->poison_id, node_id);
+	shm_wake(m, PROC_CLUSTER);
 }
 
 void ipc_hang_record(struct shm *m, const struct hang_reports *hangs)
