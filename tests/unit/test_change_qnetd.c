@@ -336,6 +336,7 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 	demand(said("(now 12.0 s)") && said("#early-failover") && said("#holder-lease"));
 	demand(!said("#witness-state") && !said("#eviction") && !said("quorum needs"));
 	demand(run(set, "-n", "workload=off") == 0 && !said("gain:") && !said("cost:"));
+	demand(run(set, "-n", "evict=on") == 0 && said("#eviction") && !said("#resources"));
 	demand(run(setup, "-n", "witness:w1") == 0 && said("#witness-state") && !said("(now 12"));
 	mock_reset("totem {\n token: 10000\n}\n" FILE_OF(NODE(1) NODE(2), NET));
 	demand(run(setup, "-n") == 0 && said("note: a failover begins within about 22.0 s"));
