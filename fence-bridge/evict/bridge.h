@@ -125,6 +125,7 @@ struct hang {
 struct bridge {
 	bool fencer;	      /* the fencer is connected */
 	bool qarbd;	      /* qarbd has answered */
+	bool pacemaker_stops; /* on this node; only known during a hang */
 	uint64_t answered_ms; /* when qarbd last answered */
 	uint64_t token;
 	uint64_t history_ms; /* when to read the whole history; UINT64_MAX if it is up to date */

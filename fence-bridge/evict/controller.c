@@ -9,6 +9,7 @@
 #include <crm/common/ipc_controld.h>
 
 #include "client/peer.h"
+#include "fence-bridge/evict/backlog.h"
 #include "sys/clock.h"
 
 static struct {
@@ -136,6 +137,7 @@ static bool controller_connect(struct bridge *b)
 	controller_disconnect();
 	/* The answers to earlier pings will not arrive. */
 	memset(b->contact, 0, sizeof(b->contact));
+	b->pacemaker_stops = false;
 	if (!b->cib.known || pcmk_new_ipc_api(&controller.api, pcmk_ipc_controld) != pcmk_rc_ok)
 		return false;
 	pcmk_register_ipc_callback(controller.api, controller_on_event, NULL);
@@ -149,16 +151,9 @@ static bool controller_ping(const struct bridge *b, uint32_t node_id)
 	return name[0] != 0 && pcmk_controld_api_ping(controller.api, name) == pcmk_rc_ok;
 }
 
-/* One node writes the attributes of all nodes to the CIB, and it may be the one that hangs. The
- * forecast would then miss a new fail count, promotion score or ban. */
-static void controller_refresh_attributes(void)
-{
-	(void)g_spawn_command_line_async("timeout 10 attrd_updater --refresh", NULL);
-}
-
 void controller_run(struct bridge *b, uint64_t now_ms)
 {
-	bool needs_echo = false, needs_attributes = false;
+	bool needs_echo = false, doubts_cib = false;
 
 	controller.bridge = b;
 	/* More requests to a controller that hangs would fill its queue, and then block. */
@@ -171,12 +166,12 @@ void controller_run(struct bridge *b, uint64_t now_ms)
 		if (step == CONTACT_ASK && !controller_ping(b, c->node_id))
 			contact_watch(c, 0, now_ms);
 		if (step == CONTACT_ASK && b->answer.node[i].hangs)
-			needs_attributes = true;
+			doubts_cib = true;
 		if (step == CONTACT_ECHO)
 			needs_echo = true;
 	}
-	if (needs_attributes)
-		controller_refresh_attributes();
+	if (doubts_cib)
+		backlog_fetch(b);
 	if (needs_echo)
 		controller.own_awaited = controller_ping(b, b->answer.own_node_id);
 }

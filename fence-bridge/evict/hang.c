@@ -87,6 +87,8 @@ static enum evict_gate hang_gate(const struct bridge *b, uint32_t i)
 		return EVICT_GATE_FENCING;
 	if (!b->answer.voting && RULE(the_evictor_has_the_vote))
 		return EVICT_GATE_NO_VOTE;
+	if (b->pacemaker_stops)
+		return EVICT_GATE_LEAVING_SELF;
 	/* Administrators stop qarbd before they work on the storage of its node. */
 	if (!b->answer.node[i].registered)
 		return EVICT_GATE_UNREGISTERED;

@@ -178,6 +178,7 @@ static void each_gate_spares_the_node_until_it_opens(void **state)
 	} cases[] = {
 		{ &answer.voting, EVICT_GATE_NO_VOTE },
 		{ &answer.node[BETA].registered, EVICT_GATE_UNREGISTERED },
+		{ &bridge.pacemaker_stops, EVICT_GATE_LEAVING_SELF },
 		{ &bridge.cib.maintenance, EVICT_GATE_MAINTENANCE },
 		{ &bridge.cib.node[BETA].maintenance, EVICT_GATE_MAINTENANCE },
 		{ &bridge.cib.node[BETA].shutting_down, EVICT_GATE_SHUTTING_DOWN },
