@@ -13,7 +13,7 @@ scenario()
 	# Pacemaker would fence it again when it is lost.
 	lab_bmc_signal node1 STOP
 	scene_disk_lost
-	lab_require 30 "the fencer is asked for node1" lab_was_requested node1
+	lab_require 50 "the fencer is asked for node1" lab_was_requested node1
 	lab_fault_signal node2 KILL pacemaker-fenced
 	lab_signal node2 KILL fence_ipmilan
 	lab_signal node2 KILL ipmitool

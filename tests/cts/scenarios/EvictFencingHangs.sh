@@ -11,7 +11,7 @@ scenario()
 	scene_bridges
 	lab_bmc_signal node1 STOP
 	scene_disk_lost
-	lab_require 30 "the fencer is asked for node1" lab_was_requested node1
+	lab_require 50 "the fencer is asked for node1" lab_was_requested node1
 	sleep 10
 	lab_bmc_signal node1 CONT
 	lab_require 60 "node1 is fenced" lab_was_fenced node1

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="A round whose target's fencing device hangs for 24 s: who asked, once, is on record, and the target is fenced once"
+SCENARIO_TEXT="A round whose target's fencing device hangs for 44 s: who asked, once, is on record, and the target is fenced once"
 SCENARIO_SECONDS=400
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
@@ -8,10 +8,13 @@ LAB_DISK=faulty
 LAB_REBOOTS=yes
 LAB_AUTOSTART=yes
 LAB_EVICT_AFTER=9000
-LAB_SEED=3
-LAB_ROUNDS=27
 
-scenario_prepare() { LAB_NODES=$(rounds_nodes "$LAB_SEED" "$LAB_ROUNDS"); }
+# The hang outlasts the bridge's wait for the status of the device.
+rounds_plan()
+{
+	ROUND_TARGET=node2 ROUND_EVICTOR=node1 ROUND_FENCED=node2 ROUND_MAY='' ROUND_STEADY=node1
+	ROUND_STEPS=$'0 disk-fail node2\n0 bmc-stop node2\n44000 bmc-go node2'
+}
 
 scenario()
 {
