@@ -3,7 +3,7 @@
 #
 # node1 serves and is cut off from everything. qarbd believes that Pacemaker fences first, but the fencing is slow or wrong.
 
-SCENE_GIVES_UP_MS=17500 # the promised 16 s, and time for corosync to announce the loss
+SCENE_GIVES_UP_MS=12100 # token + consensus, the promised 4 s, and time for corosync to announce the loss
 SCENE_STOPS_S=10        # Pacemaker then elects a DC and stops the service
 
 # A scenario may replace this.

@@ -244,7 +244,7 @@ event_blind_stop()
 
 stays_served_alone() { lab_has_quorum_alone "$serving" && stays_served; }
 
-# The qnetd is away for 12 s, and a command takes the standby away meanwhile: standby_leaves EVENT COMMAND
+# The qnetd is away, a command takes the standby away, and the qnetd is back some seconds later: standby_leaves EVENT COMMAND SECONDS
 standby_leaves()
 {
 	make_whole
@@ -252,28 +252,28 @@ standby_leaves()
 	lab_isolate qnetd
 	event_at 2
 	"$2" "$peer"
-	event_at 12
+	sleep "$3"
 	lab_heal
 	event_at 20
 	event_end 90 stays_served_alone
 }
 
-event_standby_dies() { standby_leaves standby-dies lab_power_off; }
+event_standby_dies() { standby_leaves standby-dies lab_power_off 8; }
 
-event_standby_stops() { standby_leaves standby-stops lab_cluster_stop; }
+event_standby_stops() { standby_leaves standby-stops lab_cluster_stop 1; }
 
 switch_is_over() { { lab_peers_online node2 || lab_has_quorum_alone node1 || lab_has_quorum_alone node2; } && stays_served; }
 
-# The only switch is away for 12 s. The qnetd is back 2 s before the link between the nodes. The BMCs stay reachable.
+# The only switch is away for 8 s. The qnetd is back 1 s before the link between the nodes. The BMCs stay reachable.
 event_switch()
 {
 	make_whole
 	[[ $serving == node2 ]] || lab_fail "the service must run on the node that tie_breaker does not favour"
 	event_begin switch
 	lab_split 1 2 "$(lab_id_of qnetd)"
-	event_at 10
+	event_at 7
 	lab_split 1 2
-	event_at 12
+	event_at 8
 	lab_heal
 	event_at 21
 	event_end 90 switch_is_over

@@ -96,21 +96,24 @@ scene_all_may_wait()
 	done
 }
 
-# node1 serves, and lacks the witness for 12 s. A command takes node2 away meanwhile.
+# node1 serves, and lacks the witness. A command takes node2 away, and the witness is back a second after the new ring.
 scene_peer_leaves_in_outage()
 {
+	local rings
 	scene_all_may_wait
+	rings=$(lab_corosync_lines node1 'A new membership')
 	lab_expect steady node1
 	lab_isolate witness
 	sleep 2
 	"$@"
-	sleep 10
+	lab_corosync_await node1 'A new membership' "$rings"
+	sleep 1
 	lab_heal
 	lab_demand 30 voting "node1 has synchronised its own ring" lab_ring_is_active node1 1
 	lab_expect voting node1
 }
 
-# The only switch is away for 12 s. The nodes reach the witness 2 s before they reach each other.
+# The only switch is away for 8 s. The nodes reach the witness 1 s before they reach each other.
 scene_switch_reboots()
 {
 	local ids
@@ -118,9 +121,9 @@ scene_switch_reboots()
 	scene_all_may_wait
 	lab_expect steady "${ids[@]/#/node}"
 	lab_split "${ids[@]}" "$(lab_id_of witness)"
-	sleep 10
+	sleep 7
 	lab_split "${ids[@]}"
-	sleep 2
+	sleep 1
 	lab_heal
 	lab_demand 30 voting "the nodes are one ring again" lab_ring_is_active node1 "$(seq -s , "$LAB_NODES")"
 	scene_all_vote

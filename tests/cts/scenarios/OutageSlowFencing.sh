@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is cut off from its peer and the witness, and its fencing takes 40 s: it gives up within 16 s"
+SCENARIO_TEXT="The serving node is cut off from its peer and the witness, and its fencing takes 40 s: it gives up 4 s after its new ring"
 LAB_BRIDGE=yes
 lab_as_set_up
 # shellcheck source=tests/cts/lab/bad-fencing.sh

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is cut off from its peer and the witness, and its fencing wrongly succeeds: it gives up within 16 s, which ends the overlap"
+SCENARIO_TEXT="The serving node is cut off from its peer and the witness, and its fencing wrongly succeeds: it gives up 4 s after its new ring, which ends the overlap"
 LAB_BRIDGE=yes
 lab_as_set_up
 # shellcheck source=tests/cts/lab/bad-fencing.sh

@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The qnetd and the standby die: qarbctl alone ends the wait of corosync, and the service never stops"
+SCENARIO_TEXT="The qnetd and the serving node die: qarbctl alone ends the wait of corosync, and the idle node never loses quorum"
 lab_qnetd_pair
+LAB_SERVICE_NODE=node2
 
 scenario()
 {
 	local since
 	scene_both_vote
 	scene_fences_first node1 true
+	scene_bridges
+	lab_expect service start:node1
 	since=$(lab_now_ns)
 	lab_expect fenced node2
 	lab_fault_signal qnetd TERM corosync-qnetd
@@ -15,6 +18,6 @@ scenario()
 	scene_health "next: corosync and Pacemaker wait for the arbiter.* run 'qarbctl alone --others-are-off'" node1
 	lab_answers node1 0 'This node has quorum' "$LAB_QARBCTL" alone --others-are-off --yes
 	lab_require 40 "node2 is fenced" lab_was_fenced node2
-	sleep 15
+	sleep 20
 	scene_kept_quorum node1 "$since" "despite qarbctl alone"
 }

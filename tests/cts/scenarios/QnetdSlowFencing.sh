@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The serving node is cut off from its peer and the qnetd, and its fencing takes 40 s: it gives up within 16 s"
+SCENARIO_TEXT="The serving node is cut off from its peer and the qnetd, and its fencing takes 40 s: it gives up 4 s after its new ring"
 lab_qnetd_pair
 # shellcheck source=tests/cts/lab/bad-fencing.sh
 . "$LAB_HOME/bad-fencing.sh"

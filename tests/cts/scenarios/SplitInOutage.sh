@@ -6,5 +6,5 @@ LAB_DISK=faulty
 
 scenario()
 {
-	scene_split_in_outage 9
+	scene_split_in_outage 8
 }
