@@ -54,6 +54,8 @@ void detect_settings(struct health *h)
 	check_votes_of_pair(h);
 	if (h->s->arb.policy.end_consensus && h->s->node_count > 2)
 		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
+	if (h->s->arb.policy.end_consensus && h->s->fences_first_reason[0] != 0)
+		PROBLEM_RAISE(h, PATIENT_UNFENCED, .what = h->s->fences_first_reason);
 	if (weighs_without_heuristics(h))
 		PROBLEM_RAISE(h, NO_HEURISTICS, 0);
 	if (could_evict(h))

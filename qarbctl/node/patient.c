@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cib/cibfence.h"
 #include "config/confile.h"
 #include "model/config_key.h"
 #include "qarbctl/node/totem.h"
@@ -56,6 +57,22 @@ struct patient patient_check(const struct config_items *items, const struct conf
 			       "this node cannot find the route to %.150s",
 			       c->arbiter[paths.arbiter].device);
 	return found;
+}
+
+/* A node whose qarbd does not run passes for dead, and learns of a cut only with its next ring. */
+void patient_warn_of_fencing(const struct policy *p, struct config_problems *warnings)
+{
+	struct cibfence fence;
+
+	if (!p->end_consensus)
+		return;
+	fence = cibfence_decide(CIBFENCE_SAVED);
+	if (!fence.fences_first)
+		config_problem(warnings,
+			       "fast-patient (end_consensus) needs Pacemaker to fence first, but "
+			       "%s: after a cut, a service can run twice. Set up fencing, or "
+			       "choose another profile",
+			       fence.reason);
 }
 
 struct patient patient_check_running(struct config_problems *problems)

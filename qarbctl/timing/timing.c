@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "config/confile.h"
 #include "model/config_key.h"
@@ -296,6 +297,9 @@ int timing_main(int argc, char **argv)
 	if (form == FORM_TEXT) {
 		confile_show(stdout, "note: ", &f.notes);
 		timing_print(&v);
+		/* Only root can read the saved CIB, and another file may be for another cluster. */
+		if (config == NULL && geteuid() == 0)
+			patient_warn_of_fencing(&v.policy, &lacks);
 		confile_show(stdout, "warning: ", &lacks);
 	} else {
 		timing_emit(&v, form);

@@ -217,7 +217,8 @@ static void fast_patient_is_refused_unless_every_node_meets_its_conditions(void 
 	demand(apply("--yes", PATIENT) == COMMAND_UNSAFE && mock->changes == 0);
 	demand(said("node2: fast-patient (end_consensus) needs a corosync with the key"));
 	mock->no_force_gather = false;
-	demand(apply("--yes", PATIENT) == 0 && !said("warning"));
+	demand(apply("--yes", PATIENT) == 0 && !said("warning: node"));
+	demand(said("needs Pacemaker to fence first, but no CIB can be read"));
 	/* Once it is in force, other changes are possible, and so is the way out. */
 	mock->one_path = true;
 	demand(replace_the_witness() == 0 && said("warning: node2: fast-patient"));
@@ -256,7 +257,7 @@ static void the_plan_of_fast_patient_warns_of_short_operations(void **state)
 	demand(!said("resource ping") && !said("resource ip"));
 	demand(apply("--dry-run", "--profile=cloud") == 0 && !said("resource db"));
 	mock->cib = "no XML";
-	demand(apply("--dry-run", PATIENT) == 0 && !said("warning"));
+	demand(apply("--dry-run", PATIENT) == 0 && !said("warning: resource"));
 }
 
 static void fast_patient_is_only_for_pairs(void **state)

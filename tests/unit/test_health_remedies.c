@@ -156,6 +156,21 @@ static void fast_patient_is_for_a_pair(void **state)
 	free(l);
 }
 
+static void fast_patient_needs_pacemaker_to_fence_first(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	(void)snprintf(shown.status.fences_first_reason, sizeof(shown.status.fences_first_reason),
+		       "startup-fencing is false");
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_HEALTHY);
+	shown.status.arb.policy.end_consensus = true;
+	assert_first("patient-without-fencing", "qarbctl timing --apply --profile=default");
+	assert_int_equal(health_judge(&shown)->verdict, HEALTH_AT_RISK);
+	free(l);
+}
+
 #define PAIR(device, qarb, node1)                                                                  \
 	"totem {\n cluster_name: web\n}\nquorum {\n provider: corosync_votequorum\n device {\n"    \
 	"  model: qarb\n" device "  qarb {\n   witness: w1\n" qarb "  }\n }\n}\nnodelist {\n"      \
@@ -349,6 +364,7 @@ int main(void)
 		cmocka_unit_test(a_ring_that_stands_still_promises_nothing),
 		cmocka_unit_test(without_an_able_node_nothing_is_promised),
 		cmocka_unit_test(fast_patient_is_for_a_pair),
+		cmocka_unit_test(fast_patient_needs_pacemaker_to_fence_first),
 		cmocka_unit_test(after_alone_every_node_asks_for_the_undo),
 		cmocka_unit_test(alone_on_another_member_is_seen_without_the_arbiter),
 		cmocka_unit_test(an_unfinished_change_is_not_healthy),

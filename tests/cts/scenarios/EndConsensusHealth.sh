@@ -8,7 +8,7 @@ LAB_FENCING=no
 health_says()
 {
 	local said
-	said=$(lab_in node1 "$(lab_program node1 qarbctl)" health) || :
+	said=$(lab_in node1 "$(lab_program node1 qarbctl)" health --accept=patient-without-fencing) || :
 	[[ $said == *"$1"* ]]
 }
 
@@ -17,6 +17,7 @@ scenario()
 	scene_patient_start
 	lab_expect steady node1 node2
 	lab_require 5 "health is content" health_says HEALTHY
+	scene_health 'AT RISK.*needs Pacemaker to fence first' node1
 	lab_cut node1 node2
 	lab_demand 4 reported "health names the wait" health_says 'has waited for consensus'
 	lab_heal
