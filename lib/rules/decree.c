@@ -116,7 +116,7 @@ bool decree_run(struct decree *d, const struct decree_facts *f, enum log_event_i
 		*news = LOG_ALONE_BEGINS;
 		return try_to_begin(d, f);
 	}
-	if (is_needed(f))
+	if (is_needed(f) || is_requested(d, f))
 		d->needed_ms = f->now_ms;
 	if (must_end(d, f, news)) {
 		*d = (struct decree){ 0 };

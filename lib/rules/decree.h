@@ -30,7 +30,7 @@ struct decree {
 	struct decree_scope scope;
 	struct members members;
 	uint64_t until_ms;    /* of the present yes; 0: no decree is in force */
-	uint64_t needed_ms;   /* when it was last needed */
+	uint64_t needed_ms;   /* when it was last needed or requested */
 	uint32_t extra_votes; /* what the members lack even with the device */
 };
 

@@ -29,11 +29,10 @@ static uint32_t wanted_ms(const struct arb *a)
 {
 	if (a->leaving || node_ring_suffices(a) || !RULE(a_long_lease_has_a_grace))
 		return 0;
+	if (decree_votes(&a->decree))
+		return a->wanted.grace_max_ms;
 	if (a->published.lease.state == EXTENSION_WANTED)
 		return is_safe(a) ? a->wanted.grace_max_ms : 0;
-	if (decree_votes(&a->decree) &&
-	    (a->view.members.count == 1 || a->evictor.facts.fences_first))
-		return a->wanted.grace_max_ms;
 	if (is_inherited(a))
 		return min_u32(a->wanted.grace_ms, a->wanted.grace_max_ms);
 	return 0;
