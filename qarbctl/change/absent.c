@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "qarbctl/change/limit.h"
+#include "qarbctl/change/park.h"
 #include "qarbctl/change/transport.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/node/declare.h"
@@ -77,12 +78,7 @@ static const char *absent_names(const struct job *job)
 
 static void absent_print_danger(const struct job *job)
 {
-	if (job->flags.dropped)
-		(void)puts("warning: a missing node has taken part in this change, and may have "
-			   "taken over "
-			   "votes.\n  They can give it quorum without an arbiter. Keep corosync "
-			   "stopped there until\n  'qarbctl arbiter sync' has succeeded.");
-	else if (job_outdates_absent(job))
+	if (job_outdates_absent(job))
 		(void)puts("note: if 'qarbctl alone' is in force on a missing node, keep corosync "
 			   "stopped there until\n  'qarbctl arbiter sync' has succeeded.");
 	if (votes_suffice(&job->after.config, &job->absent, false))
@@ -110,8 +106,8 @@ static void absent_print_way_back(const struct job *job)
 			reached |= 1U << i;
 	if (!arbiters_are_majority(reached, old->policy.arbiter_count))
 		(void)puts("warning: the old arbiter cannot be reached, so these nodes can lose "
-			   "quorum, and "
-			   "their services\n  stop. To keep quorum, finish the change instead.");
+			   "quorum, or keep it\n  only by 'qarbctl alone'. Finish the change "
+			   "instead.");
 }
 
 /* returns: how long the vote lasts that this node holds without the arbiters; 0 if it holds none
@@ -128,23 +124,26 @@ static uint64_t absent_held_vote_ms(void)
 bool absent_warn_of_quorum(const struct job *job)
 {
 	const struct config *usual = &job->before.config;
-	struct members present = job_present(job);
 	uint64_t held_ms;
 
-	if (job->absent.count == 0 || votes_suffice(usual, &present, false))
+	if (!park_is_needed(job))
 		return false;
 	held_ms = absent_held_vote_ms();
 	if (!limit_ask_quorum().quorate) {
-		(void)puts("warning: these nodes have no quorum until the votes are taken over.");
+		(void)puts("warning: these nodes have no quorum until the change is done.");
+		return true;
+	}
+	if (park_may_drop_quorum(job)) {
+		(void)puts(
+			"warning: these nodes can lose quorum for some seconds during the change.");
 		return true;
 	}
 	if (held_ms == 0 || declare_is_in_force() || votes_find_taker(usual, 0) != 0)
 		return false;
-	(void)printf(
-		"warning: the arbiter does not answer, and the vote runs out in %u s. The services "
-		"then stop until\n  the votes are taken over, which is some seconds after "
-		"your answer.\n",
-		(unsigned int)(held_ms / 1000));
+	(void)printf("warning: the arbiter does not answer, and the vote runs out in %u s. If the "
+		     "change "
+		     "begins later,\n  the services stop until it is done.\n",
+		     (unsigned int)(held_ms / 1000));
 	return true;
 }
 
@@ -182,7 +181,7 @@ void absent_print_plan(const struct job *job)
 	if (job->flags.too_few)
 		(void)puts("note: these nodes have too few votes even with the arbiter, so they "
 			   "end with 'qarbctl alone'\n  in force. They lose quorum for about a "
-			   "second when it begins.");
+			   "second in the reload.");
 }
 
 void absent_print_rest(const struct job *job)

@@ -3,6 +3,7 @@
 
 #include "qarbctl/change/team.h"
 #include "qarbctl/change/transport.h"
+#include "qarbctl/node/declare.h"
 
 /* returns: such as "node2 has dropped out". */
 static const char *ending_lost_nodes(const struct change *change)
@@ -63,6 +64,11 @@ int ending_undone(struct change *change)
 		return command_refuse(COMMAND_FAILED,
 				      "%s: the settings are as they were before, but not all nodes "
 				      "have the vote: see 'qarbctl health'",
+				      why);
+	if (change->job.flags.others_off && declare_is_in_force())
+		return command_refuse(code,
+				      "%s: the settings are as they were before, and 'qarbctl "
+				      "alone' is in force: see 'qarbctl health'",
 				      why);
 	return command_refuse(code, "%s: the cluster is as it was before", why);
 }

@@ -17,7 +17,7 @@ struct job_flags {
 	/* The arbiter of the old or the new file is a qnetd, and the device is qarbd. */
 	bool old_taken, new_taken;
 	/* While nodes are off. absent.c decides that. */
-	bool others_off; /* nodes may be left out, and one member takes over their votes */
+	bool others_off; /* nodes may be left out: see park.h */
 	bool too_few;	 /* the others have no quorum even with the device, and need a decree */
 	bool unretired;	 /* the old arbiters may still give a vote to the nodes that are left out */
 	bool dropped;	 /* one of them took part in an earlier run, and may have done any step */

@@ -210,7 +210,7 @@ bool task_publish(const struct job *job)
 {
 	const char *goal = job_goal(job)->text, *pve = node_load(NODE_PVE_CONFIG);
 
-	/* The tools would copy one file to all nodes, but one of them has taken over votes. */
+	/* The tools would wait for the missing nodes, and Proxmox needs quorum. */
 	if (job->flags.others_off)
 		return true;
 	if (pve != NULL && node_same(pve, goal))

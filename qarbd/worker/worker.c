@@ -3,11 +3,13 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "qarbd/shared/log.h"
 #include "qarbd/shared/proc.h"
 #include "qarbd/worker/worker_ops.h"
 #include "sys/clock.h"
+#include "sys/parkmark.h"
 
 #define WORKER_ROW(type, name, worker, ...) [type] = (worker),
 
@@ -98,6 +100,7 @@ void worker_loop(struct shm *m, uint32_t arbiter_index, const struct worker_ops 
 	struct worker *w = &worker;
 
 	w->ops = ops;
+	w->parked = access(PARKMARK, F_OK) == 0;
 	w->m = m;
 	w->diskio = &m->diskio[arbiter_index];
 	w->arbiter_index = arbiter_index;

@@ -27,6 +27,7 @@ struct worker {
 	const struct arbiter_config *config; /* part of `latest` */
 	uint64_t config_count;
 	uint64_t retry_ms;
+	bool parked;		      /* see sys/parkmark.h */
 	bool orphaned;		      /* the supervisor is gone */
 	char path[DEVICE_SIZE];	      /* that is being opened; empty until a label is found */
 	char why[WORKER_WHY_SIZE];    /* opening failed; empty if rc_text() says it all */

@@ -50,6 +50,7 @@ struct ctl_reply __wrap_ctl_try(const struct ipc_request *q, struct ipc_response
 	if (q->type != IPC_ALONE)
 		return (struct ctl_reply){ .exit_code = COMMAND_NOT_RUNNING };
 	mock->node[mock_here].decree = true;
+	mock->node[mock_here].decree_ms = mock->slept_ms;
 	return (struct ctl_reply){ .exit_code = COMMAND_DONE };
 }
 

@@ -3,6 +3,7 @@
 #ifndef QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
+#include "sys/parkmark.h"
 #include "config/confile.h"
 #include "fixture_change_ssh.h"
 
@@ -33,11 +34,12 @@ static inline void mock_systemctl(struct mock_node *n, const char *verb, const c
 		*(qarbd ? &n->qarbd : &n->qdevice) = strcmp(verb, "start") == 0;
 	if (qarbd && (strcmp(verb, "stop") == 0 || strcmp(verb, "reset-failed") == 0))
 		n->failed = strcmp(verb, "stop") == 0 && mock->silent;
-	/* A change has taken over votes by then, which makes a decree needless. */
 	if (qarbd && strcmp(verb, "stop") == 0)
 		n->decree = false;
 	if (qarbd && strcmp(verb, "restart") == 0)
 		n->qarbd = true;
+	if (qarbd && strstr(verb, "start") != NULL)
+		n->parked = mock_text(mock_here, PARKMARK) != NULL;
 	if (qarbd && strstr(verb, "mask") != NULL)
 		n->masked = strcmp(verb, "mask") == 0;
 	if (qarbd && strstr(verb, "able") != NULL)

@@ -47,6 +47,8 @@ struct mock_node {
 	char knet[MOCK_TEXT_SIZE];   /* the file before that, whose token gives knet's timers */
 	bool qarbd, masked, enabled, qdevice;
 	bool decree;
+	uint64_t decree_ms;
+	bool parked;		/* the running qarbd uses no arbiter */
 	bool failed;		/* the unit qarbd */
 	const char *frozen;	/* no path that begins so can be written */
 	bool freezes_late;	/* that begins with the first change */
@@ -130,9 +132,14 @@ static inline void mock_violate(const char *what)
 	(void)snprintf(mock->violation, sizeof(mock->violation), "%s", what);
 }
 
-static inline bool mock_votes(int node)
+static inline bool mock_runs(int node)
 {
 	return mock->node[node].qarbd && strstr(mock->node[node].loaded, "model: ") != NULL;
+}
+
+static inline bool mock_votes(int node)
+{
+	return mock_runs(node) && !mock->node[node].parked;
 }
 
 static inline bool mock_has_qnetd(int node)
