@@ -130,6 +130,15 @@ static void crash_loops(struct world *w, uint32_t v, uint32_t u, uint32_t x)
 	}
 }
 
+/* Checks rank first, so a node that fails them in a split rightly loses to v if v passes. */
+static void let_clientless_lose(struct world *w, uint32_t v, uint64_t until)
+{
+	for (struct node *n = w->node; n < w->node + w->nodes; n++) {
+		if (n->checks.clientless && !w->node[v].checks.clientless)
+			n->lasting.may_lose_until = max_u64(n->lasting.may_lose_until, until);
+	}
+}
+
 /* v is fenced and boots in a ring of its own. Then u dies before the other nodes have a ring
  * without v. */
 static void boot_alone(struct world *w, uint32_t v, uint32_t u)
@@ -144,6 +153,7 @@ static void boot_alone(struct world *w, uint32_t v, uint32_t u)
 	fault_later(w, w->now + 1, OP_ISOLATE, v, 0);
 	fault_later(w, w->now + on_ms * MS, OP_POWER_ON, v, 0);
 	if (w->class == CLASS_GENTLE) {
+		let_clientless_lose(w, v, w->now + w->plan.bound_us);
 		fault_later(w, dies, OP_POWER_OFF, u, 0);
 		fault_later(w, w->now + w->plan.bound_us, OP_MERGE, v, 0);
 		fault_later(w, w->now + w->plan.bound_us * 3 / 2, OP_POWER_ON, u, 0);
