@@ -61,8 +61,7 @@ static struct event convert_event(const struct event *e)
 	return converted;
 }
 
-/* returns: false for what this release lacks: some log events, and the notes and pledges of tenure.
- * Today's daemon ignores a note, and a pledge needs an answer to one. */
+/* returns: false for an action or a log event that this release lacks. */
 static bool convert_action(struct action *a)
 {
 	if (todays_action[a->type] == UNKNOWN)
@@ -85,20 +84,6 @@ static void convert_actions(struct actions *out)
 			out->action[kept++] = out->action[i];
 	}
 	out->count = kept;
-}
-
-/* That core takes part in tenure only after it was told of its past, which is empty here. */
-static void previous_arb_init(struct arb *a, const struct identity *me)
-{
-	static struct actions out;
-	struct event past;
-
-	memset(&past, 0, sizeof(past));
-	past.type = (enum event_type)find_number(&release_previous, NUMBERS_EVENT, "tenure_past");
-	past.now_ms = me->now_ms;
-	release_previous.arb_init(a, me);
-	release_previous.arb_step(a, &past, &out);
-	CHECK(out.count == 0);
 }
 
 static void previous_arb_step(struct arb *a, const struct event *e, struct actions *out)
@@ -129,7 +114,6 @@ const struct release *previous_open(void)
 	match_numbers(todays_action, NUMBERS_ACTION, &release_previous, &release_today);
 	match_numbers(todays_log_event, NUMBERS_LOG, &release_previous, &release_today);
 	adapted = release_previous;
-	adapted.arb_init = previous_arb_init;
 	adapted.arb_step = previous_arb_step;
 	adapted.pair_step = previous_pair_step;
 	return &adapted;

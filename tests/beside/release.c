@@ -3,7 +3,6 @@
 
 #include "base/mutant.h"
 #include "base/util.h"
-#include "rules/timing.h"
 
 /* clang-format off */
 #define VALUE(name) { #name, sizeof(struct name), 0 }
@@ -13,15 +12,16 @@ static const struct extent values[] = {
 	VALUE(evict_request), VALUE(extras), VALUE(fencing_seen), VALUE(fitness), VALUE(identity),
 	VALUE(log_event), VALUE(node_facts), VALUE(nodelist), VALUE(pair_heard), VALUE(pair_past),
 	VALUE(pair_votequorum), VALUE(policy), VALUE(publication), VALUE(qnet_news),
-	VALUE(qnet_order), VALUE(sight), VALUE(slot_read), VALUE(view), { 0 },
+	VALUE(qnet_order), VALUE(sight), VALUE(slot_read), VALUE(view),
+	VALUE(decree), VALUE(decree_scope), { 0 },
 };
 
 #define FIELD(name) \
 	{ #name, sizeof(((struct bridge_facts *)NULL)->name), offsetof(struct bridge_facts, name) }
 static const struct extent bridge_fields[] = {
 	FIELD(connected), FIELD(fencer), FIELD(fences_first), FIELD(known), FIELD(fencing_enabled),
-	FIELD(maintenance), FIELD(running), FIELD(unable), FIELD(weight), FIELD(count), FIELD(node),
-	{ 0 },
+	FIELD(maintenance), FIELD(running), FIELD(passive), FIELD(unable), FIELD(weight),
+	FIELD(count), FIELD(node), { 0 },
 };
 /* clang-format on */
 
@@ -47,11 +47,17 @@ static struct pair_seen pair_see(const struct pair *p)
 		.recheck_asked_ms = p->recheck.asked_ms,
 		.timeouts = p->timeouts,
 		.votequorum = p->votequorum,
+		.decree = p->decree.scope,
 		.fences_first = p->bridge.fences_first,
 		.has_fitness = p->fitness.score_max != 0,
 		.fit = p->fitness.fit,
 		.left = p->left,
 	};
+}
+
+static const struct decree *find_decree(const struct arb *a)
+{
+	return &a->decree;
 }
 
 static bool switch_off(const char *rules)
@@ -77,7 +83,7 @@ const struct release release_today = {
 	.arb_extras = arb_extras,
 	.arb_sight = arb_sight,
 #endif
-	.timing_derive_line = timing_derive_line,
+	.arb_decree = find_decree,
 	.pair_size = sizeof(struct pair),
 	.pair_init = pair_init,
 	.pair_step = pair_step,

@@ -18,6 +18,7 @@ struct pair_seen {
 	uint64_t recheck_asked_ms;
 	enum pair_timeouts timeouts;
 	struct pair_votequorum votequorum;
+	struct decree_scope decree;
 	bool fences_first;
 	bool has_fitness;
 	bool fit;
@@ -44,7 +45,7 @@ struct release {
 	bool (*arb_is_outdated)(const struct arb *a);
 	struct extras (*arb_extras)(const struct arb *a);
 	void (*arb_sight)(const struct arb *a, struct sight *s);
-	void (*timing_derive_line)(struct policy *p);
+	const struct decree *(*arb_decree)(const struct arb *a);
 
 	size_t pair_size;
 	void (*pair_init)(struct pair *p, const struct identity *me);

@@ -3,7 +3,7 @@
 
 bool alone_is_known(const struct node *n)
 {
-	return !n->old && !is_previous(n->release);
+	return !n->old;
 }
 
 /* Only in a story may the declaration be false. */
@@ -30,7 +30,7 @@ void alone_recall(struct world *w, struct node *n)
 
 bool alone_remember(struct world *w, struct node *n)
 {
-	const struct decree *d = &n->decider.arb->decree;
+	const struct decree *d = n->release->arb_decree(n->decider.arb);
 	bool was_in_force = !ring_none(&n->alone.file.ring);
 
 	if (!decree_votes(d) && !ring_none(&d->reported.ring))

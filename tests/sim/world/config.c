@@ -112,8 +112,6 @@ struct policy config_policy(const struct world *w, const struct node *n)
 	p.dead_ms = c->dead_ms;
 	p.settle_ms = c->settle_ms;
 	policy_set_extras(&p, c->extras);
-	if (is_previous(n->release))
-		upgrade_limit_policy(n, &p);
 	if (n->old) {
 		p.witnesses = p.rest_ms = p.rare_hello_ms = p.slow_max_ms = p.stretch_max_ms = 0;
 		p.grace_max_ms = p.wait_max_ms = 0;
