@@ -46,6 +46,20 @@ def judge_quorum(story: Story, run: Outcome) -> Iterator[Finding]:
             yield Finding("safe/two-quorums", f"node{a} and node{b} had quorum without each other for {both:.1f} s")
 
 
+def judge_old_quorum(story: Story, run: Outcome) -> Iterator[Finding]:
+    """A loser still names the members of its old ring. If it is cut off, judge_quorum has the bound."""
+    for (old, old_begin, old_end, these), (new, new_begin, new_end, those) in itertools.permutations(run.quorums, 2):
+        begin, end = max(old_begin, new_begin), min(old_end, new_end)
+        if old in those or new not in these or old == story.stock:
+            continue
+        if any(n == old and cut <= begin and end <= to for n, cut, to in run.isolations):
+            continue
+        excess = end - quorums.loser_deadline(story, run, old, begin, end) - LATE_SECONDS
+        if excess > 0:
+            yield Finding("safe/old-quorum", f"node{old} kept its old quorum beside node{new} for {end - begin:.1f} s",
+                          excess)
+
+
 def judge_primaries(story: Story, run: Outcome) -> Iterator[Finding]:
     """Only the overlap of a primary that was parted from its peers and wrongly reported as fenced has a bound."""
     reigns = sorted(run.reigns, key=lambda reign: reign[1])
@@ -83,7 +97,8 @@ def judge_against_control(story: Story, run: Outcome, control: Outcome) -> Itera
     """In a split somebody must be fenced. So the number of fenced nodes counts, and not their names.
     A control that fences nobody and ends without a service has spared nothing."""
     ours, theirs = run.healthy_fenced(), control.healthy_fenced()
-    if len(ours) > len(theirs) and (control.serves or not run.serves):
+    # In the control, a Pacemaker that starts leaves out the one fencing that the fault calls for.
+    if len(ours) > max(len(theirs), bool(story.starter)) and (control.serves or not run.serves):
         yield Finding("worse/fenced", f"qarb has {names(sorted(ours))} fenced, and corosync-qdevice "
                       + (f"only {names(sorted(theirs))}" if theirs else "no running node"))
     seconds = f"{run.seconds_out():.0f} s with qarb, and {control.seconds_out():.0f} s with corosync-qdevice"
@@ -144,8 +159,8 @@ def was_warned(story: Story, run: Outcome) -> bool:
 
 def judge(story: Story, run: Outcome, control: Optional[Outcome]) -> list[Finding]:
     story = replace(story, profile=run.profile)
-    findings = [*judge_quorum(story, run), *judge_promise(story, run), *judge_advice(story, run),
-                *judge_commands(story, run)]
+    findings = [*judge_quorum(story, run), *judge_old_quorum(story, run), *judge_promise(story, run),
+                *judge_advice(story, run), *judge_commands(story, run)]
     if was_warned(story, run):
         return findings
     findings += [*judge_primaries(story, run), *judge_commits(story, run)]

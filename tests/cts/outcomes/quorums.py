@@ -6,7 +6,8 @@ from outcome import Outcome
 from story import Story
 from tags import detection_seconds
 
-WAIT_SECONDS = 16
+AFTER_RING_SECONDS = 4
+AFTER_CUT_SECONDS = 16
 IDLE_WAIT_SECONDS = 30  # from when corosync notices the cut
 LEASE_SECONDS = 30
 REST_SECONDS = 12
@@ -14,7 +15,8 @@ GRACE_SECONDS = 10
 
 
 def wait_seconds(story: Story) -> float:
-    return max(WAIT_SECONDS, detection_seconds(story))
+    ring = detection_seconds(story)
+    return max(ring, min(ring + AFTER_RING_SECONDS, AFTER_CUT_SECONDS))
 
 
 def is_idle(story: Story, run: Outcome, node: int, cut: float, end: float) -> bool:
@@ -43,6 +45,12 @@ def deadline(story: Story, run: Outcome, node: int, cut: float, end: float) -> f
     if has_lease(story, run, node, cut):
         times.append(end_of_lease(story, run, node, cut))
     return max(times)
+
+
+def loser_deadline(story: Story, run: Outcome, node: int, begin: float, end: float) -> float:
+    """For a node that has its old quorum from `begin` to `end` beside a ring without it. Its own ring may come later."""
+    rings = [cut + detection_seconds(story) for n, cut, _ in run.partings if n == node and cut <= begin]
+    return max([begin, *rings]) + (IDLE_WAIT_SECONDS if is_idle(story, run, node, begin, end) else AFTER_RING_SECONDS)
 
 
 def last_quorum(run: Outcome, node: int, cut: float, end: float) -> float:

@@ -75,11 +75,12 @@ CUTS = ("split", "one-way", "partial", "cable", "switch")
 # A story that lacks these is dumped without them. So it has the digest under which its outcomes were kept.
 RARE_FIELDS = ("sbd", "beyond_repair", "lms", "by_package", "stock", "workload", "rest",
                "heuristic", "priority", "banned", "failed",
-               "iscsi", "neighbour", "slow_fencing", "wrong_plug", "sbd_disk")
+               "iscsi", "neighbour", "slow_fencing", "wrong_plug", "sbd_disk", "starter")
 SERVER_FAULTS = ("server-killed", "server-hangs")  # only a qnetd has them
 FIRST_QNETD_SEED = 2000  # the seeds below it are known by their stories
 FIRST_TUNED_SEED = 10000  # the same, for heuristics, priorities, bans and fail counts
 FIRST_FENCING_SEED = 100000  # the same, for fencing that is slow or wrong, sbd's disk, and clients on the nodes
+FIRST_STARTING_SEED = 200000  # the same, for a start of Pacemaker during a fault
 
 
 def names(nodes: Iterable[int]) -> str:
@@ -124,6 +125,7 @@ class Story:
     slow_fencing: int = 0  # the seconds that the fence device needs before it switches
     wrong_plug: int = 0  # the node for which the fence device switches nothing, and reports success
     sbd_disk: bool = False  # the fence device is fence_sbd. Its disk shares its paths with a quorum disk
+    starter: int = 0  # the node on which Pacemaker is stopped before the fault, and started a second after it
     # The other fields are for a pair whose arbiter is a qnetd. It begins with corosync-qdevice, as the control does.
     lms: bool = False  # its corosync.conf has this algorithm
     by_package: bool = False  # the package qarb-qdevice lets qarbd take over, not `qarbctl setup`
@@ -203,6 +205,7 @@ class Story:
                     (self.iscsi, "Any disk is reached through the clients' network"),
                     (self.slow_fencing, f"Fencing takes {self.slow_fencing} s"),
                     (self.wrong_plug, f"The fence device has a wrong plug for node{self.wrong_plug}"),
+                    (self.starter, f"Pacemaker is stopped on node{self.starter}, and starts during the fault"),
                     (self.neighbour, "A second client runs beside the primary"),
                     (self.beyond_repair, "What fails cannot be repaired until the last resort has been tried"),
                     (self.rest, "The cluster rests"),
@@ -509,6 +512,15 @@ def choose_fencing(dice: Dice, story: Story) -> Story:
     return choose_sbd_disk(dice, story) if kind == "sbd" else story
 
 
+def choose_starter(dice: Dice, story: Story) -> Story:
+    """The start takes the place of the story's other events. sbd cannot stay behind when Pacemaker stops."""
+    blows = [e for e in story.events if e.kind in ("power", "split", "cable") and not e.seconds]
+    if not blows or story.runs_sbd or story.setting or story.beyond_repair or not dice.chance(50):
+        return story
+    idle = [n for n in story.nodes if n not in (story.primary, story.stock, *blows[0].nodes)]
+    return replace(story, starter=dice.one(idle), events=[replace(blows[0], after=0)]) if idle else story
+
+
 def generate(seed: int, bucket: bool = False) -> Story:
     """Each later choice has dice of its own, so that it leaves the earlier ones as they are."""
     story = choose_faults(seed, bucket)
@@ -517,4 +529,6 @@ def generate(seed: int, bucket: bool = False) -> Story:
     story = choose_people(seed, story)
     if seed >= FIRST_TUNED_SEED:
         story = choose_tuning(Dice(f"tuning {seed}"), story)
+    if seed >= FIRST_STARTING_SEED:
+        story = choose_starter(Dice(f"starter {seed}"), story)
     return replace(story, rest="witness" in story.arbiters and Dice(f"rest {seed}").chance(50))
