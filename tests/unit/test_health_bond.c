@@ -121,7 +121,7 @@ static void alone_ends_the_wait_and_health_reports_its_decree(void **state)
 	power_off(l, 1);
 	/* Corosync keeps its old quorum while it waits. */
 	l->complete = NULL;
-	lab_run(l, 5000);
+	lab_run(l, 3000);
 	assert_int_equal(n->pub.answer, ANSWER_SILENT);
 	lab_step(l, n, &alone);
 	assert_int_equal(n->pub.answer, ANSWER_YES);

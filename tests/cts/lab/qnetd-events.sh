@@ -244,23 +244,23 @@ event_blind_stop()
 
 stays_served_alone() { lab_has_quorum_alone "$serving" && stays_served; }
 
-# The qnetd is away, a command takes the standby away, and the qnetd is back some seconds later: standby_leaves EVENT COMMAND SECONDS
+# The qnetd is away, and a command takes the standby away meanwhile: standby_leaves EVENT COMMAND SECONDS-BEFORE SECONDS-AFTER
 standby_leaves()
 {
 	make_whole
 	event_begin "$1"
 	lab_isolate qnetd
-	event_at 2
+	event_at "$3"
 	"$2" "$peer"
-	sleep "$3"
+	sleep "$4"
 	lab_heal
 	event_at 20
 	event_end 90 stays_served_alone
 }
 
-event_standby_dies() { standby_leaves standby-dies lab_power_off 8; }
+event_standby_dies() { standby_leaves standby-dies lab_power_off 2 8; }
 
-event_standby_stops() { standby_leaves standby-stops lab_cluster_stop 1; }
+event_standby_stops() { standby_leaves standby-stops lab_cluster_stop 7 1; }
 
 switch_is_over() { { lab_peers_online node2 || lab_has_quorum_alone node1 || lab_has_quorum_alone node2; } && stays_served; }
 

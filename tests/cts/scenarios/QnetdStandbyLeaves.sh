@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The standby dies during a short outage of the qnetd, and is stopped during another: the service never stops"
+SCENARIO_TEXT="The standby dies during an outage of the qnetd of 10 s, and is stopped during another: the service never stops"
 SCENARIO_SECONDS=450
 lab_qnetd_pair
 LAB_SERVICE_NODE=node2

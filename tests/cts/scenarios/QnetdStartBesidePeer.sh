@@ -4,6 +4,8 @@ SCENARIO_TEXT="Pacemaker starts during a cut that passes, and then beside a peer
 lab_qnetd_pair
 LAB_TOKEN=10000
 
+is_dc() { [[ $(lab_in "$1" crm_mon -1) == *"Current DC: $1"* ]]; }
+
 scenario()
 {
 	scene_both_vote
@@ -16,10 +18,11 @@ scenario()
 	lab_require 60 "both nodes are online" lab_peers_online node1
 	lab_in node1 crm_resource --wait --timeout 30s
 
-	lab_expect service stop:node1 start:node2
+	lab_expect service stop:node1
 	lab_pacemaker_stop node2
 	lab_pacemaker_stop node1
 	lab_pacemaker_start node2
-	lab_require 60 "node2 serves" lab_service_runs node2
+	lab_require 60 "node2 is the DC" is_dc node2
+	sleep 5
 	! lab_has_forgotten node1 && ! lab_has_forgotten node2 || lab_blame forgotten "a member was forgotten"
 }

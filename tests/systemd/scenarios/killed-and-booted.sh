@@ -20,7 +20,7 @@ step "node1 loses power" power_off node1
 step "it boots" power_on node1
 step "its corosync runs" within 60 has_members node1 1
 step "it gets no quorum" throughout 15 never_quorate node1
-step "health names the cause first" answers 0 'problem: .*change.* unfinished' node1 health
+step "health names the cause first" answers 0 'problem: a change of the cluster is not finished' node1 health
 step "the same command finishes the job" change "${replace[@]}"
 step "node1 has quorum" quorate node1
 step "it needs no decree" not answers 0 "is in force" node1 health
