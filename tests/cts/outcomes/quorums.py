@@ -48,7 +48,7 @@ def deadline(story: Story, run: Outcome, node: int, cut: float, end: float) -> f
 
 
 def loser_deadline(story: Story, run: Outcome, node: int, begin: float, end: float) -> float:
-    """For a node that has its old quorum from `begin` to `end` beside a ring without it. Its own ring may come later."""
+    """For a node that has its old quorum from `begin` to `end` beside a ring without it. Its ring may come later."""
     rings = [cut + detection_seconds(story) for n, cut, _ in run.partings if n == node and cut <= begin]
     return max([begin, *rings]) + (IDLE_WAIT_SECONDS if is_idle(story, run, node, begin, end) else AFTER_RING_SECONDS)
 

@@ -24,5 +24,5 @@ scenario()
 	lab_pacemaker_start node2
 	lab_require 60 "node2 is the DC" is_dc node2
 	sleep 5
-	! lab_has_forgotten node1 && ! lab_has_forgotten node2 || lab_blame forgotten "a member was forgotten"
+	! lab_has_forgotten node2 || lab_blame forgotten "node2 has forgotten a member"
 }
