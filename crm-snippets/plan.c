@@ -78,25 +78,22 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 	cibxml_set(pair, "value", cluster_score_text(wanted));
 }
 
-/* A member's own stickiness overrides that of its group or clone. So set the stickiness on rsc if
- * at least one member inherits it, and otherwise on each member. in: rsc, in the new CIB. */
+/* A member's own stickiness overrides that of its group or clone. So set the stickiness wherever a
+ * member gets it from. in: rsc, in the new CIB. */
 static void plan_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 {
-	bool inherited = cibxml_is(rsc, "bundle"); /* its content has no stickiness */
-
+	if (cibxml_is(rsc, "bundle")) { /* its content has no stickiness */
+		set_stickiness(p, rsc, wanted);
+		return;
+	}
 	for (DOM_EACH(member, rsc, "primitive")) {
-		const xmlNode *holder = member;
+		xmlNode *holder = member;
 
 		while (holder != rsc &&
 		       cluster_own_meta(&p->next, holder, "resource-stickiness", NULL) == NULL)
 			holder = holder->parent;
-		inherited = inherited || holder == rsc;
+		set_stickiness(p, holder, wanted);
 	}
-	if (inherited)
-		set_stickiness(p, rsc, wanted);
-	for (xmlNode *x = rsc->children; x != NULL && !inherited; x = x->next)
-		if (cibxml_is(x, "primitive") || cibxml_is(x, "group"))
-			plan_stickiness(p, x, wanted);
 }
 
 /* returns: NULL if every new stickiness takes effect, or else the reason to refuse the plan. */
@@ -437,16 +434,19 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 				     const struct preference *w)
 {
-	static const int sticky[] = { SCORE_INFINITY, 100000, 10000, 1000, 100, 10, 1 };
+	/* Each list ends with 0. */
+	static const int sticky[] = {
+		PLAN_STICKY_SCORE, 100000, 400000, 10000, 1000, 100, 10, 1, 0
+	};
 	/* The first attempt keeps a stickiness that is higher already. */
 	static const int follow[] = {
-		PLAN_STICKINESS, 100000, PLAN_STICKINESS, 1100, 600, 300, 10
+		PLAN_STICKINESS, PLAN_STICKY_SCORE, 100000, PLAN_STICKINESS, 1100, 600, 300, 10, 0
 	};
 	const int *values = p->policy == PLAN_STICKY ? sticky : follow;
 	const char *service = cibxml_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
 	const char *why = NULL;
 
-	for (size_t i = 0; i < ARRAY_SIZE(sticky); i++) {
+	for (size_t i = 0; values[i] != 0; i++) {
 		const char *harm;
 
 		change_copy(cfg, p, w, values[i], i != 0);

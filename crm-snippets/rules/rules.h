@@ -77,6 +77,10 @@ const char *drbd_fence_text(xmlNode *constraint);
 
 /* plan.c: computes the changes to the CIB that give one resource a placement policy. */
 
+/* The stickiness of the policy sticky. It outweighs the promotion scores of the usual agents, of
+ * which DRBD's 10000 is the highest. INFINITY would tie with the constraint of a move. */
+enum { PLAN_STICKY_SCORE = 20000 };
+
 enum plan_policy { PLAN_STICKY = 0, PLAN_FOLLOW };
 enum plan_kind { PLAN_ADD_LOCATION = 0, PLAN_REMOVE_LOCATION, PLAN_SET_STICKINESS };
 

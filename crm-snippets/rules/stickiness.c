@@ -78,7 +78,7 @@ static void set_yielding_aside(const struct cluster_config *cfg, struct failback
 
 static void find_remedy(const struct cluster_config *cfg, struct failback_case *c)
 {
-	static const char *const values[] = { "100", "1000", "10000", "INFINITY" };
+	static const char *const values[] = { "100", "1000", "10000", "100000", "INFINITY" };
 
 	/* If the highest stickiness does not stop the move, no lower one will. */
 	c->everywhere = !prevents_move(cfg, c, "INFINITY");
