@@ -65,7 +65,6 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 {
 	for (unsigned i = 0;; i++) {
 		const char *name = corosync_key(cfg, i, "name");
-		const char *votes = corosync_key(cfg, i, "quorum_votes");
 		uint32_t id = number_of(corosync_key(cfg, i, "nodeid"));
 		struct cluster_node *n = NULL;
 
@@ -88,7 +87,6 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 			n->id = id;
 		n->corosync_name = name;
 		n->corosync_id = id;
-		n->votes = votes != NULL ? number_of(votes) : 1;
 		n->in_corosync = true;
 	}
 }
@@ -121,7 +119,6 @@ static void read_device(struct cluster_config *cfg)
 	cfg->model = config_find(cfg->corosync, "quorum.device.model");
 	if (cfg->model == NULL)
 		return;
-	cfg->halves = text_is_one_of(arbiter_key(cfg, "algorithm"), "ffsplit");
 	tie = arbiter_key(cfg, "tie_breaker");
 	cfg->tie_highest = text_is_one_of(tie, "highest");
 	/* Like qarbd, use "lowest" if no node has that id. */
@@ -129,8 +126,6 @@ static void read_device(struct cluster_config *cfg)
 		if (n->id == number_of(tie))
 			cfg->tie_node = n->id;
 	cfg->qarb = device_is_qarb(cfg);
-	cfg->qnetd_pair = cfg->qarb && config_suits_qdevice(cfg->corosync);
-	cfg->device_votes = number_of(config_find(cfg->corosync, "quorum.device.votes"));
 	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
 	cfg->workload_auto = cfg->qarb && config_workload_is_auto(cfg->corosync);
 	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The rules of "qarb-crm check", and the plans and rankings that they try. Each rule adds its
- * findings to out. */
+/* The rules of "qarb-crm check", and the plans that they try. Each rule adds its findings to out.
+ */
 #ifndef QARB_CRM_RULES_H
 #define QARB_CRM_RULES_H
 
@@ -37,7 +37,7 @@
 	X(workload_heuristics_check, "workload-heuristics", SEVERITY_WARNING, \
 	  "weights decide a split, but no heuristic checks the network") \
 	X(fencing_delay_check, "fencing-delay", SEVERITY_WARNING, \
-	  "priority-fencing-delay contradicts the arbiter's ranking") \
+	  "priority-fencing-delay only makes failovers longer") \
 	X(device_delay_check, "device-delay", SEVERITY_WARNING, \
 	  "a fence device's delay only makes failovers longer") \
 	X(transition_delay_check, "transition-delay", SEVERITY_INFO, \
@@ -112,49 +112,5 @@ struct plan {
  * out: p, to be freed with plan_free(). returns: the reason for a refusal, or NULL. */
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
-
-/* split.c: splits of a cluster into partitions ("parts"): which one the arbiter prefers, and whose
- * fencing Pacemaker delays because of priority-fencing-delay. */
-
-enum { RANKING_NODES_MAX = 16 };
-
-/* The properties of each node that the arbiter and priority-fencing-delay take into account. */
-struct ranking {
-	const struct cluster_config *cfg; /* has a quorum device */
-	size_t count;
-	const struct cluster_node *node[RANKING_NODES_MAX];
-	long long votes[RANKING_NODES_MAX];
-	long long weight[RANKING_NODES_MAX]; /* from agents and from "workload: auto" */
-	long priority[RANKING_NODES_MAX];    /* the sum of its resources' priorities */
-	unsigned unable;		     /* a bit for each node that cannot run resources */
-};
-
-/* Count each resource on the node where it runs or would start. A resource without a preference
- * counts on the node that tie_breaker ranks last. returns: false if the cluster is too large. */
-bool ranking_compute(const struct cluster_config *cfg, struct ranking *r);
-
-/* A partition is a bit mask of the indexes in struct ranking. */
-struct split {
-	size_t count;
-	unsigned part[RANKING_NODES_MAX];
-};
-
-/* returns: the index of the partition that gets the vote; s->count if none does. */
-size_t split_winner(const struct ranking *r, const struct split *s);
-/* Find a split into few partitions that `part` wins. out: s, with `part` at index 0.
- * returns: false if there is none. */
-bool split_won_by(const struct ranking *r, unsigned part, struct split *s);
-
-/* The nodes that this partition fences with a delay: those outside it with the highest priority.
- * There is no delay if it has more than half of the nodes, or if all priorities are equal. */
-unsigned split_delayed(const struct ranking *r, unsigned part);
-/* Does this partition have a node with the highest priority? */
-bool split_favoured(const struct ranking *r, unsigned part);
-
-/* Find a split into partitions with equal votes that is wanted. out: s.
- * returns: false if there is none. */
-bool split_find_even(const struct ranking *r,
-		     bool (*wanted)(const struct ranking *r, const struct split *s),
-		     struct split *s);
 
 #endif

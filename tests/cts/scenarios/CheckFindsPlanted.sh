@@ -106,7 +106,7 @@ scenario()
 		"move-leftover warning cli-ban-fourth-on-node1"
 		"sbd-timeout error lab-watchdog"
 		"node-names error 2"
-		"fencing-delay warning fourth-priority lab-delay"
+		"fencing-delay warning lab-delay"
 	)
 	finds "with fencing" "${planted[@]}" \
 		"node-unfenced error 1 second-node1" \
