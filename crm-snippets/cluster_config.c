@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/cluster_config.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -57,10 +56,11 @@ static void take_cib_nodes(struct cluster_config *cfg)
 
 static const char *corosync_key(const struct cluster_config *cfg, unsigned number, const char *key)
 {
-	return config_find(cfg->corosync, text_make("nodelist.node.%u.%s", number, key));
+	return config_find(&cfg->corosync->items, text_make("nodelist.node.%u.%s", number, key));
 }
 
-/* Match corosync's nodes with those of the CIB by id, or by name if no id matches. */
+/* Match corosync's nodes with those of the CIB by id, or by name if no id matches. The rule
+ * node-names must also see those that qarbd refuses, so this reads the keys. */
 static void read_corosync_nodes(struct cluster_config *cfg)
 {
 	for (unsigned i = 0;; i++) {
@@ -91,46 +91,30 @@ static void read_corosync_nodes(struct cluster_config *cfg)
 	}
 }
 
-static const char *device_key(const struct cluster_config *cfg, const char *key)
-{
-	return config_find(cfg->corosync, text_make("quorum.device.qarb.%s", key));
-}
-
-/* With a qnetd, such a key is in the section net, whichever program is the device. */
-static const char *arbiter_key(const struct cluster_config *cfg, const char *key)
-{
-	if (config_suits_qdevice(cfg->corosync))
-		return config_find(cfg->corosync, text_make("quorum.device.net.%s", key));
-	return device_key(cfg, key);
-}
-
 /* With a qnetd, the file does not show which program is the device. Only a pair can have qarbd. */
-static bool device_is_qarb(const struct cluster_config *cfg)
+static bool device_is_qarb(const struct corosync_conf *file)
 {
-	if (config_suits_qdevice(cfg->corosync))
-		return corosync_key(cfg, QNETD_NODES_MAX, "nodeid") == NULL;
-	return config_model_is_supported(cfg->corosync);
+	if (config_suits_qdevice(&file->items))
+		return file->parsed.nodes.count <= QNETD_NODES_MAX;
+	return config_model_is_supported(&file->items);
 }
 
 static void read_device(struct cluster_config *cfg)
 {
-	const char *tie;
+	const struct config *c = &cfg->corosync->parsed;
 
-	cfg->model = config_find(cfg->corosync, "quorum.device.model");
+	cfg->model = config_find(&cfg->corosync->items, "quorum.device.model");
 	if (cfg->model == NULL)
 		return;
-	tie = arbiter_key(cfg, "tie_breaker");
-	cfg->tie_highest = text_is_one_of(tie, "highest");
-	/* Like qarbd, use "lowest" if no node has that id. */
-	for (ARRAY_EACH(n, cfg->node))
-		if (n->id == number_of(tie))
-			cfg->tie_node = n->id;
-	cfg->qarb = device_is_qarb(cfg);
-	cfg->workload = cfg->qarb && !text_is_one_of(device_key(cfg, "workload"), "off");
-	cfg->workload_auto = cfg->qarb && config_workload_is_auto(cfg->corosync);
-	cfg->end_consensus = cfg->qarb && text_is_one_of(device_key(cfg, "end_consensus"), "on");
-	cfg->watchdog_resets = cfg->qarb && text_starts_with(device_key(cfg, "watchdog"), "/") &&
-			       !text_is_one_of(device_key(cfg, "on_poison"), "stop");
+	cfg->tie_highest = c->policy.tie_breaker == TIE_HIGHEST;
+	cfg->tie_node = c->policy.tie_node_id;
+	cfg->qarb = device_is_qarb(cfg->corosync);
+	if (!cfg->qarb)
+		return;
+	cfg->workload = c->policy.workload;
+	cfg->workload_auto = c->policy.workload_auto;
+	cfg->end_consensus = c->policy.end_consensus;
+	cfg->watchdog_resets = c->watchdog[0] != 0 && c->policy.on_poison != SELF_STOP;
 }
 
 void cluster_load(struct cluster_config *cfg)
@@ -156,28 +140,6 @@ void cluster_load(struct cluster_config *cfg)
 		read_corosync_nodes(cfg);
 		read_device(cfg);
 	}
-}
-
-bool cluster_read_sbd(struct cluster_config *cfg, const char *path)
-{
-	char line[512];
-	FILE *file = fopen(path, "re");
-
-	if (file == NULL)
-		return false;
-	while (fgets(line, sizeof(line), file) != NULL) {
-		const char *value = strchr(line, '=');
-
-		if (value == NULL)
-			continue;
-		value += value[1] == '"' || value[1] == '\'' ? 2 : 1; /* skip an opening quote */
-		if (text_starts_with(line, "SBD_WATCHDOG_TIMEOUT="))
-			cfg->sbd_watchdog_ms = (uint32_t)strtoul(value, NULL, 10) * 1000;
-		if (text_starts_with(line, "SBD_DEVICE="))
-			cfg->sbd_disk = strchr("\"' \t\r\n", *value) == NULL; /* not empty */
-	}
-	(void)fclose(file);
-	return true;
 }
 
 bool cluster_tie_prefers(const struct cluster_config *cfg, const struct cluster_node *a,

@@ -79,18 +79,20 @@ static xmlNode *read_cib(const char *path)
 	return root;
 }
 
-static const struct config_items *read_config(const char *path)
+static const struct corosync_conf *read_config(const char *path)
 {
-	static struct config_items items;
+	static struct config_problems ignored; /* "qarbctl check" reports them */
+	static struct corosync_conf file;
 	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(path ? path : "/etc/corosync/corosync.conf", &items, error,
+	enum rc rc = confile_read(path ? path : "/etc/corosync/corosync.conf", &file.items, error,
 				  sizeof(error));
 
 	if (rc == RC_NOTFOUND && path == NULL)
 		return NULL;
 	if (rc != RC_OK)
 		crm_end(rc == RC_REFUSED ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s", error);
-	return &items;
+	file.valid = config_parse(&file.items, &file.parsed, &ignored) == RC_OK;
+	return &file;
 }
 
 /* Names and ids become arguments of the commands that we run or print. */

@@ -18,16 +18,15 @@ static const struct policy *times_of_daemon(void)
 	return r.rc == RC_OK ? &r.status.arb.policy : NULL;
 }
 
-static struct policy times_of_file(const struct config_items *items, bool by_qarbd)
+static struct policy times_of_file(const struct corosync_conf *file, bool by_qarbd)
 {
-	static struct config_problems ignored;
-	static struct config c;
 	const struct config_key *key = &config_keys[KEY_sync_timeout_ms];
+	struct policy p = file->parsed.policy;
 
-	if (config_parse(items, &c, &ignored) != RC_OK || !by_qarbd)
-		c.policy.sync_timeout_ms = (uint32_t)cibvalue_number(config_find(items, key->name),
-								     key->fallback);
-	return c.policy;
+	if (!file->valid || !by_qarbd)
+		p.sync_timeout_ms = (uint32_t)cibvalue_number(config_find(&file->items, key->name),
+							      key->fallback);
+	return p;
 }
 
 void cluster_read_times(struct cluster_config *cfg, bool live)
@@ -35,7 +34,8 @@ void cluster_read_times(struct cluster_config *cfg, bool live)
 	const struct policy *running = live && cfg->qarb ? times_of_daemon() : NULL;
 	/* If no qarbd runs on a live node, its device may be corosync-qdevice. */
 	struct policy p = running != NULL ? *running : times_of_file(cfg->corosync, !live);
-	const char *written = config_find(cfg->corosync, config_keys[KEY_sync_timeout_ms].name);
+	const char *written = config_find(&cfg->corosync->items,
+					  config_keys[KEY_sync_timeout_ms].name);
 
 	/* sbd also sees the time of the file, for a moment at each reload. */
 	cfg->sync_timeout_ms = max_u32(p.sync_timeout_ms, (uint32_t)cibvalue_number(written, 0));

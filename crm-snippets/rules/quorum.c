@@ -19,12 +19,12 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	const char *text = cluster_property(cfg, name, &timeout_id);
 	bool armed = cibvalue_truth(cluster_property(cfg, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
-	uint32_t watchdog_ms = cfg->sbd_watchdog_ms;
+	uint32_t watchdog_ms = cfg->sbd.watchdog_ms;
 
 	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
 	/* With a disk, sbd takes its timeout from the disk's header, which we cannot read. */
-	if (cfg->sbd_disk)
+	if (cfg->sbd.has_disk)
 		return;
 	/* Pacemaker recommends twice the watchdog's timeout for this property. */
 	if (watchdog_ms == 0 && fencing_ms > 0)
@@ -37,8 +37,8 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	finding_add(out, SEVERITY_ERROR, timeout_id,
 		    "sbd's watchdog timeout (%u ms%s%s) is not longer than the quorum device's "
 		    "sync_timeout (%u ms): sbd can reset a node that is still waiting for the vote",
-		    watchdog_ms, cfg->sbd_watchdog_ms ? "" : ", half of ",
-		    cfg->sbd_watchdog_ms ? "" : name, cfg->sync_timeout_ms);
+		    watchdog_ms, cfg->sbd.watchdog_ms ? "" : ", half of ",
+		    cfg->sbd.watchdog_ms ? "" : name, cfg->sync_timeout_ms);
 	finding_add_id(out, have_id);
 	finding_remedy(out,
 		       "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that, or "

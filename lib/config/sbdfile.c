@@ -172,6 +172,25 @@ static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 	return RC_OK;
 }
 
+/* sbd counts whole seconds.  returns: 0 if the value is invalid. */
+static uint32_t sbdfile_timeout_s(const struct sbdfile *s)
+{
+	uint64_t ms = 0;
+
+	(void)duration_read(s->timeout[0] != 0 ? s->timeout : SBDFILE_DEFAULT, &ms);
+	return (uint32_t)(min_u64(ms, UINT32_MAX) / 1000);
+}
+
+enum rc sbdfile_settings(const char *path, struct sbd_settings *settings)
+{
+	struct sbdfile s;
+	enum rc rc = sbdfile_read(path, &s);
+
+	settings->has_disk = s.has_disk || s.has_disk_option;
+	settings->watchdog_ms = s.has_lines ? sbdfile_timeout_s(&s) * 1000 : 0;
+	return rc;
+}
+
 enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
 		     struct config_problems *warnings)
 {
@@ -377,12 +396,10 @@ uint32_t sbdfile_sync_limit_ms(const char *path)
 uint32_t sbdfile_diskless_timeout_s(void)
 {
 	struct sbdfile s;
-	uint64_t ms = 0;
 
 	if (!sbdfile_find(NULL, &s) || s.has_disk || s.has_disk_option)
 		return 0;
-	(void)duration_read(s.timeout[0] != 0 ? s.timeout : SBDFILE_DEFAULT, &ms);
-	return (uint32_t)min_u64(ms / 1000, UINT32_MAX);
+	return sbdfile_timeout_s(&s);
 }
 
 uint32_t sbdfile_least_timeout_s(const struct policy *y)
