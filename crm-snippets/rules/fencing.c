@@ -100,13 +100,29 @@ static void advise_start(struct findings *out, const char *device)
 		       device, text_word(device), text_word(device));
 }
 
-static void report_unchecked(const struct cluster_node *n, const struct fencing *x,
+/* Add one note for all nodes that have this doubtful answer. */
+static void report_unchecked(const struct cluster_config *cfg, enum cibdevice_answer answer,
 			     struct findings *out)
 {
-	finding_add(out, SEVERITY_INFO, cibxml_id(n->xml), "the fencing of %s was not checked: %s",
-		    n->name, cibfencer_doubt(x->fenced));
-	finding_add_ids(out, x->level);
-	finding_remedy(out, "fence %s once as a test", n->name);
+	const char *names = "", **ids = NULL;
+
+	for (ARRAY_EACH(n, cfg->node)) {
+		struct fencing x = fencing_of(cfg, n);
+
+		if (x.fenced != answer)
+			continue;
+		names = text_join(names, ", ", n->name);
+		*ARRAY_APPEND(ids) = cibxml_id(n->xml);
+		for (ARRAY_EACH(level, x.level))
+			*ARRAY_APPEND(ids) = cibxml_id(*level);
+	}
+	if (ids == NULL)
+		return;
+	finding_add(out, SEVERITY_INFO, NULL, "the fencing of %s was not checked: %s", names,
+		    cibfencer_doubt(answer));
+	for (ARRAY_EACH(id, ids))
+		finding_add_id(out, *id);
+	finding_remedy(out, "fence each such node once as a test");
 }
 
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
@@ -117,8 +133,6 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
 
-		if (cibfencer_doubt(x.fenced) != NULL)
-			report_unchecked(n, &x, out);
 		if (x.fenced != CIBDEVICE_NO)
 			continue;
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
@@ -146,6 +160,8 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 				out, "add a device whose pcmk_host_list or pcmk_host_map names %s",
 				n->name);
 	}
+	report_unchecked(cfg, CIBDEVICE_IF_LISTED, out);
+	report_unchecked(cfg, CIBDEVICE_UNCHECKED, out);
 }
 
 /* fence_qarb asks a node to reset itself and waits for its watchdog. That is a good last level, but

@@ -34,7 +34,7 @@
 	  "location constraints left behind by a move") \
 	X(workload_colocation_check, "workload-colocation", SEVERITY_ERROR, \
 	  "a workload agent is not bound to its service correctly") \
-	X(workload_heuristics_check, "workload-heuristics", SEVERITY_WARNING, \
+	X(workload_heuristics_check, "workload-heuristics", SEVERITY_INFO, \
 	  "weights decide a split, but no heuristic checks the network") \
 	X(fencing_delay_check, "fencing-delay", SEVERITY_WARNING, \
 	  "priority-fencing-delay only makes failovers longer") \

@@ -4,7 +4,6 @@ SCENARIO_TEXT="Two templates are loaded into a running cluster by crm, pcs and c
 SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
 LAB_FENCING=no
-LAB_QARB=gateway:127.0.0.1 # with weights, qarb-crm check asks for a heuristic
 
 scenario()
 {
