@@ -206,6 +206,17 @@ const char *cluster_meta(const struct cluster_config *cfg, const xmlNode *rsc, c
 	return cibxml_meta(cfg->by_id, cfg->configuration, rsc, name, xml_id);
 }
 
+int cluster_stickiness(const struct cluster_config *cfg, xmlNode *rsc)
+{
+	int total = 0;
+
+	if (cibxml_is(rsc, "bundle"))
+		return cibvalue_score(cluster_meta(cfg, rsc, "resource-stickiness", NULL));
+	for (DOM_EACH(x, rsc, "primitive"))
+		total += cibvalue_score(cluster_meta(cfg, x, "resource-stickiness", NULL));
+	return total;
+}
+
 bool cluster_agent_has(const struct cluster_config *cfg, const xmlNode *rsc, const char *name,
 		       const char *value)
 {

@@ -328,18 +328,6 @@ static void plan_locations(struct plan *p, const struct preference *w)
 	}
 }
 
-/* The members of a group add up their stickiness. */
-static int total_stickiness(const struct cluster_config *cfg, xmlNode *rsc)
-{
-	int total = 0;
-
-	if (cibxml_is(rsc, "bundle"))
-		return cibvalue_score(cluster_meta(cfg, rsc, "resource-stickiness", NULL));
-	for (DOM_EACH(x, rsc, "primitive"))
-		total += cibvalue_score(cluster_meta(cfg, x, "resource-stickiness", NULL));
-	return total;
-}
-
 /* A promoted role has no stickiness of its own. The services that run with it keep it in place. */
 static void preference_find_anchors(struct cluster_config *cfg, const struct plan *p,
 				    struct preference *w)
@@ -361,7 +349,7 @@ static void preference_find_anchors(struct cluster_config *cfg, const struct pla
 static bool outweighs_scores(const struct plan *p, const struct preference *w)
 {
 	for (ARRAY_EACH(x, w->anchor))
-		if (total_stickiness(&p->next, cluster_resource(&p->next, cibxml_id(*x))) <=
+		if (cluster_stickiness(&p->next, cluster_resource(&p->next, cibxml_id(*x))) <=
 		    preference_score(p, w, 0))
 			return false;
 	return true;
@@ -382,7 +370,7 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 	if (p->policy == PLAN_STICKY)
 		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
 	for (ARRAY_EACH(x, w->anchor))
-		if (lowers || total_stickiness(cfg, *x) < stickiness)
+		if (lowers || cluster_stickiness(cfg, *x) < stickiness)
 			plan_stickiness(p, cluster_resource(&p->next, cibxml_id(*x)), stickiness);
 }
 
@@ -429,8 +417,29 @@ static const char *check_plan(struct cluster_config *cfg, struct plan *p)
 	return why;
 }
 
-/* Find a stickiness that does no harm. A service that is colocated with another by a finite score
- * must still be able to follow it. */
+/* returns: the first harmful effect of the plan in a simulation, or NULL. */
+static const char *find_harm(struct cluster_config *cfg, struct plan *p, const struct preference *w,
+			     int stickiness)
+{
+	xmlNode *service = cluster_outermost(cluster_resource(cfg, p->rsc)), **changed = NULL;
+	const char *harm = trial_find_harm(cfg, &p->next, cibxml_id(service));
+
+	if (harm != NULL)
+		return harm;
+	*ARRAY_APPEND(changed) = service;
+	for (ARRAY_EACH(x, w->anchor))
+		if (!dom_list_has(changed, cluster_outermost(*x)))
+			*ARRAY_APPEND(changed) = *x;
+	/* High values can add up to INFINITY. */
+	for (ARRAY_EACH(x, changed))
+		if (stickiness > PLAN_STICKINESS &&
+		    handover_is_blocked(&p->next, cibxml_id(*x), changed))
+			return text_make("with the stickiness %d, pcs and crm could not move %s",
+					 stickiness, cibxml_id(*x));
+	return handover_find_harm(&(struct handover_change){ cfg, &p->next, changed, p->until_ms });
+}
+
+/* Find a stickiness that holds the service, and does no harm. */
 static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 				     const struct preference *w)
 {
@@ -457,7 +466,7 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 			return harm;
 		if (!outweighs_scores(p, w))
 			continue;
-		harm = trial_find_harm(cfg, &p->next, service);
+		harm = find_harm(cfg, p, w, values[i]);
 		if (harm == NULL)
 			return NULL;
 		p->late = p->until_ms != 0 && trial_cpu_ms() > p->until_ms;
@@ -469,7 +478,7 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 	}
 	if (p->policy == PLAN_STICKY)
 		p->instead = stickiness_of_others(cfg, cluster_resource(cfg, service));
-	return why != NULL ? why : "the negative stickiness of a member outweighs any other";
+	return why != NULL ? why : "no stickiness outweighs the scores";
 }
 
 const char *plan_make(struct cluster_config *cfg, struct plan *p)

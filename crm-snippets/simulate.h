@@ -21,6 +21,10 @@ xmlNode *simulate_state(xmlNode *cib, const struct cluster_node *n);
 bool simulate_has_state(const struct cluster_config *cfg);
 /* Add an overriding meta attribute to a resource or rsc_defaults. Use this only on a copied CIB. */
 void simulate_set_meta(xmlNode *to, const char *name, const char *value);
+/* Give a resource a score on a node, or change the score of an earlier call. For a promotable clone
+ * it applies to the promoted role. Use this only on a copied CIB. */
+void simulate_set_location(const struct cluster_config *cfg, xmlNode *cib, const char *rsc,
+			   const char *node, int score);
 
 /* returns: the resource for an id that crm_simulate shows, such as "web:1", or NULL. */
 xmlNode *simulate_resource(const struct cluster_config *cfg, const char *shown);
@@ -137,6 +141,9 @@ bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_ste
 /* Free s->shown and remove s->cib, which are large. The other results stay valid. */
 void trial_step_free(struct trial_step *s);
 
+/* Other transient attributes record the failures of a node, or what it was ordered to do. */
+bool trial_is_set_by_agent(const char *name);
+bool trial_is_online(const struct trial_step *s, const char *node);
 /* in: node, or NULL for any node. */
 bool trial_runs(const struct trial_step *s, const char *service, const char *node);
 bool trial_interrupts(const struct trial_step *s, const char *service);
@@ -147,6 +154,21 @@ bool trial_is_with(const struct trial_step *s, const char *one, const char *othe
  * large. returns: a description of the first harmful effect, or NULL. */
 const char *trial_find_harm(struct cluster_config *was, struct cluster_config *is,
 			    const char *service);
+
+/* handover.c: a service goes to another node while all nodes are up. The cluster must not be too
+ * large for a trial. */
+
+struct handover_change {
+	struct cluster_config *was, *is; /* without the change, and with it */
+	xmlNode *const *changed;	 /* the services whose scores or stickiness differ */
+	uint64_t until_ms;		 /* give up when trial_cpu_ms() exceeds this; 0: never */
+};
+
+/* Whatever follows a promoted role in a takeover must still follow it after the change.
+ * returns: a description of the first service that does not, or NULL. */
+const char *handover_find_harm(const struct handover_change *c);
+/* Does the stickiness of these suspects keep pcs and crm from moving a service? */
+bool handover_is_blocked(struct cluster_config *cfg, const char *service, xmlNode *const *suspects);
 
 /* workload.c: finds the service that each ocf:qarb:workload agent is bound to. */
 

@@ -28,6 +28,8 @@
 	  "services move back when a node returns") \
 	X(stickiness_separates_check, "stickiness-separates", SEVERITY_WARNING, \
 	  "stickiness keeps a service from following a promoted role") \
+	X(stickiness_blocks_move_check, "stickiness-blocks-move", SEVERITY_INFO, \
+	  "stickiness keeps pcs and crm from moving a service") \
 	X(infinity_preference_check, "infinity-preference", SEVERITY_ERROR, \
 	  "scores of INFINITY prevent a failover or force a failback") \
 	X(move_leftover_check, "move-leftover", SEVERITY_WARNING, \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* With too little stickiness, a service moves back when a node returns, so one failure interrupts
  * it twice. With too much, it stays behind when the promoted role that it is colocated with
- * moves. */
+ * moves, or when an administrator moves it. */
 #include <string.h>
 
 #include "crm-snippets/rules/rules.h"
@@ -338,4 +338,38 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	finding_add(out, SEVERITY_INFO, NULL,
 		    "not every takeover was simulated, because that would take too long");
 	finding_remedy(out, "check a CIB with fewer resources");
+}
+
+/* A move prefers its target with INFINITY. In a tie with the stickiness, the service stays. */
+void stickiness_blocks_move_check(struct cluster_config *cfg, struct findings *out)
+{
+	uint64_t until_ms = trial_cpu_ms() + TRIAL_REMEDY_MS;
+	xmlNode **suspects = NULL, **blocked = NULL;
+	const char *names = "", *id;
+	size_t tried = 0;
+
+	if (trial_is_too_large(cfg))
+		return;
+	/* Pacemaker can count a group twice towards the promoted role that it runs with. */
+	for (ARRAY_EACH(x, cfg->service))
+		if (cluster_stickiness(cfg, *x) >= SCORE_INFINITY / 2)
+			*ARRAY_APPEND(suspects) = *x;
+	for (; tried < array_count(suspects) && trial_cpu_ms() < until_ms; tried++)
+		if (handover_is_blocked(cfg, cibxml_id(suspects[tried]), suspects))
+			*ARRAY_APPEND(blocked) = suspects[tried];
+	if (blocked == NULL)
+		return;
+	for (ARRAY_EACH(x, blocked))
+		names = text_join(names, ", ", cibxml_id(*x));
+	finding_add(out, SEVERITY_INFO, NULL,
+		    "'pcs resource move' and 'crm resource move' cannot move %s%s: the stickiness "
+		    "adds up to INFINITY",
+		    names, tried < array_count(suspects) ? " and perhaps others" : "");
+	for (ARRAY_EACH(x, blocked))
+		for (DOM_EACH(member, *x, "primitive"))
+			if (cluster_meta(cfg, member, "resource-stickiness", &id) != NULL)
+				finding_add_id(out, id);
+	finding_remedy(out,
+		       "lower resource-stickiness, usually to %d, or move with 'qarb-crm failback'",
+		       PLAN_STICKY_SCORE);
 }
