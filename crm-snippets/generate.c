@@ -13,11 +13,13 @@
 
 /* ---- applying a change to the CIB atomically ---- */
 
-/* returns: the XML patch from old to next, including both CIB versions.
+/* returns: the XML patch from old to next. in: versioned, it fits only this version of the CIB.
  * Uses crm_diff, because since 2.1.9 libcrmcommon can only compare XML that it parsed itself. */
-static const char *apply_patch(xmlNode *old, xmlNode *next)
+static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 {
-	const char *command[] = { "crm_diff", "--original", NULL, "--new", NULL, NULL };
+	const char *command[] = { "crm_diff", "--original", NULL,
+				  "--new",    NULL,	    versioned ? NULL : "--no-version",
+				  NULL };
 	long long epoch = cibvalue_number(cibxml_attribute(old, "epoch"), 0);
 	/* If a CIB has no feature set, crm_diff prints the whole CIB, which cibadmin may reject. So
 	 * add one for the comparison, and remove it from the patch. */
@@ -111,7 +113,7 @@ static bool try_in_shadow(const char *const patch[])
  * returns: false if the CIB has changed since `old` was read. A change of the status counts too. */
 static bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 {
-	const char *text = apply_patch(old, next), *file = scratch_name();
+	const char *text = apply_patch(old, next, true), *file = scratch_name();
 	const char *const patch[] = { "cibadmin", "--patch", "--xml-file", file, NULL };
 	bool taken;
 
@@ -186,15 +188,14 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 		print_line(form, text_line("adds %s: %s%s on %s scores %s%s", id, rsc,
 					   p->promoted ? " promoted" : "", node, score, more));
 		if (crm)
-			return text_make("crm configure location %s %s%s %s%s: %s", id, rsc, more,
+			return text_make("crm configure location %s %s %s%s: %s", id, rsc,
 					 p->promoted ? text_make("role=%s ", p->role) : "", score,
 					 node);
 		if (p->promoted) /* pcs supports a role only in a rule */
-			return text_make("pcs constraint location %s rule%s constraint-id=%s "
+			return text_make("pcs constraint location %s rule constraint-id=%s "
 					 "role=%s score=%s '#uname' eq %s",
-					 rsc, more, id, p->role, score, node);
-		return text_make("pcs constraint location add %s %s %s %s%s", id, rsc, node, score,
-				 more);
+					 rsc, id, p->role, score, node);
+		return text_make("pcs constraint location add %s %s %s %s", id, rsc, node, score);
 	case PLAN_REMOVE_LOCATION:
 		print_line(form, text_line("removes %s", id));
 		return text_make("%s delete %s", crm ? "crm configure" : "pcs constraint", id);
@@ -223,8 +224,28 @@ static void check_crmsh_names(const struct plan *p)
 	}
 }
 
+/* Print the commands, or one atomic command if they are not safe after each line. Its patch has no
+ * version, because the status of the CIB changes before anybody can paste it. */
+static void print_commands(struct cluster_config *cfg, const struct plan *p, enum format form,
+			   const char *commands)
+{
+	const char *harm = paste_find_harm(cfg, p), *patch = "";
+	char **lines;
+
+	if (harm == NULL) {
+		(void)fputs(commands, stdout);
+		return;
+	}
+	print_line(form, text_line("single commands %s, so one patch makes all changes", harm));
+	lines = g_strsplit(apply_patch(cfg->cib, p->next.cib, false), "\n", 0);
+	for (char **line = lines; *line != NULL; line++)
+		patch = text_make("%s%s", patch, g_strstrip(*line));
+	g_strfreev(lines);
+	(void)printf("cibadmin --patch --xml-text %s\n", text_word(patch));
+}
+
 /* With FORMAT_NONE, only describe the changes. */
-static void print_plan(const struct cluster_config *cfg, const struct plan *p, enum format form)
+static void print_plan(struct cluster_config *cfg, const struct plan *p, enum format form)
 {
 	const char *commands = "";
 
@@ -236,9 +257,9 @@ static void print_plan(const struct cluster_config *cfg, const struct plan *p, e
 	for (ARRAY_EACH(c, p->change))
 		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)
-		(void)fputs(commands, stdout);
+		print_commands(cfg, p, form, commands);
 	if (form == FORMAT_XML && p->change != NULL)
-		(void)fputs(apply_patch(cfg->cib, p->next.cib), stdout);
+		(void)fputs(apply_patch(cfg->cib, p->next.cib, true), stdout);
 }
 
 int generate_main(int argc, char **argv)

@@ -214,8 +214,7 @@ static const char *location_id(const struct plan *p, const char *node)
 	return plan_unused_id(p, text_keep(id));
 }
 
-/* returns: a location's resource-discovery, or NULL for the default. */
-static const char *discovery_of(const xmlNode *constraint)
+const char *plan_discovery_of(const xmlNode *constraint)
 {
 	const char *value = cibxml_attribute(constraint, "resource-discovery");
 
@@ -229,7 +228,7 @@ static bool is_replaced(xmlNode *constraint, const struct plan *p)
 	bool promoted = false;
 
 	if (!cibxml_has(constraint, "rsc", p->rsc) || move_leftover_is(constraint) ||
-	    (discovery_of(constraint) != NULL && cibxml_attribute(constraint, "node") == NULL))
+	    (plan_discovery_of(constraint) != NULL && cibxml_attribute(constraint, "node") == NULL))
 		return false;
 	for (xmlNode *x = constraint; x != NULL; x = cibxml_walk(constraint, x)) {
 		bool fixed = x == constraint || cibxml_is(x, "rule") ||
@@ -251,7 +250,8 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 		      cibvalue_truth(cluster_property(cfg, "symmetric-cluster", NULL)) == 0;
 
 	for (CIBXML_EACH(old, cfg->constraints, "rsc_location")) {
-		const char *node = cibxml_attribute(old, "node"), *discovery = discovery_of(old);
+		const char *node = cibxml_attribute(old, "node"),
+			   *discovery = plan_discovery_of(old);
 		size_t i = 0;
 
 		if (node == NULL || !is_replaced(old, p) || (discovery == NULL && !opt_in))
@@ -365,13 +365,14 @@ static void change_copy(const struct cluster_config *cfg, struct plan *p,
 		.cib = xmlDocGetRootElement(xmlCopyDoc(cfg->cib->doc, 1)), .corosync = cfg->corosync
 	};
 	cluster_load(&p->next);
-	if (w->count != 0)
-		plan_locations(p, w);
 	if (p->policy == PLAN_STICKY)
 		plan_stickiness(p, cluster_resource(&p->next, p->rsc), stickiness);
 	for (ARRAY_EACH(x, w->anchor))
 		if (lowers || cluster_stickiness(cfg, *x) < stickiness)
 			plan_stickiness(p, cluster_resource(&p->next, cibxml_id(*x)), stickiness);
+	/* These come last, so that the stickiness holds the service while its scores change. */
+	if (w->count != 0)
+		plan_locations(p, w);
 }
 
 /* returns: a reason to refuse the plan if a resource may run on a node in `from` but not in

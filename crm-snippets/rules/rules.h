@@ -114,5 +114,11 @@ struct plan {
  * out: p, to be freed with plan_free(). returns: the reason for a refusal, or NULL. */
 const char *plan_make(struct cluster_config *cfg, struct plan *p);
 void plan_free(struct plan *p);
+/* returns: a location's resource-discovery, or NULL for the default. */
+const char *plan_discovery_of(const xmlNode *constraint);
+
+/* paste.c: simulates a plan as single commands of pcs or crm, in the order of its changes.
+ * returns: what these commands would do wrong, such as "would stop web on node1", or NULL. */
+const char *paste_find_harm(struct cluster_config *cfg, const struct plan *p);
 
 #endif
