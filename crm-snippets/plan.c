@@ -267,13 +267,24 @@ static void preference_keep(const struct cluster_config *cfg, const struct plan 
 	}
 }
 
+/* pcs writes a location for a role as a rule. returns: the only node that it scores, or NULL. */
+static const char *location_node(xmlNode *constraint)
+{
+	const xmlNode *test = dom_find(constraint, "expression");
+
+	if (cibxml_has(test, "operation", "eq") && dom_next(constraint, test, "expression") == NULL)
+		return cibxml_attribute(test, "value");
+	return cibxml_attribute(constraint, "node");
+}
+
 /* Does an existing constraint already give a node its wanted score?
  * returns: the node's index in w, or w->count. */
-static size_t preference_index(const xmlNode *constraint, const struct plan *p,
+static size_t preference_index(xmlNode *constraint, const struct plan *p,
 			       const struct preference *w)
 {
-	const char *node = cibxml_attribute(constraint, "node");
-	const char *score = cibxml_attribute(constraint, "score");
+	const xmlNode *rule = cibxml_child(constraint, "rule");
+	const char *node = location_node(constraint);
+	const char *score = cibxml_attribute(rule != NULL ? rule : constraint, "score");
 	size_t i = 0;
 
 	while (i < w->count && (score == NULL || !cluster_same_name(node, w->node[i]) ||
