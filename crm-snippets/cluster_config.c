@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "cib/cibproperty.h"
 
 bool cluster_same_name(const char *a, const char *b)
 {
@@ -183,9 +184,16 @@ xmlNode *cluster_outermost(xmlNode *rsc)
 const char *cluster_property(const struct cluster_config *cfg, const char *name,
 			     const char **xml_id)
 {
-	const xmlNode *sets = cibxml_child(cfg->configuration, "crm_config");
+	struct cibproperty p = cibproperty_get(cfg->by_id, cfg->configuration, name);
 
-	return cibxml_setting(cfg->by_id, sets, "cluster_property_set", name, xml_id);
+	if (xml_id != NULL)
+		*xml_id = p.xml_id;
+	return p.value;
+}
+
+const char *cluster_property_name(const struct cluster_config *cfg, const char *name)
+{
+	return cibproperty_get(cfg->by_id, cfg->configuration, name).name;
 }
 
 const char *cluster_parameter(const struct cluster_config *cfg, const xmlNode *rsc,

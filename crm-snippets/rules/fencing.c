@@ -66,7 +66,7 @@ static struct fencing fencing_of(const struct cluster_config *cfg, const struct 
  * does not reset it. The others have the vote long before, and only wait for the timeout. */
 void end_consensus_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *id, *name = watchdog_timeout_name(cfg);
+	const char *id, *name = cluster_property_name(cfg, "stonith-watchdog-timeout");
 
 	if (!cfg->end_consensus || !cibfencer_has_watchdog(cfg->by_id, cfg->configuration))
 		return;
@@ -76,20 +76,14 @@ void end_consensus_check(struct cluster_config *cfg, struct findings *out)
 		    "while it still runs its services",
 		    name);
 	finding_remedy(out,
-		       "fence with a device and remove %s, or run: qarbctl timing --apply "
+		       "fence with a device and set %s=0, or run: qarbctl timing --apply "
 		       "--profile=fast",
 		       name);
 }
 
-/* returns: the property that disables fencing, or NULL. Pacemaker 3.0.2 renamed it, and either name
- * can disable fencing. */
-static const char *disabled_by(const struct cluster_config *cfg)
+static bool fencing_is_disabled(const struct cluster_config *cfg)
 {
-	if (cibvalue_truth(cluster_property(cfg, "fencing-enabled", NULL)) == 0)
-		return "fencing-enabled";
-	if (cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0)
-		return "stonith-enabled";
-	return NULL;
+	return cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0;
 }
 
 static void advise_start(struct findings *out, const char *device)
@@ -128,7 +122,7 @@ static void report_unchecked(const struct cluster_config *cfg, enum cibdevice_an
 /* A node that nothing can fence blocks the recovery of everything that ran on it. */
 void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 {
-	if (disabled_by(cfg) != NULL)
+	if (fencing_is_disabled(cfg))
 		return;
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
@@ -168,7 +162,7 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
  * it does not replace a device that cuts the power. */
 void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 {
-	if (disabled_by(cfg) != NULL)
+	if (fencing_is_disabled(cfg))
 		return;
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
@@ -190,14 +184,14 @@ void fence_qarb_alone_check(struct cluster_config *cfg, struct findings *out)
 
 void stonith_disabled_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *name = disabled_by(cfg), *value, *id;
+	const char *name = cluster_property_name(cfg, "stonith-enabled"), *value, *id;
 
-	if (name == NULL)
+	if (!fencing_is_disabled(cfg))
 		return;
 	value = cluster_property(cfg, name, &id);
 	finding_add(out, SEVERITY_ERROR, id,
 		    "%s=%s: after a split, the winner starts services before the loser is "
 		    "known to have stopped them",
 		    name, value);
-	finding_remedy(out, "configure fencing devices and remove %s", name);
+	finding_remedy(out, "configure fencing devices and set %s=true", name);
 }

@@ -2,20 +2,12 @@
 /* Settings that defeat the arbiter's vote. */
 #include "crm-snippets/rules/rules.h"
 
-const char *watchdog_timeout_name(const struct cluster_config *cfg)
-{
-	static const char name[] = "fencing-watchdog-timeout", old[] = "stonith-watchdog-timeout";
-	const char *text = cluster_property(cfg, name, NULL);
-	long long ms = cibvalue_ms(text), old_ms = cibvalue_ms(cluster_property(cfg, old, NULL));
-
-	return text == NULL || (old_ms > 0 && (ms <= 0 || old_ms < ms)) ? old : name;
-}
-
 /* After a membership change, corosync waits up to sync_timeout for the device, and sbd sees no
  * quorum. With a shorter watchdog timeout, sbd resets nodes that were about to get the vote. */
 void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 {
-	const char *timeout_id, *have_id, *name = watchdog_timeout_name(cfg);
+	const char *timeout_id, *have_id,
+		*name = cluster_property_name(cfg, "stonith-watchdog-timeout");
 	const char *text = cluster_property(cfg, name, &timeout_id);
 	bool armed = cibvalue_truth(cluster_property(cfg, "have-watchdog", &have_id)) == 1;
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
@@ -31,9 +23,6 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 		watchdog_ms = (uint32_t)(fencing_ms / 2);
 	if (watchdog_ms == 0 || watchdog_ms > cfg->sync_timeout_ms)
 		return;
-	/* The CIB has neither name, so we do not know which one this Pacemaker uses. */
-	if (text == NULL)
-		name = "stonith-watchdog-timeout (fencing-watchdog-timeout since Pacemaker 3.0.2)";
 	finding_add(out, SEVERITY_ERROR, timeout_id,
 		    "sbd's watchdog timeout (%u ms%s%s) is not longer than the quorum device's "
 		    "sync_timeout (%u ms): sbd can reset a node that is still waiting for the vote",

@@ -61,10 +61,6 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
  * returns: a remedy that names those services, or NULL. */
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
-/* The property for sbd's timeout has two names, and Pacemaker's version decides which one applies.
- * returns: the name that has the shorter timeout. */
-const char *watchdog_timeout_name(const struct cluster_config *cfg);
-
 /* Was this constraint left by a move or ban? */
 bool move_leftover_is(const xmlNode *constraint);
 /* returns: the end of its lifetime, or NULL if it has none. out: over, whether it has expired. */
