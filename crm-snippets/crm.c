@@ -21,7 +21,6 @@ void crm_quit(int code, const char *message)
 {
 	(void)fflush(stdout);
 	crm_message("%s", message);
-	scratch_remove();
 	_exit(code);
 }
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The command "qarb-crm generate". */
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +7,6 @@
 #include <crm/common/results.h>
 
 #include "crm-snippets/rules/rules.h"
-#include "sys/smallfile.h"
 
 /* ---- applying a change to the CIB atomically ---- */
 
@@ -49,12 +46,13 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 	return text;
 }
 
-/* Run a tool that changes a CIB. in: flags, RUNNER_CHANGES for the real CIB or 0 for the shadow
- * CIB; what, the error message. returns: false if the CIB has changed since we read it. */
-static bool run_tool(const char *const command[], unsigned int flags, const char *what)
+/* in: cib, a file, or NULL for the live CIB; flags, RUNNER_CHANGES unless it is a copy; what, the
+ * error message. returns: false if the CIB has changed since we read it. */
+static bool run_patch(const char *cib, const char *patch, unsigned int flags, const char *what)
 {
+	const char *const command[] = { "cibadmin", "--patch", "--xml-file", patch, NULL };
 	const char *output;
-	int rc = runner_run(NULL, command, RUNNER_ERRORS | flags, &output);
+	int rc = runner_run(cib, command, RUNNER_ERRORS | flags, &output);
 	/* The tool may have made its change, although it did not report success. */
 	bool unsure = rc == CHILD_INTERRUPTED || rc == CHILD_TIMED_OUT || rc > 128 ||
 		      rc == CRM_EX_DISCONNECT || rc == CRM_EX_TIMEOUT;
@@ -69,10 +67,10 @@ static bool run_tool(const char *const command[], unsigned int flags, const char
 			: "nothing was changed");
 }
 
-/* returns: the complaints of crm_verify about the shadow CIB. */
-static const char *verify_shadow(void)
+/* returns: the complaints of crm_verify about a file. */
+static const char *verify_file(const char *cib)
 {
-	static const char *const command[] = { "crm_verify", "--live-check", "-VV", NULL };
+	const char *const command[] = { "crm_verify", "--xml-file", cib, "-VV", NULL };
 	const char *output;
 	int rc = runner_run(NULL, command, RUNNER_ERRORS, &output);
 
@@ -81,21 +79,15 @@ static const char *verify_shadow(void)
 	return rc == 0 ? "" : output;
 }
 
-/* returns: false if the CIB has changed since we read it. */
-static bool try_in_shadow(const char *const patch[])
+/* Exits if the patch makes the CIB worse. */
+static void try_on_copy(const xmlNode *cib, const char *patch)
 {
-	static const char *const create[] = { "crm_shadow", "--batch", "--force",
-					      "--create",   "qarb",    NULL };
-	const char *before, *rest;
-	bool taken;
+	const char *copy = scratch_save(cib), *before = verify_file(copy), *rest;
 
-	(void)run_tool(create, 0, "cannot create a shadow CIB");
-	(void)setenv("CIB_shadow", "qarb", 1);
-	before = verify_shadow();
-	taken = run_tool(patch, 0, "cannot apply the change to the shadow CIB");
-	rest = verify_shadow();
+	(void)run_patch(copy, patch, 0, "cannot apply the change to a copy of the CIB");
+	rest = verify_file(copy);
 	/* crm_verify may already complain about this cluster. Reject only new complaints. */
-	while (taken && *rest != 0) {
+	while (*rest != 0) {
 		const char *line = text_before(rest, "\n");
 
 		rest += strlen(line) + (rest[strlen(line)] != 0);
@@ -104,35 +96,27 @@ static bool try_in_shadow(const char *const patch[])
 		runner_complain(line);
 		crm_end(COMMAND_FAILED, "crm_verify rejects the changed CIB: nothing was changed");
 	}
-	(void)unsetenv("CIB_shadow");
-	return taken;
 }
 
-/* Verify the patch in a shadow CIB, then apply it. Exits if the patch is rejected.
+/* Verify the patch on a copy, then apply it. Exits if the patch is rejected.
  * in: path, the CIB file, or NULL for the live CIB.
  * returns: false if the CIB has changed since `old` was read. A change of the status counts too. */
 static bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 {
-	const char *text = apply_patch(old, next, true), *file = scratch_name();
-	const char *const patch[] = { "cibadmin", "--patch", "--xml-file", file, NULL };
-	bool taken;
+	xmlNode *patch = cibxml_parse(apply_patch(old, next, true));
+	const char *file;
 
-	if (!smallfile_replace(AT_FDCWD, file, text, 0600))
-		crm_end(COMMAND_FAILED, "%s: %s", file, strerror(errno));
-	/* Keep the shadow CIB in our private directory, where its name cannot collide. */
-	(void)setenv("CIB_shadow_dir", scratch_directory(), 1);
+	if (patch == NULL)
+		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
+	file = scratch_save(patch);
+	cibxml_free(patch);
+	/* This variable would override the file that a tool is given. */
 	(void)unsetenv("CIB_shadow");
-	if (path != NULL)
-		(void)setenv("CIB_file", path, 1);
-	taken = try_in_shadow(patch) &&
-		run_tool(patch, RUNNER_CHANGES, "cannot apply the change to the CIB");
-	if (taken)
-		(void)printf("applied\n");
-	/* If the plan is retried, crm_simulate runs again and would read this variable. */
-	(void)unsetenv("CIB_shadow_dir");
-	if (path != NULL)
-		(void)unsetenv("CIB_file");
-	return taken;
+	try_on_copy(old, file);
+	if (!run_patch(path, file, RUNNER_CHANGES, "cannot apply the change to the CIB"))
+		return false;
+	(void)printf("applied\n");
+	return true;
 }
 
 /* ---- the command ---- */
@@ -146,7 +130,7 @@ static const char generate_help[] =
 	"                    follow-tie-breaker: it prefers the nodes in tie_breaker's order\n"
 	"  --prefer=LIST     prefer these nodes in this order, such as node2,node1\n"
 	"  --format=FORM     crmsh (default), pcs or xml (a patch for cibadmin --patch)\n"
-	"  --apply           verify the change in a shadow CIB, then apply it atomically\n"
+	"  --apply           verify the change on a copy, then apply it atomically\n"
 	"  --cib=FILE        read this CIB instead of the live one; --apply changes the file\n"
 	"  --config=FILE     corosync.conf (default /etc/corosync/corosync.conf)\n"
 	"  -h, --help        print this and exit\n"

@@ -35,6 +35,5 @@ int main(int argc, char **argv)
 	/* Make libcrmcommon log only errors. */
 	(void)crm_log_init("qarb-crm", LOG_ERR, FALSE, FALSE, 0, NULL, TRUE);
 	code = command_choose(main_commands, "", main_help, argc, argv);
-	scratch_remove();
 	return command_end(code);
 }
