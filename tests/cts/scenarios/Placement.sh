@@ -9,7 +9,7 @@ LAB_SEED=9 # or the name of a template
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
 
 # placement/draw sets these. placement/README.md describes the story.
-cib='' wanted='' moved='' moved_state='' aligned='' policy='' broken='' fits=yes
+cib='' wanted='' moved='' moved_state='' aligned='' policy='' format='' leader='' bond='' broken='' fits=yes
 
 scenario_prepare()
 {
@@ -38,12 +38,12 @@ is_idle()
 
 settle() { lab_require 90 "Pacemaker is idle" is_idle "$1"; }
 
-# The node of the service that is to fail back; node1 if it runs nowhere.
+# The node that has this state file of the agent, or else node1. The default is that of the service that is to fail back.
 serving_node()
 {
 	local node
 	for node in $(lab_node_names) node1; do
-		! lab_in "$node" test -e "/run/placed.$moved_state" || break
+		! lab_in "$node" test -e "/run/placed.${1:-$moved_state}" || break
 	done
 	echo "$node"
 }
@@ -72,11 +72,37 @@ check()
 	run check
 }
 
+# Run each printed command, and let Pacemaker act on it.
+paste_commands()
+{
+	local line out
+	[[ -z $(lab_missing_programs pcs crm) ]] || lab_fail "pcs or crm is not installed"
+	lab_in node1 mkdir -p /var/log/crmsh
+	while read -r line; do
+		out=$(lab_in node1 sh -c "$line" 2>&1 </dev/null) || lab_blame placement "$line: $out"
+		settle node1 </dev/null
+	done < <(grep -v '^#' <<<"$said")
+}
+
 generate()
 {
+	local how=--apply
+	[[ -z $format ]] || how=--format=$format
 	check
 	record step generate "$aligned"
-	run generate --resource "$aligned" --policy "$policy" --apply
+	run generate --resource "$aligned" --policy "$policy" "$how"
+	[[ -z $format || $code != 0 ]] || paste_commands
+	settle node1
+}
+
+# The primary that the address follows goes to another node, while its own node stays up.
+takeover()
+{
+	record step takeover "$leader" ip "$bond"
+	lab_in node1 crm_resource --quiet --resource "$leader" --ban --promoted --node "$(serving_node "${leader%-clone}.promoted")" >/dev/null
+	settle node1
+	record step release
+	lab_in node1 crm_resource --quiet --resource "$leader" --clear >/dev/null
 	settle node1
 }
 
@@ -126,6 +152,7 @@ play_seed()
 	local loser=node$LAB_NODES target
 	[[ $LAB_TIE == lowest ]] || loser=node1
 	generate
+	[[ -z $leader ]] || takeover
 	loss_and_return death "$(serving_node)"
 	loss_and_return split "$loser"
 	target=$(other_than "$(serving_node)")
@@ -156,6 +183,7 @@ scenario()
 		play_template
 	fi
 	faults=$("$LAB_TOP/tests/cts/placement/judge" "$LAB_DIR/journal") || lab_blame placement "$faults"
+	[[ -z $faults ]] || echo "  $faults" >>"$LAB_DIR/timeline"
 }
 
 # Other scenarios judge the vote.
