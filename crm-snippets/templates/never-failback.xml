@@ -1,5 +1,5 @@
 <!--
-  No service ever moves back automatically: the default stickiness outweighs every score.
+  No service ever moves back automatically: the default stickiness is far above the usual scores.
   The scores decide only where a service starts first, and where it goes when its node fails.
   To fail back, use qarb-crm failback, or run crm resource move and then crm resource clear.
   SPDX-License-Identifier: GPL-2.0-or-later
@@ -7,7 +7,7 @@
 <configuration>
   <rsc_defaults>
     <meta_attributes id="rsc-options">
-      <nvpair name="resource-stickiness" value="INFINITY" id="rsc-options-resource-stickiness" />
+      <nvpair name="resource-stickiness" value="20000" id="rsc-options-resource-stickiness" />
     </meta_attributes>
   </rsc_defaults>
   <resources>

@@ -16,7 +16,7 @@
         <op name="monitor" interval="10s" id="vip-monitor-10s" />
       </operations>
       <meta_attributes id="vip-meta_attributes">
-        <nvpair name="resource-stickiness" value="INFINITY" id="vip-meta_attributes-resource-stickiness" />
+        <nvpair name="resource-stickiness" value="20000" id="vip-meta_attributes-resource-stickiness" />
       </meta_attributes>
     </primitive>
     <primitive id="vip-weight" class="ocf" provider="qarb" type="workload">

@@ -17,7 +17,7 @@ scenario()
 	lab_in node1 cibadmin --delete --xml-text '<primitive id="service"/>'
 	lab_require 20 "the service is gone" gone
 	# make check-templates loads all of them, into files.
-	lab_in node1 "$LAB_TOP/tests/golden/crm/templates" --live "$program" drbd fencing-topology \
+	lab_in node1 "$LAB_TOP/tests/golden/crm/templates" --live "$program" promotable fencing-topology \
 		>"$LAB_DIR/templates.out" 2>&1 || code=$?
 	sed 's/^/  /' "$LAB_DIR/templates.out" >"$LAB_DIR/timeline"
 	((code == 0)) || lab_fail "$(grep -v ' load it;' "$LAB_DIR/templates.out" | head -n 3 | paste -sd ' ')"
