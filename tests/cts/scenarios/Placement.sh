@@ -5,7 +5,7 @@ SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
 LAB_FENCE_IPMI=$LAB_TOP/tests/cts/outcomes/fence_ipmitool
-LAB_SEED=9 # or the name of a template
+LAB_SEED=4 # or the name of a template
 LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
 
 # placement/draw sets these. placement/README.md describes the story.
