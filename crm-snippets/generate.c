@@ -238,6 +238,8 @@ static void print_plan(struct cluster_config *cfg, const struct plan *p, enum fo
 	if (p->change == NULL)
 		print_line(form, text_line("%s already follows the policy: nothing to change",
 					   text_word(p->rsc)));
+	if (p->unusual != NULL)
+		print_line(form, text_line("avoids the usual stickiness: %s", p->unusual));
 	for (ARRAY_EACH(c, p->change))
 		commands = text_make("%s%s\n", commands, describe_change(p, c, form));
 	if (form == FORMAT_CRMSH || form == FORMAT_PCS)

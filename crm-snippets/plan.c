@@ -446,8 +446,7 @@ static const char *find_harm(struct cluster_config *cfg, struct plan *p, const s
 	for (ARRAY_EACH(x, changed))
 		if (stickiness > PLAN_STICKINESS &&
 		    handover_is_blocked(&p->next, cibxml_id(*x), changed))
-			return text_make("with the stickiness %d, pcs and crm could not move %s",
-					 stickiness, cibxml_id(*x));
+			return text_make("pcs and crm could not move %s", cibxml_id(*x));
 	return handover_find_harm(&(struct handover_change){ cfg, &p->next, changed, p->until_ms });
 }
 
@@ -465,7 +464,6 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 	};
 	const int *values = p->policy == PLAN_STICKY ? sticky : follow;
 	const char *service = cibxml_id(cluster_outermost(cluster_resource(cfg, p->rsc)));
-	const char *why = NULL;
 
 	for (size_t i = 0; values[i] != 0; i++) {
 		const char *harm;
@@ -485,12 +483,12 @@ static const char *search_stickiness(struct cluster_config *cfg, struct plan *p,
 		if (p->late)
 			return harm;
 		/* Report why a high stickiness fails. Lower values only cause more moves. */
-		if (why == NULL)
-			why = harm;
+		if (p->unusual == NULL)
+			p->unusual = harm;
 	}
 	if (p->policy == PLAN_STICKY)
 		p->instead = stickiness_of_others(cfg, cluster_resource(cfg, service));
-	return why != NULL ? why : "no stickiness outweighs the scores";
+	return p->unusual != NULL ? p->unusual : "no stickiness outweighs the scores";
 }
 
 const char *plan_make(struct cluster_config *cfg, struct plan *p)

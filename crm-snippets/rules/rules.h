@@ -99,6 +99,7 @@ struct plan {
 	uint64_t until_ms;	    /* stop searching when trial_cpu_ms() exceeds this; 0: never */
 	bool late;		    /* the plan was refused only because of until_ms */
 	const char *instead;	    /* what the user can do if the plan is refused, or NULL */
+	const char *unusual;	    /* why the usual stickiness was not taken, or NULL */
 	bool promoted;		    /* the preferences are for the promoted role */
 	const char *role;	    /* that role's name in the CIB's schema */
 	struct cluster_config next; /* the CIB with all changes made */
