@@ -100,9 +100,17 @@ static const struct cluster_node *home_of(const struct cluster_config *cfg,
 /* ---- takeovers ---- */
 
 struct takeover {
-	const char *clone;
+	const char *service;
+	const char *attribute; /* if set, only this goes to the other node, and the service may
+				  follow */
 	const struct cluster_node *from, *to;
 };
+
+/* Is this an attribute of an agent, other than a promotion score? */
+static bool is_published(const char *name)
+{
+	return trial_is_set_by_agent(name) && !text_starts_with(name, "master-");
+}
 
 /* Agents such as pgsql and SAPHana publish the role in node attributes, which rules can follow.
  * in: from and to, node states that have a set of attributes. */
@@ -111,14 +119,10 @@ static void swap_attributes(xmlNode *from, xmlNode *to)
 	xmlNode *const states[] = { from, to };
 	xmlNode **pairs[] = { NULL, NULL };
 
-	for (size_t i = 0; i < 2; i++) {
-		for (DOM_EACH(pair, states[i], "nvpair")) {
-			const char *name = cibxml_attribute(pair, "name");
-
-			if (trial_is_set_by_agent(name) && !text_starts_with(name, "master-"))
+	for (size_t i = 0; i < 2; i++)
+		for (DOM_EACH(pair, states[i], "nvpair"))
+			if (is_published(cibxml_attribute(pair, "name")))
 				*ARRAY_APPEND(pairs[i]) = pair;
-		}
-	}
 	for (size_t i = 0; i < 2; i++) {
 		for (ARRAY_EACH(pair, pairs[i])) {
 			xmlUnlinkNode(*pair);
@@ -131,7 +135,7 @@ static void swap_attributes(xmlNode *from, xmlNode *to)
 static void swap_reports(const struct cluster_config *cfg, xmlNode *cib, const struct takeover *t)
 {
 	xmlNode *from = simulate_state(cib, t->from), *to = simulate_state(cib, t->to);
-	xmlNode *clone = cluster_resource(cfg, t->clone);
+	xmlNode *clone = cluster_resource(cfg, t->service);
 	struct cibusage_cluster c;
 
 	cibusage_open(&c, cib);
@@ -146,19 +150,51 @@ static void swap_reports(const struct cluster_config *cfg, xmlNode *cib, const s
 	swap_attributes(from, to);
 }
 
+static void move_attribute(xmlNode *cib, const struct takeover *t)
+{
+	xmlNode *pair = dom_find_with(simulate_state(cib, t->from), "name", t->attribute);
+	xmlNode *set = dom_find(simulate_state(cib, t->to), "instance_attributes");
+	xmlNode *old = dom_find_with(simulate_state(cib, t->to), "name", t->attribute);
+
+	if (pair == NULL || set == NULL)
+		return;
+	if (old != NULL)
+		cibxml_remove(old);
+	xmlUnlinkNode(pair);
+	xmlAddChild(set, pair);
+}
+
+/* Ban the service, or its promoted role, from all nodes but the new one. */
+static void force_service(const struct cluster_config *cfg, xmlNode *cib, const struct takeover *t)
+{
+	for (ARRAY_EACH(n, cfg->node))
+		simulate_set_location(cfg, cib, t->service, n->name,
+				      cluster_same_name(n->name, t->to->name) ? 0
+									      : -SCORE_INFINITY);
+}
+
 /* returns: the step after `start`, to be freed with trial_step_free(). */
 static struct trial_step take_over(const struct cluster_config *cfg, const struct trial_step *start,
 				   const struct takeover *t)
 {
 	xmlNode *cib = scratch_read(start->cib);
+	bool moves = t->from != NULL && t->from != t->to;
 
-	if (t->from != NULL && t->from != t->to)
+	if (moves && t->attribute != NULL)
+		move_attribute(cib, t);
+	else if (moves && cluster_is_promotable(cfg, cluster_resource(cfg, t->service)))
 		swap_reports(cfg, cib, t);
-	for (ARRAY_EACH(n, cfg->node))
-		simulate_set_location(cfg, cib, t->clone, n->name,
-				      cluster_same_name(n->name, t->to->name) ? 0
-									      : -SCORE_INFINITY);
+	if (t->attribute == NULL)
+		force_service(cfg, cib, t);
 	return settled(cfg, cib);
+}
+
+static const char *takeover_text(const struct takeover *t)
+{
+	if (t->attribute != NULL)
+		return text_make("the attribute %s favours %s over %s", t->attribute, t->to->name,
+				 t->from->name);
+	return text_make("%s takes over %s from %s", t->to->name, t->service, t->from->name);
 }
 
 /* The same moment in the cluster without a change, and with it. */
@@ -166,7 +202,7 @@ struct moment {
 	struct trial_step was, is;
 };
 
-/* returns: a text if a service arrives with the role only without the change, or else NULL. */
+/* returns: a text if a service arrives on the new node only without the change, or else NULL. */
 static const char *lost_follower(const struct handover_change *c, const struct moment *before,
 				 const struct moment *after, const struct takeover *t)
 {
@@ -175,8 +211,8 @@ static const char *lost_follower(const struct handover_change *c, const struct m
 
 		if (serves(c->was, &before->was, id, t->from) &&
 		    serves(c->was, &after->was, id, t->to) && !serves(c->is, &after->is, id, t->to))
-			return text_make("when %s takes over %s from %s, %s would no longer follow",
-					 t->to->name, t->clone, t->from->name, id);
+			return text_make("when %s, %s would no longer follow", takeover_text(t),
+					 id);
 	}
 	return NULL;
 }
@@ -186,10 +222,10 @@ static const char *lost_follower(const struct handover_change *c, const struct m
 static const char *compare_both_ways(const struct handover_change *c, const struct takeover *t,
 				     const struct trial_step *was)
 {
-	const struct takeover reverse = { t->clone, t->to, t->from };
-	/* The change may make the role begin on another node. */
-	const struct takeover align = { t->clone, home_of(c->was, in_service(c->is), t->clone),
-					t->from };
+	const struct takeover reverse = { t->service, t->attribute, t->to, t->from };
+	/* The change may make the service begin on another node. */
+	const struct takeover align = { t->service, t->attribute,
+					home_of(c->was, in_service(c->is), t->service), t->from };
 	struct moment start = { *in_service(c->was), take_over(c->is, in_service(c->is), &align) };
 	struct moment away = { *was, take_over(c->is, &start.is, t) };
 	const char *harm = lost_follower(c, &start, &away, t);
@@ -215,25 +251,24 @@ static bool interrupts_any(const struct trial_step *s, xmlNode *const *services)
 	return false;
 }
 
-/* Let each other instance take over, unless this role does not move the changed services. */
-static const char *compare_takeovers(const struct handover_change *c, const char *clone)
+/* Let each other node take over, unless that does not move the changed services. */
+static const char *compare_takeovers(const struct handover_change *c, struct takeover t)
 {
 	const struct trial_step *start = in_service(c->was);
-	struct takeover t = { .clone = clone, .from = home_of(c->was, start, clone) };
 
+	t.from = home_of(c->was, start, t.service);
 	for (ARRAY_EACH(n, c->was->node)) {
 		struct trial_step was;
 		const char *harm = NULL;
 		bool taken, matters;
 
-		if (t.from == NULL || !trial_runs(start, clone, n->name) ||
-		    serves(c->was, start, clone, n))
+		if (t.from == NULL || n->xml == NULL || serves(c->was, start, t.service, n))
 			continue;
 		if (c->until_ms != 0 && trial_cpu_ms() > c->until_ms)
 			return "not every takeover was simulated";
 		t.to = n;
 		was = take_over(c->was, start, &t);
-		taken = serves(c->was, &was, clone, n);
+		taken = serves(c->was, &was, t.service, n);
 		matters = interrupts_any(&was, c->changed);
 		if (taken && matters)
 			harm = compare_both_ways(c, &t, &was);
@@ -244,15 +279,43 @@ static const char *compare_takeovers(const struct handover_change *c, const char
 	return NULL;
 }
 
+/* Add what else a service may follow: another one by a finite score, or an agent's attribute. */
+static void add_leaders(struct cluster_config *cfg, xmlNode *service, struct takeover **all)
+{
+	struct colocation *bound = simulate_colocations(cfg, trial_of(cfg)->step[0].cib, service);
+	xmlNode *status = cibxml_child(cfg->cib, "status");
+
+	for (ARRAY_EACH(x, bound))
+		if (x->leads && x->score > 0 && x->score < SCORE_INFINITY &&
+		    !cluster_is_cloned(x->with))
+			*ARRAY_APPEND(*all) = (struct takeover){
+				.service = cibxml_id(cluster_outermost(x->with))
+			};
+	for (DOM_EACH(pair, status, "nvpair")) {
+		const char *name = cibxml_attribute(pair, "name");
+
+		if (!is_published(name) || dom_find_with(status, "name", name) != pair)
+			continue;
+		if (dom_find_with(cfg->constraints, "attribute", name) != NULL ||
+		    dom_find_with(cfg->constraints, "score-attribute", name) != NULL)
+			*ARRAY_APPEND(*all) = (struct takeover){ .service = cibxml_id(service),
+								 .attribute = name };
+	}
+}
+
 const char *handover_find_harm(const struct handover_change *c)
 {
-	size_t count = array_count(c->was->service);
+	struct takeover *all = NULL;
 	const char *harm = NULL;
 
-	for (size_t i = 0; i < count && harm == NULL; i++) {
-		trial_progress("simulating takeovers", i, count);
-		if (cluster_is_promotable(c->was, c->was->service[i]))
-			harm = compare_takeovers(c, cibxml_id(c->was->service[i]));
+	for (ARRAY_EACH(x, c->was->service))
+		if (cluster_is_promotable(c->was, *x))
+			*ARRAY_APPEND(all) = (struct takeover){ .service = cibxml_id(*x) };
+	for (ARRAY_EACH(x, c->changed))
+		add_leaders(c->was, *x, &all);
+	for (size_t i = 0; i < array_count(all) && harm == NULL; i++) {
+		trial_progress("simulating takeovers", i, array_count(all));
+		harm = compare_takeovers(c, all[i]);
 	}
 	trial_progress("", 0, 0);
 	return harm;

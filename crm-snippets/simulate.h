@@ -52,6 +52,7 @@ struct colocation {
 	const char *role; /* the role of `with`, or NULL for any */
 	const char *id;	  /* the constraint's id */
 	bool promoted;	  /* it applies to the first resource's promoted role */
+	bool leads;	  /* the first resource is placed by `with`, and not the reverse */
 	int score;
 };
 
@@ -164,7 +165,7 @@ struct handover_change {
 	uint64_t until_ms;		 /* give up when trial_cpu_ms() exceeds this; 0: never */
 };
 
-/* Whatever follows a promoted role in a takeover must still follow it after the change.
+/* Whatever follows a promoted role, a service or an attribute must still do so after the change.
  * returns: a description of the first service that does not, or NULL. */
 const char *handover_find_harm(const struct handover_change *c);
 /* Does the stickiness of these suspects keep pcs and crm from moving a service? */
