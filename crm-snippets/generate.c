@@ -238,6 +238,11 @@ static void print_plan(struct cluster_config *cfg, const struct plan *p, enum fo
 	if (p->change == NULL)
 		print_line(form, text_line("%s already follows the policy: nothing to change",
 					   text_word(p->rsc)));
+	/* Pacemaker may notice that a move is due only at the next change of the CIB. */
+	for (ARRAY_EACH(x, trial_of(cfg)->step[0].interrupted))
+		print_line(form, text_line("warning: Pacemaker is due to interrupt %s, and any "
+					   "change can set that off",
+					   text_word(cibxml_id(*x))));
 	if (p->unusual != NULL)
 		print_line(form, text_line("avoids the usual stickiness: %s", p->unusual));
 	for (ARRAY_EACH(c, p->change))

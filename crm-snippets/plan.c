@@ -500,6 +500,10 @@ const char *plan_make(struct cluster_config *cfg, struct plan *p)
 		crm_end(COMMAND_FAILED, "the CIB has no resource '%s'", p->rsc);
 	if (cluster_agent_has(cfg, dom_find(old, "primitive"), "class", "stonith"))
 		return text_make("%s is a fence device, so its location does not matter", p->rsc);
+	if (!cluster_is_cloned(old) && cibxml_is(old->parent, "group") &&
+	    old != dom_find(old->parent, "primitive"))
+		return text_make("%s runs where its group does: name %s", p->rsc,
+				 cibxml_id(old->parent));
 	if (p->prefer != NULL)
 		preference_by_list(cfg, p->prefer, &w);
 	else if (p->policy == PLAN_FOLLOW && cfg->model == NULL)
