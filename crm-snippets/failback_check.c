@@ -1,24 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Checks whether the cluster and the target allow a failback. */
 #include <string.h>
 
 #include "crm-snippets/failback.h"
 #include "crm-snippets/rules/rules.h"
 
-static void check_node(struct failback *b, xmlNode *shown)
+const char *failback_obstacle(const struct failback *b, xmlNode *shown)
 {
 	const xmlNode *x = cluster_node_element(dom_find(shown, "nodes"), "name", b->to);
 
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
-		failback_refuse(b, "this partition has no quorum");
+		return "this partition has no quorum";
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
-		failback_refuse(b, "%s is not online", b->to);
-	else if (cibxml_has(x, "shutdown", "true"))
-		failback_refuse(b, "%s is shutting down", b->to);
+		return text_make("%s is not online", b->to);
+	if (cibxml_has(x, "shutdown", "true"))
+		return text_make("%s is shutting down", b->to);
 	if (cibxml_has(x, "standby", "true") || cibxml_has(x, "standby_onfail", "true"))
-		failback_refuse(b, "%s is in standby", b->to);
+		return text_make("%s is in standby", b->to);
 	if (cibxml_has(x, "maintenance", "true"))
-		failback_refuse(b, "%s is in maintenance", b->to);
+		return text_make("%s is in maintenance", b->to);
+	return NULL;
 }
 
 /* Add the target's attributes from one section of the CIB. Skip names that are already listed. */
@@ -123,6 +125,13 @@ static void check_attributes(struct failback *b)
 	check_vote(b, vote);
 }
 
+/* The shell command that clears a move or ban. in: node, or NULL for all nodes. */
+static const char *clear_command(const char *rsc, const char *node)
+{
+	return text_make("crm_resource --clear --resource %s%s%s", text_word(rsc),
+			 node != NULL ? " --node " : "", node != NULL ? text_word(node) : "");
+}
+
 /* Check a constraint from an earlier move or ban. If it has no lifetime, it would conflict with
  * ours. If it has one, our move may remove it, and the user must be told. */
 static void check_leftover(struct failback *b, xmlNode *constraint)
@@ -132,17 +141,18 @@ static void check_leftover(struct failback *b, xmlNode *constraint)
 	const char *node = cibxml_attribute(uname != NULL ? uname : constraint,
 					    uname != NULL ? "value" : "node");
 	const char *id = cibxml_id(constraint);
+	bool prefers = cibvalue_score(cibxml_attribute(dom_find(constraint, "rule"), "score")) > 0;
 	bool over, target = cluster_same_name(node, b->to);
 	const char *end = move_leftover_end(constraint, &over);
 
 	if (end == NULL)
 		failback_refuse(b,
 				"an earlier move or ban has left the constraint %s; %s removes it",
-				id, failback_clear_command(b->rsc, NULL));
+				id, clear_command(b->rsc, NULL));
 	else if (!over && text_starts_with(id, "cli-ban-") && target)
 		failback_refuse(b, "%s is banned from %s by %s until %s; %s removes it", b->rsc,
-				b->to, id, end, failback_clear_command(b->rsc, b->to));
-	else if (!over && text_starts_with(id, "cli-prefer-") && node != NULL && !target)
+				b->to, id, end, clear_command(b->rsc, b->to));
+	else if (!over && prefers && node != NULL && !target)
 		failback_warn(b,
 			      "an earlier move keeps %s on %s until %s; this move would cancel it",
 			      b->rsc, node, end);
@@ -165,10 +175,14 @@ static void check_managed(struct failback *b, xmlNode *shown)
 
 void failback_check(struct failback *b, xmlNode *shown)
 {
-	check_node(b, shown);
+	const char *obstacle = failback_obstacle(b, shown);
+
+	if (obstacle != NULL)
+		failback_refuse(b, "%s", obstacle);
 	check_managed(b, shown);
 	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location"))
-		if (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc))
+		if (failback_replaces(b, constraint) ||
+		    (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc)))
 			check_leftover(b, constraint);
 	check_attributes(b);
 }

@@ -1,138 +1,269 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The constraints of a failback. */
+/*
+ * Writes and removes the constraints of a failback. Their ids are qarb-failback-RUN.PART.
+ *
+ * A dated set of meta attributes could lower the stickiness, and so avoid the ban. But crm and
+ * crm_resource would write later edits into that set, where they have no effect.
+ */
 #include "crm-snippets/failback.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include <crm/common/results.h>
 
-/* Run a tool that changes the CIB. cib and the result are those of failback_constrain(). */
-static int change_cib(const struct failback *b, const char *cib, const char *const command[])
+#include "crm-snippets/rules/rules.h"
+
+enum { SIMULATED_LEASE_S = 86400 }; /* longer than any simulation */
+
+/* returns: the beginning of the ids of this part. */
+static const char *id_of(const struct failback *b, enum failback_part part)
+{
+	static const char *const names[] = {
+		[FAILBACK_PREFERENCE] = "lease-prefer",
+		[FAILBACK_BAN] = "lease-ban",
+		[FAILBACK_LEASE] = "lease-",
+		[FAILBACK_ALL] = "",
+	};
+
+	return text_make("%s%08x.%s", FAILBACK_ID_PREFIX, b->run, names[part]);
+}
+
+static const char *date_text(time_t when)
+{
+	char text[sizeof("2000-01-01 00:00:00Z")] = "";
+	struct tm utc;
+
+	(void)strftime(text, sizeof(text), "%F %TZ", gmtime_r(&when, &utc));
+	return text_make("%s", text);
+}
+
+/* ---- the lease and the guards ---- */
+
+/* Constraints that are being put together. */
+struct draft {
+	const struct failback *b;
+	const xmlNode *cib; /* the one that they are for */
+	xmlNode *constraints;
+	time_t end;
+};
+
+/* in: rsc, the moved resource, or another one whose promoted role moves. returns: the rule. */
+static xmlNode *add_location(const struct draft *d, const char *id, const xmlNode *rsc,
+			     const char *node, int score)
+{
+	xmlNode *x = dom_add(d->constraints, "rsc_location", "id", id, "rsc", cibxml_id(rsc), NULL);
+	xmlNode *rule = dom_add(x, "rule", "id", text_make("%s-rule", id), "score",
+				cluster_score_text(score), "boolean-op", "and", NULL);
+
+	/* The scheduler heeds the role of the rule, not that of its constraint. */
+	if (d->b->role_only || rsc != d->b->xml)
+		cibxml_set(rule, "role", schema_has_promoted(d->cib) ? "Promoted" : "Master");
+	dom_add(rule, "expression", "id", text_make("%s-node", id), "attribute", "#uname",
+		"operation", "eq", "value", node, NULL);
+	dom_add(rule, "date_expression", "id", text_make("%s-end", id), "operation", "lt", "end",
+		date_text(d->end), NULL);
+	return rule;
+}
+
+static void draft_lease(const struct draft *d)
+{
+	const struct failback *b = d->b;
+
+	(void)add_location(d, id_of(b, FAILBACK_PREFERENCE), b->xml, b->to, SCORE_INFINITY);
+	if (b->banned != NULL)
+		(void)add_location(d, id_of(b, FAILBACK_BAN), b->xml, b->banned, -SCORE_INFINITY);
+}
+
+/* Ban rsc from the target once a node attribute there has grown by more than `tolerated`. */
+static void add_guard(const struct draft *d, const xmlNode *rsc, const char *attribute,
+		      int tolerated)
+{
+	const struct failback *b = d->b;
+	xmlNode *state = cluster_node_element(cibxml_child(b->cfg->cib, "status"), "uname", b->to);
+	const char *present = cibxml_attribute(dom_find_with(state, "name", attribute), "value");
+	const char *id = text_make("%sguard-%lu", id_of(b, FAILBACK_ALL),
+				   xmlChildElementCount(d->constraints) + 1);
+	xmlNode *rule = add_location(d, id, rsc, b->to, -SCORE_INFINITY);
+
+	dom_add(rule, "expression", "id", text_make("%s-failed", id), "attribute", attribute,
+		"operation", "gt", "type", "number", "value",
+		text_make("%lld", cibvalue_number(present, 0) + tolerated), NULL);
+}
+
+/* Guard against one kind of failure of an operation's primitive. A role that merely follows the
+ * moved resource might stay on the target, so it gets a guard of its own. */
+static void guard_against(const struct draft *d, const struct operation *op, const char *attribute,
+			  int tolerated)
+{
+	const xmlNode *owner = cluster_outermost(op->primitive);
+
+	if (dom_find_with(d->constraints, "attribute", attribute) != NULL)
+		return;
+	add_guard(d, d->b->xml, attribute, tolerated);
+	if (owner != d->b->xml && cluster_is_promotable(d->b->cfg, owner))
+		add_guard(d, owner, attribute, tolerated);
+}
+
+/* One restart on the target is cheaper than the way back, so a monitor may fail once. The history
+ * has the intervals as Pacemaker has resolved them. */
+static void guard_monitors(const struct draft *d, const struct operation *op)
+{
+	for (DOM_EACH(x, cibxml_child(d->b->cfg->cib, "status"), "lrm_rsc_op")) {
+		long long ms = cibvalue_number(cibxml_attribute(x, "interval"), 0);
+
+		if (ms > 0 && cibxml_has(x->parent, "id", op->resource))
+			guard_against(d, op,
+				      text_make("fail-count-%s#monitor_%lld", op->resource, ms), 1);
+	}
+}
+
+static bool brings_service(const struct failback *b, const struct operation *op)
+{
+	if (op->primitive == NULL || !cluster_same_name(op->node, b->to) ||
+	    !text_is_one_of(op->task, "start", "promote", "migrate_from"))
+		return false;
+	return cluster_outermost(op->primitive) == b->xml ||
+	       cluster_is_service(b->cfg, op->primitive);
+}
+
+/* The fail count of a start may be INFINITY, which is no number. So use the time of the failure. A
+ * failed migration sets neither, and Pacemaker goes on with an ordinary start. */
+static void draft_guards(const struct draft *d)
+{
+	for (ARRAY_EACH(op, d->b->operation)) {
+		const char *task = text_is_one_of(op->task, "promote") ? "promote" : "start";
+
+		if (!brings_service(d->b, op))
+			continue;
+		guard_against(d, op, text_make("last-failure-%s#%s_0", op->resource, task), 0);
+		guard_monitors(d, op);
+	}
+}
+
+/* ---- what earlier moves have left ---- */
+
+/* Has the failback that wrote this constraint also written one for our resource? */
+static bool shares_resource(const struct failback *b, const xmlNode *constraint)
+{
+	const char *run = text_make("%s.", text_before(cibxml_id(constraint), "."));
+
+	for (CIBXML_EACH(x, b->cfg->constraints, "rsc_location"))
+		if (text_starts_with(cibxml_id(x), run) && cibxml_has(x, "rsc", b->rsc))
+			return true;
+	return false;
+}
+
+bool failback_replaces(const struct failback *b, xmlNode *constraint)
+{
+	const char *id = cibxml_id(constraint);
+	bool over;
+
+	/* The id becomes a string in an XPath. No schema allows a quote in it. */
+	if (move_leftover_end(constraint, &over) == NULL || strchr(id, '\'') != NULL)
+		return false;
+	if (text_starts_with(id, FAILBACK_ID_PREFIX))
+		return over || shares_resource(b, constraint);
+	return text_starts_with(id, "cli-prefer-") && cibxml_has(constraint, "rsc", b->rsc);
+}
+
+/* ---- changes to a copy of the CIB ---- */
+
+void failback_begin_in(const struct failback *b, xmlNode *cib)
+{
+	const struct draft d = { b, cib, dom_find(cib, "constraints"),
+				 time(NULL) + SIMULATED_LEASE_S };
+	xmlNode **replaced = NULL;
+
+	for (CIBXML_EACH(x, d.constraints, "rsc_location"))
+		if (failback_replaces(b, x))
+			*ARRAY_APPEND(replaced) = x;
+	dom_remove_all(replaced);
+	draft_lease(&d);
+}
+
+void failback_end_in(const struct failback *b, xmlNode *cib)
+{
+	xmlNode **ours = NULL;
+
+	for (DOM_EACH(x, cib, "rsc_location"))
+		if (text_starts_with(cibxml_id(x), id_of(b, FAILBACK_ALL)))
+			*ARRAY_APPEND(ours) = x;
+	dom_remove_all(ours);
+}
+
+/* ---- changes to the live CIB ---- */
+
+/* in: if_missing, the exit code if the element does not exist, which prints no error. */
+static int change_cib(const char *const command[], int if_missing)
 {
 	const char *output;
-	int rc = runner_run(cib, command, RUNNER_ERRORS | (cib != NULL ? 0 : RUNNER_CHANGES),
-			    &output);
+	int rc = runner_run(NULL, command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
 
-	if (rc == CRM_EX_MULTIPLE)
-		crm_end(COMMAND_UNSAFE,
-			"refused: %s runs on several nodes, but crm_resource can only move it from "
-			"a single node",
-			b->rsc);
+	if (rc == CRM_EX_OK)
+		return COMMAND_DONE;
+	if (rc == CRM_EX_NOSUCH)
+		return if_missing;
 	if (rc > 0)
 		runner_complain(output);
-	if (rc != 0 && cib != NULL)
-		runner_fail(command[0], rc);
-	/* The caller reports the state of the live CIB. */
-	if (rc != 0 && rc != CHILD_INTERRUPTED)
-		crm_message("%s %s", command[0], runner_text(rc));
-	return rc != 0 ? runner_exit(rc) : COMMAND_DONE;
+	crm_message("%s %s", command[0], runner_text(rc));
+	return runner_exit(rc);
 }
 
-/* A promotion may be under way when the ban comes, and another one follows on the way back. */
-uint64_t failback_recovery_s(const struct failback *b)
+static int add_live(const struct failback *b, void (*fill)(const struct draft *), time_t end)
 {
-	return MAX(b->timeout_s, 2 * b->promotion_s);
+	const struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
+	const char *file;
+
+	fill(&d);
+	file = scratch_save(d.constraints);
+	cibxml_free(d.constraints);
+	return change_cib((const char *const[]){ "cibadmin", "--modify", "--scope=constraints",
+						 "--xml-file", file, NULL },
+			  COMMAND_FAILED);
 }
 
-/* Add ("--move", "--ban") or remove ("--clear") a constraint for one node. It has a lifetime.
- * The other arguments and the result are those of failback_constrain(). */
-static int change_constraint(const struct failback *b, const char *cib, const char *what,
-			     const char *node)
+int failback_add_guards(const struct failback *b, time_t end)
 {
-	bool bans_target = strcmp(what, "--ban") == 0 && cluster_same_name(node, b->to);
-	uint64_t lifetime_s = bans_target ? failback_recovery_s(b) : b->timeout_s;
-	const char *more = strcmp(what, "--clear") != 0
-				   ? text_make("--lifetime=PT%" PRIu64 "S", lifetime_s)
-				   : NULL;
-	const char *role = b->promotable ? "--promoted" : NULL;
-	/* Without --node, --clear would also remove the bans from all other nodes. */
-	const char *const command[] = { "crm_resource", what, "--resource", b->rsc, "--node",
-					node,		more, role,	    NULL };
-
-	return change_cib(b, cib, command);
+	return add_live(b, draft_guards, end);
 }
 
-static const char *ban_id(const struct failback *b)
+int failback_add_lease(const struct failback *b, time_t end)
 {
-	return text_make("cli-ban-%s-on-%s", b->rsc, b->banned);
+	return add_live(b, draft_lease, end);
 }
 
-static xmlNode *find_ban(const struct failback *b, xmlNode *cib)
+int failback_renew(const struct failback *b, enum failback_part part, time_t end)
 {
-	for (DOM_EACH(x, cib, "rsc_location"))
-		if (cibxml_has(x, "id", ban_id(b)) && cibxml_child(x, "rule") != NULL)
-			return x;
-	crm_end(COMMAND_FAILED, "crm_resource writes no ban with a lifetime: nothing was changed");
+	const char *xml = text_make("<date_expression id='%s-end' end='%s'/>", id_of(b, part),
+				    date_text(end));
+	const char *const command[] = { "cibadmin",   "--modify", "--scope=constraints",
+					"--xml-text", xml,	  NULL };
+
+	return change_cib(command, COMMAND_FAILED);
 }
 
-/* A new ban would be merged into an expired one with its id, and take over its role. */
-static int clear_old_ban(const struct failback *b, const char *cib)
+/* in: condition, a predicate of XPath. */
+static int remove_live(const char *condition)
 {
-	if (b->banned == NULL || dom_find_with(b->cfg->constraints, "id", ban_id(b)) == NULL)
-		return COMMAND_DONE;
-	return change_constraint(b, cib, "--clear", b->banned);
-}
-
-/* A ban with a lifetime has a rule, and then the scheduler heeds only the role of that rule.
- * crm_resource gives it none, so its ban would stop the old primary instead of demoting it.
- * returns: a file with the corrected ban. */
-static const char *draft_ban(const struct failback *b)
-{
-	xmlNode *constraints = cibxml_parse("<constraints/>"), *ban;
-	xmlNode *cib = simulate_copy(b->cfg, false);
-	const char *file = scratch_save(cib);
-
-	cibxml_free(cib);
-	(void)clear_old_ban(b, file);
-	(void)change_constraint(b, file, "--ban", b->banned);
-	cib = scratch_read(file);
-	ban = xmlAddChild(constraints, xmlDocCopyNode(find_ban(b, cib), constraints->doc, 1));
-	if (b->bans_role)
-		cibxml_set(cibxml_child(ban, "rule"), "role", "Promoted");
-	file = scratch_save(constraints);
-	cibxml_free(constraints);
-	cibxml_free(cib);
-	return file;
-}
-
-static int add_constraints(const struct failback *b, const char *cib)
-{
-	/* The draft can end the program, so it comes before any change. */
-	const char *ban = b->banned != NULL ? draft_ban(b) : NULL;
-	const char *const add_ban[] = {
-		"cibadmin", "--modify", "--scope=constraints", "--xml-file", ban, NULL,
+	const char *path = text_make("//rsc_location[%s]", condition);
+	const char *const command[] = {
+		"cibadmin", "--delete-all", "--force", "--xpath", path, NULL
 	};
-	int code = clear_old_ban(b, cib);
 
-	if (code == COMMAND_DONE)
-		code = change_constraint(b, cib, "--move", b->to);
-	if (code != COMMAND_DONE || ban == NULL)
-		return code;
-	return change_cib(b, cib, add_ban);
+	return change_cib(command, COMMAND_DONE);
 }
 
-static int remove_constraints(const struct failback *b, const char *cib)
+int failback_remove(const struct failback *b, enum failback_part part)
 {
-	int code = change_constraint(b, cib, "--clear", b->to), ban = COMMAND_DONE;
-
-	if (b->banned != NULL)
-		ban = change_constraint(b, cib, "--clear", b->banned);
-	return code != COMMAND_DONE ? code : ban;
+	return remove_live(text_make("starts-with(@id,'%s')", id_of(b, part)));
 }
 
-int failback_constrain(const struct failback *b, const char *cib, bool add)
+int failback_remove_replaced(const struct failback *b)
 {
-	return add ? add_constraints(b, cib) : remove_constraints(b, cib);
-}
+	const char *ids = "";
 
-int failback_ban_target(const struct failback *b, bool add)
-{
-	return change_constraint(b, NULL, add ? "--ban" : "--clear", b->to);
-}
-
-const char *failback_clear_command(const char *rsc, const char *node)
-{
-	return text_make("crm_resource --clear --resource %s%s%s", text_word(rsc),
-			 node != NULL ? " --node " : "", node != NULL ? text_word(node) : "");
+	for (CIBXML_EACH(x, b->cfg->constraints, "rsc_location"))
+		if (failback_replaces(b, x))
+			ids = text_join(ids, " or ", text_make("@id='%s'", cibxml_id(x)));
+	return ids[0] != 0 ? remove_live(ids) : COMMAND_DONE;
 }

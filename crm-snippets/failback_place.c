@@ -2,8 +2,6 @@
 /* Finds where the resource of a failback runs, and what has stopped since the command began. */
 #include "crm-snippets/failback.h"
 
-#include <string.h>
-
 xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code)
 {
 	static const char *const command[] = { "crm_mon", "-1", "--output-as=xml", NULL };
@@ -19,58 +17,102 @@ bool failback_is_off(const struct failback *b, const xmlNode *primitive)
 	       (b->promotable && (cibvalue_is(role, "Unpromoted") || cibvalue_is(role, "Slave")));
 }
 
-static void add_text(struct failback_place *p, const char *id, const char *what, const char *node)
+/* What the members of the resource are doing. */
+struct activity {
+	const char **node;  /* an array of the nodes that have one */
+	const char *change; /* such as "is starting on node1", or NULL */
+	bool pending;	    /* an operation is pending, if only a first monitor */
+	bool missing;	    /* one of them is on no node */
+	bool failed;
+};
+
+/* returns: the words for a pending operation that changes the resource, or NULL. */
+static const char *change_text(const struct failback *b, const struct place *at)
 {
-	p->text = text_make("%s%s%s %s%s%s", p->text, p->text[0] != 0 ? ", " : "", id, what,
-			    node != NULL ? " on " : "", node != NULL ? node : "");
+	static const struct {
+		const char *pending, *text;
+		bool promotable;
+	} changes[] = {
+		{ "Starting", "is starting on", false },
+		{ "Stopping", "is stopping on", false },
+		{ "Promoting", "is being promoted on", true },
+		{ "Demoting", "is being demoted on", true },
+	};
+
+	if (cibvalue_is(at->pending, "Migrating"))
+		return "is migrating";
+	for (size_t i = 0; i < ARRAY_SIZE(changes); i++)
+		if (changes[i].promotable == b->promotable &&
+		    cibvalue_is(at->pending, changes[i].pending))
+			return text_make("%s %s", changes[i].text, at->node);
+	return NULL;
 }
 
-/* returns: the node where the primitive runs; "" if it runs on none or on several. */
-static const char *node_of(const struct failback *b, const struct place *all,
-			   const xmlNode *primitive, struct failback_place *p)
+static void add_node(struct activity *m, const char *node)
 {
-	const char *id = cibxml_id(primitive), *node = "";
-	size_t count = 0;
+	for (ARRAY_EACH(known, m->node))
+		if (*known == node)
+			return;
+	*ARRAY_APPEND(m->node) = node;
+}
+
+static void add_member(const struct failback *b, const struct place *all, const xmlNode *primitive,
+		       struct activity *m)
+{
+	bool found = false;
 
 	for (ARRAY_EACH(at, all)) {
 		if (at->primitive != primitive)
 			continue;
-		if (at->pending != NULL) {
-			p->settled = false;
-			add_text(p, id, at->pending, at->node);
-		}
-		if (at->promoted && at->failed)
-			add_text(p, id, "failed", at->node);
+		m->pending = m->pending || at->pending != NULL;
+		if (m->change == NULL)
+			m->change = change_text(b, at);
 		if (b->promotable && (!at->promoted || at->failed))
 			continue;
-		if (at->pending == NULL)
-			add_text(p, id, b->promotable ? "promoted" : "started", at->node);
-		node = at->node;
-		count++;
+		m->failed = m->failed || at->failed;
+		add_node(m, at->node);
+		found = true;
 	}
-	if (count == 0 && p->settled)
-		add_text(p, id, b->promotable ? "not promoted" : "stopped", NULL);
-	return count == 1 ? node : "";
+	m->missing = m->missing || !found;
+}
+
+static const char *state_text(const struct failback *b, const struct activity *m)
+{
+	const char *nodes = "";
+
+	if (m->change != NULL)
+		return m->change;
+	if (m->node == NULL)
+		return b->promotable ? "is not promoted" : "is stopped";
+	for (ARRAY_EACH(node, m->node))
+		nodes = text_join(nodes, " and ", *node);
+	if (m->failed)
+		return text_make("has failed on %s", nodes);
+	return text_make("%s %son %s", b->promotable ? "is promoted" : "runs",
+			 m->missing ? "in part " : "", nodes);
 }
 
 struct failback_place failback_place(const struct failback *b, const struct place *all)
 {
-	struct failback_place p = { .node = "", .settled = true, .text = "" };
-	bool first = true, off = false;
+	const xmlNode *first = dom_find(b->xml, "primitive");
+	struct failback_place p = { .node = "" };
+	struct activity m = { 0 };
 
 	for (DOM_EACH(x, b->xml, "primitive")) {
-		const char *node;
+		bool off = failback_is_off(b, x);
 
+		if (!off || x == first)
+			add_member(b, all, x, &m);
 		/* A disabled member of a group also stops the members after it. */
-		off = off || failback_is_off(b, x);
-		if (off && !first)
-			continue;
-		node = node_of(b, all, x, &p);
-		if (first || strcmp(p.node, node) != 0)
-			p.node = first ? node : "";
-		first = false;
+		if (off)
+			break;
 	}
-	p.there = p.settled && cluster_same_name(p.node, b->to);
+	p.scattered = array_count(m.node) > 1;
+	if (m.node != NULL && !p.scattered && !m.missing)
+		p.node = m.node[0];
+	p.text = text_make("%s %s", b->rsc, state_text(b, &m));
+	p.between = m.node != NULL && m.missing && m.change == NULL;
+	p.there = !m.pending && cluster_same_name(p.node, b->to);
 	return p;
 }
 

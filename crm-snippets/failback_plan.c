@@ -25,15 +25,12 @@ static void report_drbd_constraints(struct failback *b, const char *cib)
 	}
 }
 
-/* Simulate what follows when the constraints are added or removed. in: cib, which this frees. */
-static struct trial_step simulate_change(const struct failback *b, xmlNode *cib, bool add)
+/* Simulate what Pacemaker does with this CIB, and free it. */
+static struct trial_step simulate_until_idle(const struct failback *b, xmlNode *cib)
 {
 	struct trial_step step = { .event = TRIAL_START };
-	const char *file = scratch_save(cib);
 
-	cibxml_free(cib);
-	(void)failback_constrain(b, file, add);
-	(void)trial_step(b->cfg, scratch_read(file), &step);
+	(void)trial_step(b->cfg, cib, &step);
 	return step;
 }
 
@@ -51,11 +48,12 @@ static void swap_scores(const struct cibusage_cluster *c, const struct operation
 }
 
 /* returns: the CIB after the move, with the promotion scores that the agents may then have set. */
-static xmlNode *cib_after(const struct trial_step *move)
+static xmlNode *cib_after(const struct failback *b, const struct trial_step *move)
 {
 	xmlNode *cib = scratch_read(move->cib);
 	struct cibusage_cluster c;
 
+	failback_end_in(b, cib);
 	cibusage_open(&c, cib);
 	for (ARRAY_EACH(demote, move->operation)) {
 		if (demote->primitive == NULL || !text_is_one_of(demote->task, "demote"))
@@ -76,8 +74,6 @@ static void add_to_plan(struct failback *b, const struct trial_step *step)
 		if (b->operation == NULL)
 			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
 		*ARRAY_APPEND(b->operation) = *op;
-		if (text_is_one_of(op->task, "promote"))
-			b->promotion_s = MAX(b->promotion_s, op->timeout_s);
 		(void)printf("  %zu. %s\n", array_count(b->operation), transition_text(op));
 	}
 }
@@ -85,7 +81,7 @@ static void add_to_plan(struct failback *b, const struct trial_step *step)
 /* Show the plan, and judge the cluster as it is when the constraints have been removed. */
 static void judge_plan(struct failback *b, const struct trial_step *move)
 {
-	struct trial_step end = simulate_change(b, cib_after(move), false);
+	struct trial_step end = simulate_until_idle(b, cib_after(b, move));
 	struct failback_place p = failback_place(b, end.at);
 	const char *lost = failback_losses(b, end.at);
 
@@ -93,6 +89,10 @@ static void judge_plan(struct failback *b, const struct trial_step *move)
 	add_to_plan(b, &end);
 	if (b->banned != NULL)
 		(void)printf("A temporary ban moves it off %s.\n", b->banned);
+	if (b->banned != NULL &&
+	    cibvalue_ms(cluster_property(b->cfg, "cluster-recheck-interval", NULL)) == 0)
+		failback_warn(b, "cluster-recheck-interval is 0: if this command dies, Pacemaker "
+				 "does not notice that the ban has expired");
 	if (lost[0] != 0)
 		failback_warn(b, "%s would stay down", lost);
 	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to))
@@ -103,42 +103,47 @@ static void judge_plan(struct failback *b, const struct trial_step *move)
 	trial_step_free(&end);
 }
 
-static void simulate_again(const struct failback *b, struct trial_step *move)
+/* Simulate one kind of lease. in, out: move, whose earlier result is freed.
+ * returns: whether the resource arrives. */
+static bool try_lease(struct failback *b, const char *banned, bool role_only,
+		      struct trial_step *move)
 {
-	trial_step_free(move);
-	*move = simulate_change(b, simulate_copy(b->cfg, false), true);
+	xmlNode *cib = simulate_copy(b->cfg, false);
+
+	if (move->cib != NULL)
+		trial_step_free(move);
+	b->banned = banned;
+	b->role_only = role_only;
+	failback_begin_in(b, cib);
+	*move = simulate_until_idle(b, cib);
+	return cluster_same_name(failback_place(b, move->at).node, b->to);
 }
 
-static bool arrives(const struct failback *b, const struct trial_step *move)
+/* The role alone cannot move if the target has no copy, or if it follows another service. */
+static bool try_role_first(struct failback *b, const char *banned, struct trial_step *move)
 {
-	return cluster_same_name(failback_place(b, move->at).node, b->to);
+	if (b->promotable && try_lease(b, banned, true, move))
+		return true;
+	return try_lease(b, banned, false, move);
 }
 
 void failback_plan(struct failback *b)
 {
-	struct trial_step move = simulate_change(b, simulate_copy(b->cfg, false), true);
+	struct trial_step move = { 0 };
+	bool arrives = try_role_first(b, NULL, &move);
 	struct failback_place p = failback_place(b, move.at);
 
-	/* A move ties with a stickiness of INFINITY, and then the resource stays. */
-	if (p.node[0] != 0 && !cluster_same_name(p.node, b->to)) {
-		b->banned = p.node;
-		b->bans_role = b->promotable;
-		simulate_again(b, &move);
-	}
-	/* The role alone cannot move if the target has no copy, or if it follows another service.
-	 */
-	if (b->bans_role && !arrives(b, &move)) {
-		b->bans_role = false;
-		simulate_again(b, &move);
-	}
-	if (arrives(b, &move)) {
+	/* The preference ties with a stickiness of INFINITY, and then the resource stays. */
+	if (!arrives && p.node[0] != 0)
+		arrives = try_role_first(b, p.node, &move);
+	if (arrives) {
 		judge_plan(b, &move);
 	} else {
 		report_drbd_constraints(b, move.cib);
 		failback_refuse(b,
 				"Pacemaker would not run %s on the target: constraints, bans or "
-				"failures prevent it (%s)",
-				b->rsc, p.text);
+				"failures prevent it",
+				b->rsc);
 	}
 	trial_step_free(&move);
 }

@@ -26,8 +26,33 @@ const char *move_leftover_end(xmlNode *constraint, bool *over)
 	return end;
 }
 
+/* A failback that does not reach its end leaves several constraints. They make one finding. */
+static void check_failbacks(const struct cluster_config *cfg, struct findings *out)
+{
+	xmlNode **expired = NULL;
+
+	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
+		bool over;
+
+		if (!text_starts_with(cibxml_id(constraint), FAILBACK_ID_PREFIX))
+			continue;
+		/* The remedy would also remove the guards of a move that is under way. */
+		if (move_leftover_end(constraint, &over) == NULL || !over)
+			return;
+		*ARRAY_APPEND(expired) = constraint;
+	}
+	if (expired == NULL)
+		return;
+	finding_add(out, SEVERITY_INFO, NULL,
+		    "an unfinished failback left these constraints behind; they have expired");
+	finding_add_ids(out, expired);
+	finding_remedy(out, "cibadmin --delete-all --force --xpath %s",
+		       text_word("//rsc_location[starts-with(@id,\"" FAILBACK_ID_PREFIX "\")]"));
+}
+
 void move_leftover_check(struct cluster_config *cfg, struct findings *out)
 {
+	check_failbacks(cfg, out);
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
 		const char *rsc = cibxml_attribute(constraint, "rsc");
 		bool over;

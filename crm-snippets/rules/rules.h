@@ -65,6 +65,8 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 bool move_leftover_is(const xmlNode *constraint);
 /* returns: the end of its lifetime, or NULL if it has none. out: over, whether it has expired. */
 const char *move_leftover_end(xmlNode *constraint, bool *over);
+/* The ids of the constraints of "qarb-crm failback" begin with this. */
+#define FAILBACK_ID_PREFIX "qarb-failback-"
 
 /* Was this constraint added by DRBD's fence-peer handler? */
 bool drbd_fence_is(const xmlNode *constraint);

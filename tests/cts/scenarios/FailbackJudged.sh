@@ -17,7 +17,8 @@ try_failback()
 
 said() { grep -q "$1" "$LAB_DIR/failback.out" || lab_fail "failback does not say: $1"; }
 configured() { lab_in node1 cibadmin --query --scope configuration | sha256sum; }
-has_end() { lab_in node1 cibadmin --query --scope constraints | grep -q 'cli-prefer-lifetime-end-service'; }
+has_end() { lab_in node1 cibadmin --query --scope constraints | grep -q 'qarb-failback-.*lease'; }
+check_names_it() { [[ $(lab_qarb_crm node1 check move-leftover) == *'an unfinished failback'* ]]; }
 
 scenario()
 {
@@ -58,10 +59,7 @@ scenario()
 	lab_signal node2 CONT pacemaker-execd
 	lab_require 40 "node1 serves" lab_service_runs node1
 	has_end || lab_fail "the killed failback took its constraint away: nothing was tested"
-	sleep 11
-	lab_qarb_crm node1 check move-leftover >"$LAB_DIR/check.out" ||
-		lab_fail "what the killed failback left has not ended"
-	grep -q 'its lifetime ended' "$LAB_DIR/check.out" || lab_fail "check does not name the ended move"
+	LAB_WAIT_STEP=3 lab_require 90 "the constraints expire, and check names them" check_names_it
 	lab_service_runs node1 || lab_fail "the service went away when the constraint ended"
 }
 

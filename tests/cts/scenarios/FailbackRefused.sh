@@ -18,7 +18,7 @@ refused()
 		grep -q "refused: $1" "$LAB_DIR/failback.out" || lab_fail "failback $force does not say: $1"
 	done
 	lab_service_runs node1 || lab_fail "a refused failback moved the service"
-	! lab_in node1 cibadmin --query --scope constraints | grep -q cli- || lab_fail "a refused failback left a constraint"
+	! lab_in node1 cibadmin --query --scope constraints | grep -q qarb-failback || lab_fail "a refused failback left a constraint"
 }
 
 scenario()

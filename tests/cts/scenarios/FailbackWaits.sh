@@ -36,7 +36,7 @@ scenario()
 	slow_runs node2 || lab_blame failback "failback has ended before its plan was done: $(tail -n 1 "$out")"
 	seconds=$(sed -n 's/.*it was down for at most \([0-9]*\)\.[0-9] s, including slow$/\1/p' "$out")
 	((${seconds:-0} >= 9)) || lab_blame failback "the slow stop and start are not counted: $(tail -n 1 "$out")"
-	grep -q 'waiting for: start slow on node2' "$out" || lab_fail "failback does not show what it waits for"
+	[[ -z $(sed -n 's/^ .* s  //p' "$out" | uniq -d) ]] || lab_fail "failback prints a line although the service has not changed"
 	# The same holds if the slow resource itself is moved.
 	lab_in node1 cibadmin --delete --xml-text '<rsc_colocation id="slow-with"/>'
 	lab_qarb_crm node1 failback slow --to node1 >"$out" 2>&1 || lab_fail "failback: $(tail -n 1 "$out")"

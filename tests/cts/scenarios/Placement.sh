@@ -144,7 +144,7 @@ failback()
 	run failback "$moved" --timeout 60 --to "$@"
 	settle node1
 	ask_health node1
-	[[ $(lab_in node1 cibadmin --query --scope constraints) != *'"cli-'* ]] || lab_blame placement "failback has left a constraint"
+	[[ $(lab_in node1 cibadmin --query --scope constraints) != *qarb-failback* ]] || lab_blame placement "failback has left a constraint"
 }
 
 play_seed()

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Watches the live cluster during a failback, and reports the progress and the result. */
+#include "crm-snippets/failback.h"
+
+#include <stdio.h>
+
+#include "sys/clock.h"
+
+/* A failed operation as crm_mon shows it. The strings are interned, so == compares them. */
+struct failure {
+	const char *operation, *task, *node, *call;
+};
+
+struct failback_watch failback_watch(const struct failback *b)
+{
+	return (struct failback_watch){
+		.b = b,
+		.at = b->before,
+		.printed = failback_place(b, b->before).text,
+		.graph_file = scratch_name(),
+		.cib_file = scratch_name(),
+	};
+}
+
+/* The controller is also idle before it has noticed a change, so ask the scheduler.
+ * returns: the next operation that the live CIB calls for, or NULL. */
+static const char *next_operation(const struct failback_watch *w)
+{
+	/* Without --save-output, crm_simulate can leave its copy beside Pacemaker's own CIB. */
+	const char *const command[] = { "crm_simulate",	 "--live-check", "--quiet",
+					"--run",	 "--save-graph", w->graph_file,
+					"--save-output", w->cib_file,	 NULL };
+	const char *output;
+	int rc = runner_run(NULL, command, RUNNER_RETURNS, &output);
+	xmlNode *graph = rc == 0 ? cibxml_read(w->graph_file) : NULL;
+	struct operation *planned;
+
+	if (graph == NULL)
+		return "an answer from crm_simulate";
+	planned = transition_read(w->b->cfg, graph);
+	cibxml_free(graph);
+	return planned != NULL ? transition_text(planned) : NULL;
+}
+
+static struct failure read_failure(const xmlNode *x)
+{
+	return (struct failure){
+		.operation = text_make("%s", cibxml_attribute(x, "op_key")),
+		.task = text_make("%s", cibxml_attribute(x, "task")),
+		.node = text_make("%s", cibxml_attribute(x, "node")),
+		.call = text_make("%s", cibxml_attribute(x, "call")),
+	};
+}
+
+/* An operation that keeps failing on the old node may be the reason for the move. */
+static bool is_old(const struct failback *b, const struct failure *f)
+{
+	for (CIBXML_EACH(x, b->failures, "failure")) {
+		struct failure old = read_failure(x);
+
+		if (old.operation == f->operation && old.node == f->node)
+			return old.call == f->call || !cluster_same_name(f->node, b->to);
+	}
+	return false;
+}
+
+/* returns: the resource that has failed if it is part of the plan, or NULL. */
+static const char *planned_resource(const struct failback *b, const struct failure *f)
+{
+	for (ARRAY_EACH(op, b->operation))
+		if (op->resource != NULL &&
+		    text_starts_with(f->operation, text_make("%s_%s_", op->resource, f->task)))
+			return op->resource;
+	return NULL;
+}
+
+/* returns: a failure of the move, or else an obstacle to it, or NULL. */
+static const char *find_setback(const struct failback *b, xmlNode *shown)
+{
+	for (DOM_EACH(x, shown, "failure")) {
+		struct failure f = read_failure(x);
+		const char *resource = planned_resource(b, &f);
+
+		if (resource != NULL && !is_old(b, &f))
+			return text_make("%s of %s has failed on %s", f.task, resource, f.node);
+	}
+	return failback_obstacle(b, shown);
+}
+
+static void print_progress(struct failback_watch *w)
+{
+	struct failback_place p = failback_place(w->b, w->at);
+
+	if (p.text == w->printed || p.between)
+		return;
+	w->printed = p.text;
+	(void)printf("%6.1f s  %s\n", (double)(clock_now_ms() - w->start_ms) / 1000, p.text);
+	(void)fflush(stdout);
+}
+
+/* The scheduler takes some pending operations for done. So crm_mon is asked after it. */
+void failback_look(struct failback_watch *w)
+{
+	const char *next = next_operation(w);
+	int rc;
+	xmlNode *shown = failback_read_status(NULL, RUNNER_RETURNS, &rc);
+
+	w->blind = shown == NULL;
+	if (w->blind) {
+		w->waiting = "an answer from crm_mon";
+		return;
+	}
+	if (w->waiting != NULL)
+		w->busy_ms = clock_now_ms() - w->start_ms;
+	w->waiting = next;
+	w->at = simulate_places(w->b->cfg, dom_find(shown, "resources"));
+	for (ARRAY_EACH(p, w->at))
+		if (p->pending != NULL && w->waiting == NULL)
+			w->waiting = text_make("%s %s on %s", p->pending, cibxml_id(p->primitive),
+					       p->node);
+	if (w->setback == NULL) {
+		w->setback = find_setback(w->b, shown);
+		if (w->setback != NULL)
+			crm_message("%s", w->setback);
+	}
+	cibxml_free(shown);
+	print_progress(w);
+}
+
+/* ---- the result ---- */
+
+static bool is_still_there(const struct place *was, const struct place *all)
+{
+	for (ARRAY_EACH(p, all))
+		if (p->primitive == was->primitive && p->node == was->node &&
+		    p->promoted == was->promoted)
+			return true;
+	return false;
+}
+
+/* An agent can set an attribute that moves more than the plan had foreseen. */
+static bool is_affected(const struct failback_watch *w, const xmlNode *primitive)
+{
+	for (ARRAY_EACH(op, w->b->operation))
+		if (op->primitive == primitive)
+			return true;
+	for (ARRAY_EACH(was, w->b->before))
+		if (was->primitive == primitive && !is_still_there(was, w->at))
+			return true;
+	return false;
+}
+
+/* returns: a text such as ", including a, b", with the primitives of other services. */
+static const char *others_text(const struct failback_watch *w)
+{
+	const char *names = "";
+
+	for (DOM_EACH(x, w->b->cfg->resources, "primitive"))
+		if (cluster_outermost(x) != w->b->xml && cluster_is_service(w->b->cfg, x) &&
+		    is_affected(w, x))
+			names = text_join(names, ", ", cibxml_id(x));
+	return names[0] != 0 ? text_make(", including %s", names) : "";
+}
+
+bool failback_report(const struct failback_watch *w)
+{
+	const struct failback *b = w->b;
+	struct failback_place p = failback_place(b, w->at);
+	const char *lost = failback_losses(b, w->at);
+
+	if (p.there && lost[0] == 0 && w->waiting == NULL) {
+		(void)printf("%s runs on %s; it was down for at most %.1f s%s\n", b->rsc, b->to,
+			     (double)w->busy_ms / 1000, others_text(w));
+		return true;
+	}
+	if (lost[0] != 0)
+		crm_message("down: %s", lost);
+	if (w->waiting != NULL && runner_stopped())
+		crm_message("interrupted, and Pacemaker goes on; last seen: %s", p.text);
+	else if (w->waiting != NULL)
+		crm_message("given up waiting for: %s; last seen: %s", w->waiting, p.text);
+	else if (p.there)
+		crm_message("failed: %s, but other resources are down", p.text);
+	else
+		crm_message("the move to %s has failed: %s", b->to, p.text);
+	return false;
+}
