@@ -11,6 +11,8 @@ const char *failback_obstacle(const struct failback *b, xmlNode *shown)
 
 	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		return "this partition has no quorum";
+	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
+		return "the cluster is in maintenance";
 	if (!cibxml_has(x, "online", "true") || cibxml_has(x, "unclean", "true") ||
 	    cibxml_has(x, "pending", "true"))
 		return text_make("%s is not online", b->to);
@@ -158,7 +160,7 @@ static void check_leftover(struct failback *b, xmlNode *constraint)
 			      b->rsc, node, end);
 }
 
-static void check_managed(struct failback *b, xmlNode *shown)
+static void check_managed(struct failback *b)
 {
 	const char *managed = cluster_meta(b->cfg, b->xml, "is-managed", NULL);
 	const char *maintenance = cluster_meta(b->cfg, b->xml, "maintenance", NULL);
@@ -167,9 +169,7 @@ static void check_managed(struct failback *b, xmlNode *shown)
 	if (failback_is_off(b, first))
 		failback_refuse(b, "%s is disabled (target-role is %s)", b->rsc,
 				cluster_meta(b->cfg, first, "target-role", NULL));
-	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
-		failback_refuse(b, "the cluster is in maintenance");
-	else if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
+	if (cibvalue_truth(managed) == 0 || cibvalue_truth(maintenance) == 1)
 		failback_refuse(b, "%s is not managed", b->rsc);
 }
 
@@ -179,7 +179,7 @@ void failback_check(struct failback *b, xmlNode *shown)
 
 	if (obstacle != NULL)
 		failback_refuse(b, "%s", obstacle);
-	check_managed(b, shown);
+	check_managed(b);
 	for (CIBXML_EACH(constraint, b->cfg->constraints, "rsc_location"))
 		if (failback_replaces(b, constraint) ||
 		    (move_leftover_is(constraint) && cibxml_has(constraint, "rsc", b->rsc)))
