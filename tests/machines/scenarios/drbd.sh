@@ -83,6 +83,7 @@ returns node1 node2
 
 step "the administrator moves the service back" typed node2 '^qarb-crm failback '
 step "it runs when that command ends" serves node1
+step "no constraint of the move is left" not on node1 cibadmin --query --xpath //date_expression
 undisturbed "app stops on node2" "app starts on node1"
 
 # `health` finds an outdated copy by the constraint, the scores or drbdsetup. Under emulation it is too slow to be tested.
