@@ -43,6 +43,8 @@ static void swap_scores(const struct cibusage_cluster *c, const struct operation
 	int old = cibusage_score(c, from, cibxml_id(demote->primitive));
 	int new = cibusage_score(c, to, cibxml_id(demote->primitive));
 
+	if (old <= new)
+		return;
 	cibscore_set(from, demote->primitive, cluster_score_text(new));
 	cibscore_set(to, demote->primitive, cluster_score_text(old));
 }
