@@ -44,7 +44,7 @@ struct draft {
 	const struct failback *b;
 	const xmlNode *cib; /* the one that they are for */
 	xmlNode *constraints;
-	time_t end;
+	time_t end; /* of those that are added next */
 };
 
 /* in: rsc, the moved resource, or another one whose promoted role moves. returns: the rule. */
@@ -65,11 +65,12 @@ static xmlNode *add_location(const struct draft *d, const char *id, const xmlNod
 	return rule;
 }
 
-static void draft_lease(const struct draft *d)
+static void draft_lease(struct draft *d, time_t ban_end)
 {
 	const struct failback *b = d->b;
 
 	(void)add_location(d, id_of(b, FAILBACK_PREFERENCE), b->xml, b->to, SCORE_INFINITY);
+	d->end = ban_end;
 	if (b->banned != NULL)
 		(void)add_location(d, id_of(b, FAILBACK_BAN), b->xml, b->banned, -SCORE_INFINITY);
 }
@@ -170,15 +171,14 @@ bool failback_replaces(const struct failback *b, xmlNode *constraint)
 
 void failback_begin_in(const struct failback *b, xmlNode *cib)
 {
-	const struct draft d = { b, cib, dom_find(cib, "constraints"),
-				 time(NULL) + SIMULATED_LEASE_S };
+	struct draft d = { b, cib, dom_find(cib, "constraints"), time(NULL) + SIMULATED_LEASE_S };
 	xmlNode **replaced = NULL;
 
 	for (CIBXML_EACH(x, d.constraints, "rsc_location"))
 		if (failback_replaces(b, x))
 			*ARRAY_APPEND(replaced) = x;
 	dom_remove_all(replaced);
-	draft_lease(&d);
+	draft_lease(&d, d.end);
 }
 
 void failback_end_in(const struct failback *b, xmlNode *cib)
@@ -209,27 +209,31 @@ static int change_cib(const char *const command[], int if_missing)
 	return runner_exit(rc);
 }
 
-static int add_live(const struct failback *b, void (*fill)(const struct draft *), time_t end)
+/* in: constraints, which this frees. */
+static int add_live(xmlNode *constraints)
 {
-	const struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
-	const char *file;
+	const char *file = scratch_save(constraints);
+	const char *const command[] = { "cibadmin",   "--modify", "--scope=constraints",
+					"--xml-file", file,	  NULL };
 
-	fill(&d);
-	file = scratch_save(d.constraints);
-	cibxml_free(d.constraints);
-	return change_cib((const char *const[]){ "cibadmin", "--modify", "--scope=constraints",
-						 "--xml-file", file, NULL },
-			  COMMAND_FAILED);
+	cibxml_free(constraints);
+	return change_cib(command, COMMAND_FAILED);
 }
 
 int failback_add_guards(const struct failback *b, time_t end)
 {
-	return add_live(b, draft_guards, end);
+	const struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
+
+	draft_guards(&d);
+	return add_live(d.constraints);
 }
 
-int failback_add_lease(const struct failback *b, time_t end)
+int failback_add_lease(const struct failback *b, time_t preference_end, time_t ban_end)
 {
-	return add_live(b, draft_lease, end);
+	struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), preference_end };
+
+	draft_lease(&d, ban_end);
+	return add_live(d.constraints);
 }
 
 int failback_renew(const struct failback *b, enum failback_part part, time_t end)

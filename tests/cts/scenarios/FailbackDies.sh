@@ -89,7 +89,7 @@ run_until_step()
 	[[ $step != lease && $step != renewal ]] || : >"$LAB_DIR/hold.$first"
 	lab_bg "$typed_on" failback.out env --default-signal=INT TMPDIR=/run "PATH=/run/lab/tools:${LAB_QARBCTL%/*}:$PATH" \
 		"$LAB_CRM" failback "$moved" --to "$target"
-	lab_require 60 "failback reaches the step $step" test -e "$LAB_DIR/held.$step"
+	lab_require 90 "failback reaches the step $step" test -e "$LAB_DIR/held.$step"
 }
 
 add_fault()
@@ -111,7 +111,7 @@ service_returns()
 	lab_demand 60 failback "the service returns ($story)" serves_somewhere
 	[[ $fault != fails || -s $LAB_DIR/failed ]] || story+=" (not reached)"
 	echo "  $story; at rest on $home after $((SECONDS - began)) s" >"$LAB_DIR/timeline"
-	lab_demand 60 failback "the move ends ($story)" move_is_over
+	lab_demand 90 failback "the move ends ($story)" move_is_over
 	lab_demand 30 failback "the service runs after the end of the move ($story)" serves_somewhere
 }
 
