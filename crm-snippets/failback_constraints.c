@@ -47,7 +47,7 @@ struct draft {
 	time_t end; /* of those that are added next */
 };
 
-/* in: rsc, the moved resource, or another one whose promoted role moves. returns: the rule. */
+/* in: rsc, the moved resource, or one that moves with it. returns: the rule. */
 static xmlNode *add_location(const struct draft *d, const char *id, const xmlNode *rsc,
 			     const char *node, int score)
 {
@@ -56,7 +56,7 @@ static xmlNode *add_location(const struct draft *d, const char *id, const xmlNod
 				cluster_score_text(score), "boolean-op", "and", NULL);
 
 	/* The scheduler heeds the role of the rule, not that of its constraint. */
-	if (d->b->role_only || rsc != d->b->xml)
+	if (rsc == d->b->xml ? d->b->role_only : cluster_is_promotable(d->b->cfg, rsc))
 		cibxml_set(rule, "role", schema_has_promoted(d->cib) ? "Promoted" : "Master");
 	dom_add(rule, "expression", "id", text_make("%s-node", id), "attribute", "#uname",
 		"operation", "eq", "value", node, NULL);
@@ -92,28 +92,33 @@ static void add_guard(const struct draft *d, const xmlNode *rsc, const char *att
 }
 
 /* Guard against one kind of failure of an operation's primitive. A role that merely follows the
- * moved resource might stay on the target, so it gets a guard of its own. */
-static void guard_against(const struct draft *d, const struct operation *op, const char *attribute,
-			  int tolerated)
+ * banned resource might stay on the target, so it gets a guard of its own. */
+static void guard_against(const struct draft *d, const struct operation *op, const xmlNode *banned,
+			  const char *attribute, int tolerated)
 {
 	const xmlNode *owner = cluster_outermost(op->primitive);
 
 	if (dom_find_with(d->constraints, "attribute", attribute) != NULL)
 		return;
-	add_guard(d, d->b->xml, attribute, tolerated);
-	if (owner != d->b->xml && cluster_is_promotable(d->b->cfg, owner))
+	add_guard(d, banned, attribute, tolerated);
+	if (owner != banned && cluster_is_promotable(d->b->cfg, owner))
 		add_guard(d, owner, attribute, tolerated);
 }
 
-/* One restart on the target is cheaper than the way back, so a monitor may fail once. The history
- * has the intervals as Pacemaker has resolved them. */
+/* One restart on the target is cheaper than the way back, so a monitor may fail once. It can fail
+ * after the move, when the target is the last node. So ban only the service that fails, as
+ * migration-threshold does. It pulls the others along if they can run elsewhere; a role cannot. */
 static void guard_monitors(const struct draft *d, const struct operation *op)
 {
+	const xmlNode *owner = cluster_outermost(op->primitive);
+	const xmlNode *banned = cluster_is_cloned(owner) ? d->b->xml : owner;
+
+	/* The history has the intervals as Pacemaker has resolved them. */
 	for (DOM_EACH(x, cibxml_child(d->b->cfg->cib, "status"), "lrm_rsc_op")) {
 		long long ms = cibvalue_number(cibxml_attribute(x, "interval"), 0);
 
 		if (ms > 0 && cibxml_has(x->parent, "id", op->resource))
-			guard_against(d, op,
+			guard_against(d, op, banned,
 				      text_make("fail-count-%s#monitor_%lld", op->resource, ms), 1);
 	}
 }
@@ -136,7 +141,8 @@ static void draft_guards(const struct draft *d)
 
 		if (!brings_service(d->b, op))
 			continue;
-		guard_against(d, op, text_make("last-failure-%s#%s_0", op->resource, task), 0);
+		guard_against(d, op, d->b->xml,
+			      text_make("last-failure-%s#%s_0", op->resource, task), 0);
 		guard_monitors(d, op);
 	}
 }
