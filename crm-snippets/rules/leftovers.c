@@ -29,23 +29,28 @@ const char *move_leftover_end(xmlNode *constraint, bool *over)
 /* A failback that does not reach its end leaves several constraints. They make one finding. */
 static void check_failbacks(const struct cluster_config *cfg, struct findings *out)
 {
-	xmlNode **expired = NULL;
+	xmlNode **left = NULL;
+	bool all_over = true;
 
 	for (CIBXML_EACH(constraint, cfg->constraints, "rsc_location")) {
 		bool over;
 
 		if (!text_starts_with(cibxml_id(constraint), FAILBACK_ID_PREFIX))
 			continue;
-		/* The remedy would also remove the guards of a move that is under way. */
-		if (move_leftover_end(constraint, &over) == NULL || !over)
-			return;
-		*ARRAY_APPEND(expired) = constraint;
+		(void)move_leftover_end(constraint, &over);
+		all_over = all_over && over;
+		*ARRAY_APPEND(left) = constraint;
 	}
-	if (expired == NULL)
+	if (left == NULL)
 		return;
-	finding_add(out, SEVERITY_INFO, NULL,
-		    "an unfinished failback left these constraints behind; they have expired");
-	finding_add_ids(out, expired);
+	finding_add(out, SEVERITY_INFO, NULL, "an unfinished failback has left constraints; %s",
+		    all_over ? "they have expired"
+			     : "until they expire, a failure on its target bans the service there");
+	finding_add_ids(out, left);
+	if (!all_over) {
+		finding_remedy(out, "if the service is down, run crm_resource --cleanup");
+		return;
+	}
 	finding_remedy(out, "cibadmin --delete-all --force --xpath %s",
 		       text_word("//rsc_location[starts-with(@id,\"" FAILBACK_ID_PREFIX "\")]"));
 }

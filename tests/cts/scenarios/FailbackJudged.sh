@@ -18,7 +18,7 @@ try_failback()
 said() { grep -q "$1" "$LAB_DIR/failback.out" || lab_fail "failback does not say: $1"; }
 configured() { lab_in node1 cibadmin --query --scope configuration | sha256sum; }
 has_end() { lab_in node1 cibadmin --query --scope constraints | grep -q 'qarb-failback-.*lease'; }
-check_names_it() { [[ $(lab_qarb_crm node1 check move-leftover) == *'an unfinished failback'* ]]; }
+check_names_it() { [[ $(lab_qarb_crm node1 check move-leftover) == *'unfinished failback'*cibadmin* ]]; }
 
 scenario()
 {
