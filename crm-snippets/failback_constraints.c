@@ -13,7 +13,13 @@
 
 #include "crm-snippets/rules/rules.h"
 
-enum { SIMULATED_LEASE_S = 86400 }; /* longer than any simulation */
+enum {
+	SIMULATED_LEASE_S = 86400, /* longer than any simulation */
+	/* A rule cannot see whether another node is left. So a guard tolerates some failures, and
+	 * bans only what does not work on the target anyway. */
+	TOLERATED_ATTEMPTS = 1, /* failed starts or promotions */
+	TOLERATED_CRASHES = 4,	/* failed monitors */
+};
 
 /* returns: the beginning of the ids of this part. */
 static const char *id_of(const struct failback *b, enum failback_part part)
@@ -75,7 +81,7 @@ static void draft_lease(struct draft *d, time_t ban_end)
 		(void)add_location(d, id_of(b, FAILBACK_BAN), b->xml, b->banned, -SCORE_INFINITY);
 }
 
-/* Ban rsc from the target once a node attribute there has grown by more than `tolerated`. */
+/* Ban rsc from the target once a fail count there has grown by more than `tolerated`. */
 static void add_guard(const struct draft *d, const xmlNode *rsc, const char *attribute,
 		      int tolerated)
 {
@@ -91,35 +97,58 @@ static void add_guard(const struct draft *d, const xmlNode *rsc, const char *att
 		text_make("%lld", cibvalue_number(present, 0) + tolerated), NULL);
 }
 
-/* Guard against one kind of failure of an operation's primitive. A role that merely follows the
- * banned resource might stay on the target, so it gets a guard of its own. */
-static void guard_against(const struct draft *d, const struct operation *op, const xmlNode *banned,
-			  const char *attribute, int tolerated)
+/* Pacemaker moves a resource for the sake of one that follows it, but not for a promoted role or a
+ * follower without influence. A set does not simply tell which of its members follows. */
+static bool may_be_stranded(const struct cluster_config *cfg, const xmlNode *rsc)
 {
-	const xmlNode *owner = cluster_outermost(op->primitive);
+	for (CIBXML_EACH(x, cfg->constraints, "rsc_colocation")) {
+		xmlNode *follower = cluster_resource(cfg, cibxml_attribute(x, "rsc"));
 
-	if (dom_find_with(d->constraints, "attribute", attribute) != NULL)
-		return;
-	add_guard(d, banned, attribute, tolerated);
-	if (owner != banned && cluster_is_promotable(d->b->cfg, owner))
-		add_guard(d, owner, attribute, tolerated);
+		if (cluster_outermost(follower) != rsc &&
+		    dom_find_with(x, "id", cibxml_id(rsc)) == NULL)
+			continue;
+		if (cluster_is_promotable(cfg, rsc) ||
+		    cibvalue_truth(cibxml_attribute(x, "influence")) == 0 ||
+		    cibvalue_truth(cluster_meta(cfg, rsc, "critical", NULL)) == 0)
+			return true;
+	}
+	return false;
 }
 
-/* One restart on the target is cheaper than the way back, so a monitor may fail once. It can fail
- * after the move, when the target is the last node. So ban only the service that fails, as
- * migration-threshold does. It pulls the others along if they can run elsewhere; a role cannot. */
+/* Does a ban of this service alone take the others along? Its pull does not reliably reach a clone,
+ * such as the primary below the group that it follows. */
+static bool pulls_others(const struct failback *b, const xmlNode *service)
+{
+	for (ARRAY_EACH(op, b->operation))
+		if (op->primitive != NULL && cluster_is_cloned(op->primitive))
+			return false;
+	return !may_be_stranded(b->cfg, service);
+}
+
+/* Where that is enough, ban only the service that fails, as migration-threshold does. It pulls the
+ * others along, but does not stop them on the last node. in: action, such as "start_0". */
+static void guard_against(const struct draft *d, const struct operation *op, const char *action,
+			  int tolerated)
+{
+	const struct failback *b = d->b;
+	const xmlNode *owner = cluster_outermost(op->primitive);
+	const char *count = text_make("fail-count-%s#%s", op->resource, action);
+
+	if (dom_find_with(d->constraints, "attribute", count) != NULL)
+		return;
+	add_guard(d, pulls_others(b, owner) ? owner : b->xml, count, tolerated);
+	if (owner != b->xml && cluster_is_promotable(b->cfg, owner))
+		add_guard(d, owner, count, tolerated);
+}
+
+/* The history has the intervals as Pacemaker has resolved them. */
 static void guard_monitors(const struct draft *d, const struct operation *op)
 {
-	const xmlNode *owner = cluster_outermost(op->primitive);
-	const xmlNode *banned = cluster_is_cloned(owner) ? d->b->xml : owner;
-
-	/* The history has the intervals as Pacemaker has resolved them. */
 	for (DOM_EACH(x, cibxml_child(d->b->cfg->cib, "status"), "lrm_rsc_op")) {
 		long long ms = cibvalue_number(cibxml_attribute(x, "interval"), 0);
 
 		if (ms > 0 && cibxml_has(x->parent, "id", op->resource))
-			guard_against(d, op, banned,
-				      text_make("fail-count-%s#monitor_%lld", op->resource, ms), 1);
+			guard_against(d, op, text_make("monitor_%lld", ms), TOLERATED_CRASHES);
 	}
 }
 
@@ -132,17 +161,19 @@ static bool brings_service(const struct failback *b, const struct operation *op)
 	       cluster_is_service(b->cfg, op->primitive);
 }
 
-/* The fail count of a start may be INFINITY, which is no number. So use the time of the failure. A
- * failed migration sets neither, and Pacemaker goes on with an ordinary start. */
+/* A failed migration is not counted, and Pacemaker goes on with an ordinary start. */
 static void draft_guards(const struct draft *d)
 {
 	for (ARRAY_EACH(op, d->b->operation)) {
-		const char *task = text_is_one_of(op->task, "promote") ? "promote" : "start";
+		const char *action = text_is_one_of(op->task, "promote") ? "promote_0" : "start_0";
+		int tolerated = TOLERATED_ATTEMPTS;
 
 		if (!brings_service(d->b, op))
 			continue;
-		guard_against(d, op, d->b->xml,
-			      text_make("last-failure-%s#%s_0", op->resource, task), 0);
+		/* If Pacemaker made no second attempt, nothing else would bring it back. */
+		if (may_be_stranded(d->b->cfg, cluster_outermost(op->primitive)))
+			tolerated = 0;
+		guard_against(d, op, action, tolerated);
 		guard_monitors(d, op);
 	}
 }

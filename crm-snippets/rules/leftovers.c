@@ -43,9 +43,10 @@ static void check_failbacks(const struct cluster_config *cfg, struct findings *o
 	}
 	if (left == NULL)
 		return;
-	finding_add(out, SEVERITY_INFO, NULL, "an unfinished failback has left constraints; %s",
-		    all_over ? "they have expired"
-			     : "until they expire, a failure on its target bans the service there");
+	finding_add(
+		out, SEVERITY_INFO, NULL, "an unfinished failback has left constraints; %s",
+		all_over ? "they have expired"
+			 : "until they expire, failures on its target can ban the service there");
 	finding_add_ids(out, left);
 	if (!all_over) {
 		finding_remedy(out, "if the service is down, run crm_resource --cleanup");
