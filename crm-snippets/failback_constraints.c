@@ -252,9 +252,11 @@ static int add_live(xmlNode *constraints)
 	const char *file = scratch_save(constraints);
 	const char *const command[] = { "cibadmin",   "--modify", "--scope=constraints",
 					"--xml-file", file,	  NULL };
+	int code = change_cib(command, COMMAND_FAILED);
 
+	scratch_free(file);
 	cibxml_free(constraints);
-	return change_cib(command, COMMAND_FAILED);
+	return code;
 }
 
 int failback_add_guards(const struct failback *b, time_t end)
