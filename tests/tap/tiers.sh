@@ -32,7 +32,6 @@ declare -A UNREAD=(
 	[msan]="$pages $tools $clusters tests/pairsim tests/model tests/unit"
 	[model]="$pages $tools $clusters lib qarbd witness tests/fuzz tests/golden tests/lint tests/pairsim tests/sim tests/unit"
 	[cts]="$prose $no_cluster $outcomes $systemd $machines"
-	[cts-old]="$prose $no_cluster $outcomes $systemd $machines"
 	[outcomes]="$pages $no_cluster $cts $systemd $machines"
 	[systemd]="$prose $no_cluster $cts $outcomes $machines"
 	[machines]="$prose $no_cluster $cts $outcomes $systemd"
