@@ -36,8 +36,6 @@ declare -A UNREAD=(
 	[systemd]="$prose $no_cluster $cts $outcomes $machines"
 	[machines]="$prose $no_cluster $cts $outcomes $systemd"
 	[cts-lab]="$prose $no_cluster $cts $outcomes $systemd $machines"
-	[container]="$prose $no_cluster $cts $outcomes $systemd $machines"
-	[firewalld]="$prose $no_cluster $cts $outcomes $systemd $machines"
 	[install]="$prose $simulators $cts $outcomes $systemd $machines"
 	[distros]="$prose $simulators $cts $outcomes $systemd $machines"
 )
