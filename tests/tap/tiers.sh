@@ -50,6 +50,9 @@ declare -A SUBJECT=(
 # With these variables a tier tests less, or something else. Its row shows them.
 declare -A VARIABLES=(
 	[cts]=FAMILY
+	[pairs]=SAMPLE
+	[placement]=SAMPLE
+	[failback]=SAMPLE
 	[outcomes]='SEEDS TAG'
 	[distros]=SYSTEMS
 	[fuzz]=FUZZ_SECONDS
