@@ -116,7 +116,6 @@ make quick            the tests of the protocol: about a minute, no root
 make check            some tests of every kind, with real clusters (needs root)
 make check-cts        all scenarios on real clusters, or a family: FAMILY=evict
 make check-release    the tiers whose inputs have changed: hours, can be stopped and continued (doc/internals/testing.md)
-make check-long       the same, and the slow tiers that seldom find a fault
 make lint             static checks; lint-changed checks only the files that you changed
 make deps             install the Debian packages for all of the above, without starting any service
 make install          install on a node: prefix=$(prefix) sbindir= mandir= unitdir=$(unitdir) DESTDIR=

@@ -26,7 +26,6 @@ declare -A UNREAD=(
 	[pairsim]="$not_simulated"
 	[sim]="$not_simulated tests/pairsim tests/unit"
 	[sim-witness]="$not_simulated tests/pairsim tests/unit"
-	[sim-long]="$not_simulated tests/pairsim tests/unit"
 	[beside]="$not_simulated tests/unit"
 	[fuzz]="$pages $tools $clusters $simulators tests/unit"
 	[msan]="$pages $tools $clusters tests/pairsim tests/model tests/unit"
@@ -57,12 +56,11 @@ declare -A VARIABLES=(
 	[distros]=SYSTEMS
 	[fuzz]=FUZZ_SECONDS
 	[msan]=FUZZ_SECONDS
-	[sim-long]='SIM_COUNT SIM_FROM SIM_ARBITERS SIM_SMALL SIM_WITNESS'
+	[sim]='SIM_COUNT SIM_FROM SIM_ARBITERS SIM_SMALL SIM_WITNESS'
 	[sim-witness]=SIM_FROM
 	[beside]=SIM_COUNT
 	[headers]=PACEMAKER_HEADERS
 	[unit]=QNETD
-	[test]=QNETD
 	[systemd]=CRMSH_DEBS
 )
 
