@@ -209,6 +209,40 @@ static void cibweight_add_attached(const struct cibweight_scale *s, const xmlNod
 	load->tolerant = before.tolerant;
 }
 
+/* The record of a migration stays in the history. The source's stop has a later call. */
+static bool cibweight_is_newest(const xmlNode *op)
+{
+	long long call = cibvalue_number(cibxml_attribute(op, "call-id"), 0);
+
+	if (cibusage_pending(op))
+		return true;
+	for (CIBXML_EACH(other, op->parent, "lrm_rsc_op"))
+		if (cibvalue_number(cibxml_attribute(other, "call-id"), 0) > call)
+			return false;
+	return true;
+}
+
+static bool cibweight_migrates_to(const xmlNode *source, const char *name)
+{
+	for (CIBXML_EACH(history, cibusage_histories(source), "lrm_resource"))
+		for (CIBXML_EACH(op, history, "lrm_rsc_op"))
+			if (cibxml_has(op, "operation", "migrate_to") &&
+			    cibxml_has(op, "migrate_target", name) && cibweight_is_newest(op))
+				return true;
+	return false;
+}
+
+/* A guest runs on the target of a live migration before that node's own history shows anything. */
+static bool cibweight_receives_guest(const struct cibusage_cluster *c, const xmlNode *state)
+{
+	const char *name = cibxml_attribute(state, "uname");
+
+	for (CIBXML_EACH(source, c->status, "node_state"))
+		if (name != NULL && cibweight_migrates_to(source, name))
+			return true;
+	return false;
+}
+
 struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const xmlNode *state)
 {
 	struct cibweight_load load = { 0 };
@@ -220,6 +254,7 @@ struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const x
 		cibweight_add(s, state, history, &load);
 		cibweight_add_attached(s, state, cibusage_attached(s->c, history), &load);
 	}
+	load.busy = load.busy || cibweight_receives_guest(s->c, state);
 	return load;
 }
 

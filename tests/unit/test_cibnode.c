@@ -42,6 +42,11 @@ static void states_in_which_a_node_cannot_run_resources(void **state)
 /* Node 2 runs its fence device, and has these histories. */
 #define ONLY(histories) HISTORIES("2") "/*[@class='ocf']", "", HISTORIES("2"), histories
 
+/* Pacemaker records the first half of a live migration only for its source. */
+#define MIGRATION(status, target)                                                                  \
+	HISTORIES("1"), RAN("vm", OP("operation='migrate_to' op-status='" status                   \
+				     "' migrate_target='" target "'"))
+
 static void only_fence_devices_and_unpromoted_instances_are_passive(void **state)
 {
 	static const struct row rows[] = {
@@ -55,6 +60,15 @@ static void only_fence_devices_and_unpromoted_instances_are_passive(void **state
 		{ "a pending demotion",
 		  false,
 		  { ONLY(RAN("db", "<lrm_rsc_op operation='demote' op-status='-1'/>")) } },
+		{ "a guest arrives",
+		  false,
+		  { ONLY(RAN("db", STARTED)), MIGRATION("-1", "node2") } },
+		{ "a guest has arrived",
+		  false,
+		  { ONLY(RAN("db", STARTED)), MIGRATION("0", "node2") } },
+		{ "a guest goes elsewhere",
+		  true,
+		  { ONLY(RAN("db", STARTED)), MIGRATION("-1", "node3") } },
 		{ "unmonitored",
 		  false,
 		  { ONLY(RAN("db", STARTED)), PROPERTY("maintenance-mode", "true") } },
