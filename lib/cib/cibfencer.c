@@ -84,6 +84,20 @@ static struct method cibfencer_device(const struct cibfencer_question *q, const 
 
 /* ---- the levels ---- */
 
+/* The schemas of Pacemaker 2 allow any index, but the fencer ignores those above 9. */
+static bool cibfencer_is_registered(const xmlNode *level)
+{
+	return cibvalue_number(cibxml_attribute(level, "index"), 1) <= 9;
+}
+
+static bool cibfencer_has_named_level(const xmlNode *topology, const char *name)
+{
+	for (CIBXML_EACH(level, topology, "fencing-level"))
+		if (cibxml_has(level, "target", name) && cibfencer_is_registered(level))
+			return true;
+	return false;
+}
+
 /* Levels with the node's exact name hide all others. */
 bool cibfencer_uses_level(const struct cibfencer_question *q, const xmlNode *level)
 {
@@ -91,7 +105,9 @@ bool cibfencer_uses_level(const struct cibfencer_question *q, const xmlNode *lev
 	const char *pattern = cibxml_attribute(level, "target-pattern");
 	const char *attribute = cibxml_attribute(level, "target-attribute");
 
-	if (cibusage_child_with(level->parent, "fencing-level", "target", name) != NULL)
+	if (!cibfencer_is_registered(level))
+		return false;
+	if (cibfencer_has_named_level(level->parent, name))
 		return cibxml_has(level, "target", name);
 	if (pattern != NULL)
 		return cibvalue_matches(name, pattern);
