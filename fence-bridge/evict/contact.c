@@ -16,9 +16,11 @@ enum contact_step contact_take_step(struct contact *c, uint64_t now_ms)
 	if (c->phase == CONTACT_IDLE && now_ms >= c->due_ms) {
 		c->phase = CONTACT_ASKED;
 		c->asked_ms = now_ms;
+		c->echo_due_ms = now_ms + CONTACT_PROMPT_MS;
+		c->arrived = false;
 		return CONTACT_ASK;
 	}
-	if (c->phase == CONTACT_ASKED && now_ms >= c->asked_ms + CONTACT_ANSWER_MS) {
+	if (c->phase == CONTACT_ASKED && now_ms >= c->echo_due_ms) {
 		c->phase = CONTACT_ECHOING;
 		return CONTACT_ECHO;
 	}
@@ -47,6 +49,12 @@ void contact_echoed(struct contact *c, uint64_t now_ms)
 		c->due_ms = now_ms + EVICT_QUESTION_MS;
 		return;
 	}
+	if (!c->arrived) {
+		c->arrived = true;
+		c->phase = CONTACT_ASKED;
+		c->echo_due_ms = now_ms + CONTACT_ANSWER_MS;
+		return;
+	}
 	if (c->misses == 0)
 		c->first_ms = c->asked_ms;
 	c->misses++;
@@ -62,8 +70,9 @@ uint64_t contact_missed_ms(const struct contact *c)
 uint64_t contact_reaches_ms(const struct contact *c, uint64_t hang_ms)
 {
 	uint64_t with_next_ms = (uint64_t)c->misses * EVICT_QUESTION_MS;
+	uint64_t next_miss_ms = c->due_ms + CONTACT_PROMPT_MS + CONTACT_ANSWER_MS;
 
-	return c->due_ms + CONTACT_ANSWER_MS + hang_ms - min_u64(with_next_ms, hang_ms);
+	return next_miss_ms + hang_ms - min_u64(with_next_ms, hang_ms);
 }
 
 bool contact_is_fresh(const struct contact *c, uint64_t now_ms)

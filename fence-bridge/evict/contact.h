@@ -6,6 +6,9 @@
  * messages. So a question counts as missed only after an echo: this node's controller has answered
  * the same question, and then a message has gone round the ring. If the echo is late, this node has
  * stalled too, and that question does not count.
+ *
+ * A broken ring holds back the question and its echo, and then delivers both at once. So the first
+ * echo only shows that the question has arrived. The time to answer ends with a second one.
  */
 #ifndef QARB_FENCE_BRIDGE_EVICT_CONTACT_H
 #define QARB_FENCE_BRIDGE_EVICT_CONTACT_H
@@ -13,8 +16,9 @@
 #include "model/evict.h"
 
 enum {
-	CONTACT_ANSWER_MS = 2000, /* from a question to the request for its echo */
-	CONTACT_LATE_MS = 7000,	  /* from the time at which a question was due to its echo */
+	CONTACT_PROMPT_MS = 500,  /* from a question to the request for its first echo */
+	CONTACT_ANSWER_MS = 1500, /* from that echo to the request for the second one */
+	CONTACT_LATE_MS = 7000,	  /* from the time at which a question was due to its echoes */
 	CONTACT_FRESH_MS = 5000,  /* for this long, a miss shows the present */
 };
 
@@ -27,6 +31,8 @@ struct contact {
 	enum contact_phase phase;
 	uint64_t due_ms; /* of the open question, or else of the next one */
 	uint64_t asked_ms;
+	uint64_t echo_due_ms;
+	bool arrived;	    /* the first echo has come */
 	uint32_t misses;    /* since the last answer */
 	uint64_t first_ms;  /* when the first of them was asked */
 	uint64_t missed_ms; /* when the last of them was counted */

@@ -161,6 +161,23 @@ static void time_in_which_this_node_stalls_does_not_count(void **state)
 	}
 }
 
+/* Corosync delivers the question and its echo together when a link is back. */
+static void a_question_that_was_held_up_leaves_time_to_answer(void **state)
+{
+	for (uint32_t back_ms = TICK_MS; back_ms <= 6000; back_ms += TICK_MS) {
+		struct contact c = { 0 };
+
+		contact_watch(&c, 2, now_ms);
+		for (uint32_t ms = 0; ms <= back_ms + 1000; ms += TICK_MS) {
+			(void)contact_take_step(&c, now_ms + ms);
+			if (ms >= back_ms)
+				contact_echoed(&c, now_ms + ms);
+		}
+		assert_int_equal(c.misses, 0);
+	}
+	(void)state;
+}
+
 static void after_a_pause_of_the_bridge_the_target_gets_another_question(void **state)
 {
 	(void)state;
@@ -257,6 +274,8 @@ int main(void)
 		cmocka_unit_test_setup(the_keys_of_qarbd_apply, setup_members),
 		cmocka_unit_test_setup(one_answer_begins_the_count_again, setup_members),
 		cmocka_unit_test_setup(time_in_which_this_node_stalls_does_not_count,
+				       setup_members),
+		cmocka_unit_test_setup(a_question_that_was_held_up_leaves_time_to_answer,
 				       setup_members),
 		cmocka_unit_test_setup(after_a_pause_of_the_bridge_the_target_gets_another_question,
 				       setup_members),
