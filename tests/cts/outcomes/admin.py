@@ -70,7 +70,7 @@ class Admin:
             (r"stop and start the cluster on this node", self.restart_cluster),
             (r"back online in Pacemaker", self.bring_online),
             (r"^move the promoted role to", self.move_primary),
-            (r"remove the property", self.remove_property),
+            (r"remove each of the properties", self.remove_property),
             (r"run '", self.type_commands),
             (r"see '|look up|if this lasts|^wait|until its qarbd has ended", lambda h: False),
         ]
