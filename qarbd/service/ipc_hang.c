@@ -52,16 +52,20 @@ void ipc_hang_fill(const struct shm *m, const struct config *c, struct evict_ans
 	a->spare_votes = ipc_hang_spare_votes(m, &voter, votes);
 }
 
-static bool ipc_hang_was_done(const struct hang_reports *before, const struct hang_report *h)
+/* Did the node still hang in the last report, or was its fencing under way? */
+static bool ipc_hang_was_open(const struct hang_reports *before, uint32_t node_id)
 {
-	for (uint32_t i = 0; i < before->count; i++)
-		if (before->item[i].node_id == h->node_id)
-			return before->item[i].order.progress == EVICT_DONE;
+	for (const struct hang_report *h = before->item; h < before->item + before->count; h++) {
+		if (h->node_id != node_id || h->order.progress == EVICT_DONE)
+			continue;
+		return h->lasts || h->order.progress == EVICT_REQUESTED;
+	}
 	return false;
 }
 
-/* Pacemaker recovers the services of a node whose fencing is reported as done. If that node still
- * hangs in the ring, the device has hit the wrong plug. Its qarbd may still obey a poison. */
+/* Pacemaker recovers the services of a node whose fencing is reported as done. If that node is
+ * still a member, the device has hit the wrong plug. Even a Pacemaker that has recovered then ends
+ * without stopping its services. But qarbd may still obey a poison. */
 static void ipc_hang_poison(struct shm *m, uint32_t node_id)
 {
 	struct voter_report voter;
@@ -79,11 +83,10 @@ void ipc_hang_record(struct shm *m, const struct hang_reports *hangs)
 	(void)LATEST_GET(&m->hangs, &before);
 	LATEST_PUT(&m->hangs, hangs);
 	for (const struct hang_report *h = hangs->item; h < hangs->item + hangs->count; h++) {
-		if (!h->lasts)
-			continue;
 		/* A node that rests would notice the loss of its arbiter late. */
-		atomic_store(&m->wake_wanted, true);
-		if (h->order.progress == EVICT_DONE && !ipc_hang_was_done(&before, h))
+		if (h->lasts)
+			atomic_store(&m->wake_wanted, true);
+		if (h->order.progress == EVICT_DONE && ipc_hang_was_open(&before, h->node_id))
 			ipc_hang_poison(m, h->node_id);
 	}
 }
