@@ -199,14 +199,19 @@ void field_end(struct emit *e)
 		emit_end(e);
 }
 
-/* Its first problem has a command, and it survives the loss of a node and of an arbiter. */
+/* Its first problem has a command, and each of its lists has one item. */
 static const struct health *sample_health(const struct ipc_response *r)
 {
+	static const char *const down[] = { "" };
 	static struct health h;
 
 	h = *health_judge(r);
 	h.verdict = HEALTH_UNPROTECTED;
-	h.members = h.reached = 1;
+	h.members = 3;
+	h.reached = 1;
+	h.unchecked_nodes = 2;
+	h.down = down;
+	h.down_count = ARRAY_SIZE(down);
 	h.fatal_nodes = h.fatal_arbiters = h.lost = 0;
 	return &h;
 }

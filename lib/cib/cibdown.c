@@ -129,61 +129,79 @@ static bool cibdown_failed_everywhere(const struct cibactive *a, const xmlNode *
 	return failed;
 }
 
-/* A promoted role comes first, because other resources usually wait for it. */
-static void cibdown_note(struct cibdown_resource *r, const xmlNode *rsc, enum role role)
+static void cibdown_add(struct cibdown *d, const struct cibactive *live, const xmlNode *rsc,
+			enum cibdown_kind kind)
 {
-	if (role <= r->role)
-		return;
+	struct cibdown_resource *r = reallocarray(d->resource, d->count + 1, sizeof(*r));
+
+	if (r == NULL)
+		abort();
+	d->resource = r;
+	r += d->count++;
+	*r = (struct cibdown_resource){ .role = cibdown_wanted_role(&live->c, rsc), .kind = kind };
+	r->pinned = !cibactive_is_listed(live, rsc) || cibobstacle_is_pinned(&live->c, rsc);
 	(void)snprintf(r->id, sizeof(r->id), "%s", cibxml_id(rsc));
-	r->role = role;
 }
 
+/* The CIB shows that a resource is down. The scheduler only adds whether that is meant to last. */
 static void cibdown_check(struct cibloss_cluster *l, struct trials *t, const xmlNode *rsc,
-			  struct cibdown *d)
+			  enum role role, struct cibdown *d)
 {
-	enum role role = cibdown_wanted_role(&l->live.c, rsc);
-	bool may_simulate = l->settled.cib != NULL && l->failure == NULL;
-
-	if (role == ROLE_STOPPED)
+	if (cibdown_is_up(&l->live, rsc, role))
 		return;
-	if (cibactive_count(&l->settled, rsc, role) != 0) {
-		if (!cibdown_is_up(&l->live, rsc, role))
-			cibdown_note(&d->starting, rsc, role);
-		return;
-	}
-	if (cibdown_failed_everywhere(&l->live, rsc))
-		cibdown_note(&d->failed, rsc, role);
-	else if (may_simulate && !cibdown_is_intended(l, t, rsc, role))
-		cibdown_note(&d->stopped, rsc, role);
-	else
-		return;
-	d->outage = d->outage || !cibobstacle_is_pinned(&l->live.c, rsc);
+	cibloss_settle(l);
+	if (cibactive_count(&l->settled, rsc, role) != 0)
+		cibdown_add(d, &l->live, rsc, CIBDOWN_STARTING);
+	else if (cibdown_failed_everywhere(&l->live, rsc))
+		cibdown_add(d, &l->live, rsc, CIBDOWN_FAILED);
+	else if (l->failure != NULL || !cibdown_is_intended(l, t, rsc, role))
+		cibdown_add(d, &l->live, rsc, CIBDOWN_STOPPED);
 }
 
-/* The lists of instances leave out qarb's own agents, so only a failed start shows. */
-static void cibdown_check_own_agent(const struct cibactive *live, const xmlNode *rsc,
-				    struct cibdown *d)
+static void cibdown_check_all(struct cibloss_cluster *l, struct trials *t, enum role role,
+			      struct cibdown *d)
 {
-	if (cibdown_wanted_role(&live->c, rsc) != ROLE_STOPPED &&
-	    cibdown_failed_everywhere(live, rsc))
-		cibdown_note(&d->failed, rsc, ROLE_STARTED);
+	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources");
+
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		bool listed = cibactive_is_listed(&l->live, n);
+		/* The lists of instances leave out qarb's own agents, so only a failed start shows.
+		 */
+		bool own = !listed && cibxml_is(n, "primitive") && !cibdevice_is(l->live.c.ids, n);
+
+		if ((!listed && !own) || cibdown_wanted_role(&l->live.c, n) != role)
+			continue;
+		if (listed)
+			cibdown_check(l, t, n, role, d);
+		else if (cibdown_failed_everywhere(&l->live, n))
+			cibdown_add(d, &l->live, n, CIBDOWN_FAILED);
+	}
+}
+
+static struct cibobstacle cibdown_explain(struct cibloss_cluster *l, const struct trials *t,
+					  const struct cibdown *d)
+{
+	for (size_t i = 0; i < d->count; i++) {
+		const struct cibdown_resource *r = &d->resource[i];
+		const xmlNode *rsc = cibxml_find(l->live.c.ids, r->id);
+
+		if (r->kind != CIBDOWN_STOPPED)
+			continue;
+		if (cibactive_count(&t->freed, rsc, r->role) != 0)
+			return cibdown_bisect(l, rsc, r->role);
+		break;
+	}
+	return (struct cibobstacle){ .kind = OBSTACLE_UNKNOWN };
 }
 
 struct cibdown cibdown_find(struct cibloss_cluster *l)
 {
-	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources"), *stopped;
 	struct cibdown d = { 0 };
 	struct trials t = { 0 };
 
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		if (cibactive_is_listed(&l->live, n))
-			cibdown_check(l, &t, n, &d);
-		else if (cibxml_is(n, "primitive") && !cibdevice_is(l->live.c.ids, n))
-			cibdown_check_own_agent(&l->live, n, &d);
-	}
-	stopped = cibxml_find(l->live.c.ids, d.stopped.id);
-	if (stopped != NULL && cibactive_count(&t.freed, stopped, d.stopped.role) != 0)
-		d.obstacle = cibdown_bisect(l, stopped, d.stopped.role);
+	cibdown_check_all(l, &t, ROLE_PROMOTED, &d);
+	cibdown_check_all(l, &t, ROLE_STARTED, &d);
+	d.obstacle = cibdown_explain(l, &t, &d);
 	cibactive_close(&t.freed);
 	cibactive_close(&t.switched_on);
 	return d;

@@ -6,21 +6,28 @@
 
 #include "cib/cibloss.h"
 
+enum cibdown_kind {
+	CIBDOWN_FAILED,	  /* its start has failed on all members */
+	CIBDOWN_STOPPED,  /* the scheduler will not bring it up, or could not be asked */
+	CIBDOWN_STARTING, /* the scheduler will */
+	CIBDOWN_KINDS
+};
+
 struct cibdown_resource {
-	char id[CIBUSAGE_ID_SIZE]; /* empty if there is none */
-	enum role role;		   /* which it lacks */
+	char id[CIBUSAGE_ID_SIZE];
+	enum role role; /* which it lacks */
+	enum cibdown_kind kind;
+	bool pinned; /* it is not meant to fail over */
 };
 
-/* One resource of each kind. */
 struct cibdown {
-	struct cibdown_resource failed;	  /* its start has failed on all members */
-	struct cibdown_resource starting; /* the scheduler will bring it up */
-	struct cibdown_resource stopped;  /* the scheduler will not */
-	struct cibobstacle obstacle;	  /* of the stopped one */
-	bool outage;			  /* a failed or stopped resource is meant to fail over */
+	size_t count;
+	struct cibdown_resource
+		*resource;	     /* promoted roles first: the others often wait for them */
+	struct cibobstacle obstacle; /* of the first stopped one */
 };
 
-/* This waits for crm_simulate. Without l->settled, only `failed` is found. */
+/* This waits for crm_simulate only if something is down. The caller frees the resources. */
 struct cibdown cibdown_find(struct cibloss_cluster *l);
 
 #endif

@@ -7,6 +7,7 @@
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/ctl.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "sys/clock.h"
 
 enum {
@@ -40,6 +41,21 @@ static bool is_known_from_bridge(const struct health *h, enum problem_id id)
 	return (id == PROBLEM_NO_FENCING || id == PROBLEM_QUORUM_IGNORED) && health_has(h, id);
 }
 
+bool health_sees_pacemaker(const struct health *h)
+{
+	return h->s->arb.evict.bridge && h->s->arb.evict.known && h->s->arb.quorate;
+}
+
+/* Without quorum, the services may run in another partition. */
+bool health_sees_services(const struct health *h)
+{
+	bool has_status = h->s->node_count != 0;
+
+	if (has_status)
+		return h->s->arb.quorate && (health_sees_pacemaker(h) || health_fencer_runs());
+	return health_fencer_runs() && quorumstate_of(0).quorate;
+}
+
 /* In an emergency the answer must not wait for Pacemaker, and would come last anyway. */
 bool health_may_ask_pacemaker(const struct health *h)
 {
@@ -53,6 +69,17 @@ static bool may_ask(const struct health *h)
 	       (health_has(h, PROBLEM_NO_WATCHDOG) && h->s->arb.evict.known && h->missing == 0);
 }
 
+uint32_t health_wait_ms(const struct health *h)
+{
+	return may_ask(h) ? HEALTH_CIB_WAIT_MS : CIB_URGENT_WAIT_MS;
+}
+
+void health_raise_unchecked(struct health *h, const char *why)
+{
+	if (!health_has(h, PROBLEM_CIB_UNCHECKED))
+		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
+}
+
 /* For a cluster in which a node has no fence device but fence_qarb. */
 static void check_watchdogs(struct health *h)
 {
@@ -64,14 +91,19 @@ static void check_watchdogs(struct health *h)
 			PROBLEM_RAISE(h, UNFENCEABLE, .node = &h->node[i]);
 }
 
+/* Whether cibadmin has used up its time in the last call. */
+static bool cib_hangs;
+
 const char *health_cib(const struct health *h)
 {
 	static char *cib;
 	static uint64_t keep_until_ms;
+	uint64_t now_ms = clock_now_ms();
 
-	if (clock_now_ms() >= keep_until_ms) {
+	if (now_ms >= keep_until_ms) {
 		free(cib);
-		cib = crmcheck_cib(may_ask(h) ? HEALTH_CIB_WAIT_MS : CIB_URGENT_WAIT_MS);
+		cib = crmcheck_cib(health_wait_ms(h));
+		cib_hangs = cib == NULL && clock_now_ms() >= now_ms + health_wait_ms(h);
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	return cib;
@@ -94,12 +126,11 @@ static uint64_t digest_inputs(const char *cib)
 static void renew_check(const struct health *h, struct crmcheck *check)
 {
 	static uint64_t checked;
-	uint64_t late_ms = clock_now_ms() + HEALTH_CIB_WAIT_MS;
 	const char *cib = health_cib(h);
 	uint64_t digest = cib != NULL ? digest_inputs(cib) : 0;
 
 	/* If the CIB manager hangs, wait for it only once. */
-	if (cib == NULL && clock_now_ms() >= late_ms)
+	if (cib_hangs)
 		*check = (struct crmcheck){ .result = CRMCHECK_TIMED_OUT };
 	else if (cib == NULL || digest != checked || check->result != CRMCHECK_DONE)
 		crmcheck_run(NULL, cib != NULL ? CIB_CHECK_WAIT_MS : CIB_URGENT_WAIT_MS, check);
@@ -124,7 +155,7 @@ void detect_cib(struct health *h)
 		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
 	}
 	if (check.result != CRMCHECK_DONE)
-		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = failures[check.result]);
+		health_raise_unchecked(h, failures[check.result]);
 	for (const struct crmcheck_finding *f = check.finding; f < check.finding + check.count;
 	     f++) {
 		const struct problem_facts facts = { .what = f->reason, .value = f->remedy };

@@ -14,17 +14,23 @@
 
 enum { SYSTEMD_WAIT_MS = 1000 };
 
+bool health_fencer_runs(void)
+{
+	int32_t pid;
+
+	return peer_find(FENCER_IPC_NAME, &pid) == RC_OK;
+}
+
 static void check_bridge(struct health *h)
 {
 	const struct evict_status *e = &h->s->arb.evict;
-	int32_t pid;
 
-	if ((e->bridge && e->known) || peer_find(FENCER_IPC_NAME, &pid) != RC_OK)
+	if ((e->bridge && e->known) || !health_fencer_runs())
 		return;
 	if (!e->bridge)
 		PROBLEM_RAISE(h, NO_BRIDGE, .node = h->this_node);
 	else if (h->verdict == HEALTH_HEALTHY)
-		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "the fence bridge cannot read the CIB");
+		health_raise_unchecked(h, "the fence bridge cannot read the CIB");
 }
 
 static const struct child_options systemd_options = { .drop_stderr = true,

@@ -1,14 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds, in the output of crm_mon, the services that Pacemaker does not manage. The fence bridge
  * does not report them, because a node that runs one must not lose a split. */
-#include <libxml/parser.h>
-#include <libxml/xpath.h>
-#include <stdlib.h>
-#include <string.h>
-
-#include "qarbctl/health/health.h"
-#include "qarbctl/shared/crmcheck.h"
-#include "sys/clock.h"
+#include "qarbctl/health/crmstate.h"
 
 /* A member of the ring whose Pacemaker is not started is online too, but pending. */
 #define NODES_JOINED "/*/nodes/node[@online='true' and @shutdown='false' and not(@pending='true')]"
@@ -19,28 +12,6 @@
 #define PRIMARIES SERVICES "[@role='Promoted' or @role='Master']"
 #define NODES_IN_MAINTENANCE "/*/nodes/node[@maintenance='true']"
 
-/* returns: the value of an expression, as status_text(). */
-static const char *text_of(xmlXPathContext *x, xmlNode *from, const char *path)
-{
-	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
-	xmlChar *value = xmlXPathCastToString(found);
-	const char *text = status_text("%s", value != NULL ? (const char *)value : "");
-
-	xmlFree(value);
-	xmlXPathFreeObject(found);
-	return text;
-}
-
-static bool holds(xmlXPathContext *x, xmlNode *from, const char *condition)
-{
-	return strcmp(text_of(x, from, status_text("boolean(%s)", condition)), "true") == 0;
-}
-
-static xmlNode *root_of(const xmlXPathContext *x)
-{
-	return xmlDocGetRootElement(x->doc);
-}
-
 /* returns: the members that are in maintenance. Pacemaker has the node IDs of corosync. */
 static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 {
@@ -49,8 +20,8 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 	FOR_EACH_SLOT (i, h->members) {
 		struct health_node *n = &h->node[i];
 
-		if (!holds(x, root_of(x),
-			   status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
+		if (!crmstate_holds(x, crmstate_root(x),
+				    status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
 			continue;
 		found |= slot_bit(i);
 		/* Otherwise it runs no service, and detect_nodes() has named it. */
@@ -80,7 +51,7 @@ static void check_peer(struct health *h, xmlXPathContext *x)
 			const char *path = status_text("/*/nodes/node[@id='%u'][%s]",
 						       h->node[i].node_id, states[k].condition);
 
-			if (holds(x, root_of(x), path)) {
+			if (crmstate_holds(x, crmstate_root(x), path)) {
 				health_raise_unable(h, i, states[k].unable);
 				break;
 			}
@@ -93,44 +64,36 @@ static void check_controllers(struct health *h, xmlXPathContext *x)
 	const char *names[NODES_MAX] = { 0 };
 
 	FOR_EACH_SLOT (i, h->members)
-		names[i] = text_of(x, root_of(x),
-				   status_text(NODES_JOINED "[@id='%u']/@name",
-					       h->node[i].node_id));
+		names[i] = crmstate_text(x, crmstate_root(x),
+					 status_text(NODES_JOINED "[@id='%u']/@name",
+						     h->node[i].node_id));
 	detect_controllers(h, names);
 }
 
 static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *service,
 			    uint64_t in_maintenance)
 {
-	const char *name = text_of(x, service, "@id");
+	const char *name = crmstate_text(x, service, "@id");
 
 	FOR_EACH_SLOT (i, h->members) {
 		const struct problem_facts facts = { .node = &h->node[i], .what = name };
 
-		if (!holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
+		if (!crmstate_holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
 			continue;
 		health_depends_on(slot_bit(i));
 		if ((in_maintenance & slot_bit(i)) != 0)
 			continue;
-		if (holds(x, service, "@failed='true' and @blocked='true'"))
+		if (crmstate_holds(x, service, "@failed='true' and @blocked='true'"))
 			problem_raise(h, PROBLEM_RESOURCE_BLOCKED, &facts);
 		else
 			problem_raise(h, PROBLEM_RESOURCE_UNMANAGED, &facts);
 	}
 }
 
-/* returns: the elements that a path selects, for the caller to free.  out: count. */
-static xmlXPathObject *select_all(xmlXPathContext *x, const char *path, int *count)
-{
-	xmlXPathObject *found = xmlXPathEval((const xmlChar *)path, x);
-
-	*count = found != NULL ? xmlXPathNodeSetGetLength(found->nodesetval) : 0;
-	return found;
-}
-
 static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char *services)
 {
-	return holds(x, root_of(x), status_text("%s[node/@id='%u']", services, n->node_id));
+	return crmstate_holds(x, crmstate_root(x),
+			      status_text("%s[node/@id='%u']", services, n->node_id));
 }
 
 /* Beside corosync-qdevice no weight counts, and that of the peer is not even known. */
@@ -162,7 +125,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 {
 	uint64_t in_maintenance = check_nodes(h, x);
 	int count;
-	xmlXPathObject *found = select_all(x, SERVICES "[@managed='false']", &count);
+	xmlXPathObject *found = crmstate_select(x, SERVICES "[@managed='false']", &count);
 
 	/* In a larger cluster, a node may be meant to run only corosync. */
 	if (h->s->node_count == 2)
@@ -174,44 +137,17 @@ static void check_state(struct health *h, xmlXPathContext *x)
 		check_unmanaged(h, x, found->nodesetval->nodeTab[i], in_maintenance);
 	/* Some services are left unmanaged on purpose. That is no emergency while others fail
 	 * over. */
-	if (count != 0 && !holds(x, root_of(x), SERVICES "[@managed='true']"))
+	if (count != 0 && !crmstate_holds(x, crmstate_root(x), SERVICES "[@managed='true']"))
 		h->exposed = true;
 	xmlXPathFreeObject(found);
 	check_winner(h, x);
 }
 
-/* returns: the state of the cluster, or NULL. It is kept for the next calls. */
-static xmlDoc *read_state(void)
-{
-	static xmlDoc *state;
-	static uint64_t keep_until_ms;
-	char *text;
-
-	if (clock_now_ms() < keep_until_ms)
-		return state;
-	xmlFreeDoc(state);
-	state = NULL;
-	text = crmcheck_state(HEALTH_CIB_WAIT_MS);
-	if (text != NULL)
-		state = xmlReadMemory(text, (int)strlen(text), NULL, NULL,
-				      XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	free(text);
-	keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
-	return state;
-}
-
 void detect_resources(struct health *h)
 {
-	xmlXPathContext *x;
-	xmlDoc *state;
+	xmlXPathContext *x = health_may_ask_pacemaker(h) ? crmstate_open(h) : NULL;
 
-	if (!health_may_ask_pacemaker(h) || health_has(h, PROBLEM_CIB_UNCHECKED))
-		return;
-	state = read_state();
-	x = state != NULL ? xmlXPathNewContext(state) : NULL;
 	if (x != NULL)
 		check_state(h, x);
-	else
-		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = "crm_mon has failed");
 	xmlXPathFreeContext(x);
 }

@@ -83,6 +83,7 @@ struct problem_facts {
 	uint64_t nodes;			/* {nodes}: a set, as in struct health */
 	uint32_t arbiters;		/* {arbiter}: one bit each; {device} is that of the first */
 	const char *what, *value;	/* {what} and {value} */
+	const char *others;		/* {others}: further services that are down */
 	uint64_t left_ms;		/* {left}: when a wait ends at the latest */
 	uint64_t age_ms;    /* "(for 7 s)" follows the sentence, unless 0 or UINT64_MAX */
 	const char *detail; /* follows the sentence after a colon, unless empty */
@@ -120,11 +121,13 @@ enum problem_id problem_find(const char *code);
 bool problem_is_retired(const char *code);
 /* Whether the problem is an advice that something was not checked. */
 bool problem_is_gap(enum problem_id id);
-/* Put the problems in the order in which to cure them. Those whose remedy is not ready follow the
- * others. Then comes advice, and last what is accepted. */
+/* Whether the problem is a service that runs nowhere. */
+bool problem_is_outage(enum problem_id id);
+/* Put the outages first, and the other problems in the order in which to cure them. Those whose
+ * remedy is not ready follow the others. Then comes advice, and last what is accepted. */
 void problem_sort(struct health *h);
 
-/* The detectors, in the order in which health.c calls them. */
+/* The detectors. health.c explains their order. */
 void detect_nodes(struct health *h);
 void detect_arbiters(struct health *h);
 void detect_bond(struct health *h);
@@ -139,6 +142,8 @@ void detect_facts(struct health *h);
 void detect_slow_line(struct health *h);
 void detect_rest(struct health *h);
 /* These may take long, and find h->verdict as the others have left it. */
+void detect_outage(struct health *h);
+void detect_actions(struct health *h);
 void detect_local(struct health *h);
 /* A part of detect_local(). */
 void detect_harm(struct health *h);

@@ -40,7 +40,9 @@ static const struct health *look(struct ctl_reply *reply)
 	*reply = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r);
 	if (reply->exit_code == COMMAND_DONE)
 		return health_examine(&r);
-	return reply->exit_code != COMMAND_NOT_PERMITTED ? health_without_status(reply) : NULL;
+	if (reply->exit_code == COMMAND_NOT_PERMITTED)
+		return NULL;
+	return health_examine_without_status(reply);
 }
 
 static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,

@@ -217,7 +217,8 @@ static void emit_remedy(struct emit *e, const struct problem *p)
 
 static void emit_problems(struct emit *e, const struct health *h)
 {
-	field_open(e, FIELD_LIST, "problems", "All problems, in the order in which to cure them.");
+	field_open(e, FIELD_LIST, "problems",
+		   "All problems: outages, then in the order of their cure.");
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		const struct problem *p = h->problems[i];
 		const struct health_node *n = p->node;
@@ -272,6 +273,14 @@ static void emit_verdict(struct emit *e, const struct health *h)
 	FIELD(e, "problem", h->problem, "The most urgent problem as free text, or empty.");
 	FIELD(e, "next", h->next, "What is about to happen as free text, or empty.");
 	FIELD(e, "advice", h->advice, "What to do as free text, or empty.");
+	field_open(e, FIELD_OBJECT, "services", "Pacemaker's services.");
+	FIELD(e, "checked", h->services_checked, "False without quorum or without Pacemaker.");
+	field_open(e, FIELD_LIST, "down",
+		   "The enabled services that run nowhere, or lack a primary.");
+	for (uint32_t i = 0; i < h->down_count; i++)
+		emit_name(e, "service", h->down[i]);
+	field_close(e);
+	field_close(e);
 }
 
 void health_emit_without_status(const struct health *h, enum command_form form)
@@ -294,6 +303,19 @@ static bool others_reach_arbiters(const struct health *h)
 	return false;
 }
 
+static void emit_unchecked(struct emit *e, const struct health *h)
+{
+	bool quorate = h->verdict != HEALTH_NO_QUORUM;
+
+	field_open(e, FIELD_OBJECT, "not_checked", "The failures whose outcome is not known.");
+	FIELD(e, "split", (bool)(quorate && h->unchecked_split), "A split in two.");
+	field_open(e, FIELD_LIST, "nodes", "The loss of one of these nodes.");
+	FOR_EACH_SLOT (i, quorate ? h->unchecked_nodes & ~h->fatal_nodes : 0)
+		emit_name(e, "node", h->node[i].name);
+	field_close(e);
+	field_close(e);
+}
+
 static void emit_health(struct emit *e, const struct health *h)
 {
 	bool quorate = h->verdict != HEALTH_NO_QUORUM;
@@ -312,6 +334,7 @@ static void emit_health(struct emit *e, const struct health *h)
 	emit_survived(e, h, quorate ? h->members & ~h->fatal_nodes & ~h->unchecked_nodes : 0,
 		      quorate ? h->reached & ~h->lost & ~h->fatal_arbiters : 0);
 	field_close(e);
+	emit_unchecked(e, h);
 	emit_problems(e, h);
 }
 

@@ -18,12 +18,15 @@
 #define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
 
 static uint64_t skipped_ms;
+static bool fencer_runs;
 
+bool __wrap_health_fencer_runs(void);
 uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
 void __wrap_detect_local(struct health *h) __attribute__((alias("__wrap_detect_links")));
 void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_links")));
 void __wrap_detect_resources(struct health *h) __attribute__((alias("__wrap_detect_links")));
 
 /* The clock is slow, so that no simulation times out on a busy machine. */
@@ -35,6 +38,11 @@ uint64_t __wrap_clock_now_ms(void)
 void __wrap_detect_links(struct health *h)
 {
 	(void)h;
+}
+
+bool __wrap_health_fencer_runs(void)
+{
+	return fencer_runs;
 }
 
 static const struct health *examine(void)
@@ -392,7 +400,8 @@ static void a_service_that_is_not_up_yet_is_not_healthy(void **state)
 	/* In maintenance mode, waiting would not help. */
 	shown.status.arb.evict.maintenance = true;
 	files.corosync_conf = ACCEPTING("maintenance-mode");
-	assert_string_equal(examine()->problem, "");
+	assert_string_equal(examine()->problem, "app is enabled, but is started on no node: the "
+						"cause is the setting maintenance-mode");
 	files.corosync_conf = NULL;
 	free(l);
 }
@@ -410,7 +419,8 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 	} cases[] = {
 		{ "app is enabled, but is started on no node", { TICKET("app") } },
 		{ "app is enabled, but is started on no node", { TICKET("app"), WEB, OFF("web") } },
-		{ "db is enabled, but is promoted on no node", { TICKET("db-clone") } },
+		{ "db is enabled, but is promoted on no node (also down: app)",
+		  { TICKET("db-clone") } },
 		{ "ping is enabled, but is started on no node", { PING, TICKET("pings") } },
 		{ "Pacemaker has not yet started ping", { THEN, PING } },
 		{ "app is enabled, but is started on no node: the cause is the attribute "
@@ -448,6 +458,115 @@ static void what_runs_nowhere_is_a_problem_unless_it_is_switched_off(void **stat
 	free(l);
 }
 
+#define LOST(node, expected)                                                                       \
+	"//node_state[@id='" node "']", "in_ccm=false", "//node_state[@id='" node "']",            \
+		"crmd=offline", "//node_state[@id='" node "']", "join=down",                       \
+		"//node_state[@id='" node "']", "expected=" expected
+
+static int show_examined(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(examine(), NODES_MAX);
+	return 0;
+}
+
+static void an_outage_comes_first_while_a_node_is_away(void **state)
+{
+	static const struct {
+		uint32_t down;
+		const char *first, *edit[18];
+	} cases[] = {
+		{ 0, "problem: node2 is down", { THEN, LOST("2", "down") } },
+		{ 1,
+		  "problem: web is enabled, but is started on no node: the cause is a move or ban "
+		  "of web",
+		  { RESOURCES(DUMMY("web")), BAN("cli-ban-web", "web", "1"), THEN,
+		    LOST("2", "down") } },
+		{ 2,
+		  "problem: fs is enabled, but is started on no node (also down: web): the cause",
+		  { GROUP, BAN("no", "site", "1"), THEN, LOST("2", "down") } },
+		{ 1,
+		  "problem: Pacemaker has not yet started web",
+		  { RESOURCES(DUMMY("web")), CONSTRAINT(LOCATION("at", "web", "2", "score='9'")),
+		    THEN, LOST("2", "member") } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	power_off(l, 1);
+	lab_run(l, 14000);
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
+		assert_int_equal(call(show_examined, "health", NULL), 0);
+		assert_printed(status_text("UNPROTECTED, but has quorum\n%s", cases[i].first));
+		/* The remedy for the node is still shown. */
+		assert_printed("do:      boot node2");
+		assert_true(examine()->services_checked);
+		assert_int_equal(examine()->down_count, cases[i].down);
+	}
+	shown.status.arb.quorate = false;
+	assert_false(examine()->services_checked);
+	free(l);
+}
+
+static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **state)
+{
+	const struct health *h;
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	cluster_cib = scheduler_text(
+		scheduler_cib(2, (const char *const[]){ TICKET("db-clone"), WEB, NULL }));
+	scheduler_replace("exit 78");
+	h = examine();
+	scheduler_replace(NULL);
+	assert_int_equal(h->problems[0]->id, PROBLEM_RESOURCE_STOPPED);
+	assert_true(health_has(h, PROBLEM_CIB_UNCHECKED));
+	assert_int_equal(h->down_count, 2);
+	assert_string_equal(h->down[0], "db");
+	assert_string_equal(h->down[1], "app");
+	shown.status.arb.evict.bridge = false;
+	assert_false(examine()->services_checked);
+	fencer_runs = true;
+	assert_int_equal(examine()->down_count, 2);
+	fencer_runs = false;
+	free(l);
+}
+
+static void a_split_is_fatal_only_if_the_loss_of_its_loser_is(void **state)
+{
+	static const struct {
+		const char *lines, *edit[8];
+	} cases[] = {
+		{ "a network split (node1 wins)\ndoes not survive: the loss of node1\n\n",
+		  { WEB, BAN("no", "web", "2") } },
+		{ "does not survive: the loss of node2\n                  a network split\n",
+		  { RESOURCES(DUMMY("web")), BAN("no", "web", "1") } },
+		{ "not checked:      the loss of node1 or node2\n                  a network "
+		  "split\n",
+		  { ID("power-hosts"), "" } },
+	};
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
+		assert_int_equal(call(show_examined, "health", NULL), 0);
+		assert_printed(cases[i].lines);
+	}
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -460,6 +579,9 @@ int main(void)
 		cmocka_unit_test(a_retired_code_is_still_accepted),
 		cmocka_unit_test(an_unchecked_fencing_is_advice_and_no_promise),
 		cmocka_unit_test(what_runs_nowhere_is_a_problem_unless_it_is_switched_off),
+		cmocka_unit_test(an_outage_comes_first_while_a_node_is_away),
+		cmocka_unit_test(an_outage_needs_neither_the_scheduler_nor_the_bridge),
+		cmocka_unit_test(a_split_is_fatal_only_if_the_loss_of_its_loser_is),
 		cmocka_unit_test(a_lack_of_capacity_is_no_ban),
 		cmocka_unit_test(a_node_without_a_copy_promises_no_failover_of_drbd),
 	};

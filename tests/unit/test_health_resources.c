@@ -26,7 +26,7 @@ void __wrap_detect_links(struct health *h);
 
 char *__wrap_crmcheck_state(uint32_t timeout_ms)
 {
-	assert_in_range(timeout_ms, 4000, 5000);
+	assert_in_range(timeout_ms, 2000, 5000);
 	return crm_mon != NULL ? strdup(crm_mon) : NULL;
 }
 
@@ -108,6 +108,9 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		struct lab *l = cluster_new(
 			(struct shape){ .nodes = cases[i].nodes, .arbiters = 1 });
+		/* node1 wins the split of a pair. */
+		bool split_is_survived = cases[i].fatal == 0 ||
+					 (cases[i].fatal == 1 && cases[i].nodes == 2);
 		const struct health *h;
 
 		crm_mon = cases[i].state;
@@ -117,8 +120,7 @@ static void the_verdict_depends_on_what_would_still_fail_over(void **state)
 			shown.status.arb.policy.tie_breaker = TIE_HIGHEST;
 		h = health_examine(&shown);
 		if (strcmp(codes_of(h), cases[i].codes) != 0 || h->verdict != cases[i].verdict ||
-		    nodes_at_stake(h) != cases[i].fatal ||
-		    h->survives_split != (cases[i].fatal == 0))
+		    nodes_at_stake(h) != cases[i].fatal || h->survives_split != split_is_survived)
 			fail_msg("case %zu: %s, '%s', fatal nodes %u", i, health_titles[h->verdict],
 				 codes_of(h), (unsigned)h->fatal_nodes);
 		free(l);
@@ -280,6 +282,91 @@ static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
 	}
 }
 
+#define NODES                                                                                      \
+	"<node id='1' name='one' online='true'/><node id='2' name=\"it's\" online='true'/>"        \
+	"<node id='9' name='away' online='false'/><node id='far' name='far' online='true'/>"
+#define RUNS(id, role, node)                                                                       \
+	"<resource id='" id "' resource_agent='ocf:a:b' managed='true' failed='false' role='" role \
+	"'><node name=\"" node "\"/></resource>"
+#define FAILED(id, task, node)                                                                     \
+	"<failures><failure op_key='" id "_" task "_0' task='" task "' node=\"" node               \
+	"\"/></failures>"
+#define FENCING(action, status, node)                                                              \
+	"<fence_history><fence_event action='" action "' status='" status "' target=\"" node       \
+	"\"/></fence_history>"
+#define DB RUNS("db", "Promoted", "one") RUNS("db", "Unpromoted", "it's")
+
+/* in: resources and events, the parts of crm_mon's output. */
+static const struct health *examine_with(const char *resources, const char *events)
+{
+	crm_mon = status_text("<result><nodes>" NODES
+			      "</nodes><resources>%s</resources>%s</result>",
+			      resources, events);
+	return health_examine(&shown);
+}
+
+static void a_failed_action_withdraws_the_failovers_that_would_repeat_it(void **state)
+{
+	static const struct {
+		uint64_t unchecked;
+		const char *problem, *resources, *failures;
+	} cases[] = {
+		{ 1, "db has failed to promote on it's,", DB, FAILED("db", "promote", "it's") },
+		{ 1, "web has failed to start on it's,", RUNS("web", "Started", "one"),
+		  FAILED("web", "start", "it's") },
+		{ 2, "web:1 has failed to start on one,", RUNS("web:1", "Started", "it's"),
+		  FAILED("web:1", "start", "one") },
+		{ 3, "db has failed to promote on far,", DB, FAILED("db", "promote", "far") },
+		{ 0, "", DB, FAILED("db", "promote", "one") },
+		{ 0, "", DB, FAILED("db", "start", "it's") },
+		{ 0, "", DB, FAILED("db", "monitor", "it's") },
+		{ 0, "", DB, FAILED("db", "promote", "away") },
+		{ 0, "", DB, FAILED("disabled", "start", "it's") },
+	};
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const struct health *h = examine_with(cases[i].resources, cases[i].failures);
+
+		if (strstr(h->problem, cases[i].problem) == NULL ||
+		    h->unchecked_nodes != cases[i].unchecked)
+			fail_msg("case %zu: '%s'", i, h->problem);
+		assert_int_equal(h->verdict,
+				 cases[i].unchecked != 0 ? HEALTH_AT_RISK : HEALTH_HEALTHY);
+		assert_int_equal(h->fatal_nodes, 0);
+		/* node1 wins, so a split needs the failover from node2. */
+		assert_int_equal(h->survives_split, (cases[i].unchecked & 2) == 0);
+		assert_int_equal(h->unchecked_split, !h->survives_split);
+	}
+	/* An emergency hides no failure. */
+	cluster_cut(1, 0, NULL);
+	lab_run(l, 5000);
+	cluster_ask(l, 0, 0);
+	assert_true(health_has(examine_with(DB, FAILED("db", "promote", "it's")),
+			       PROBLEM_ACTION_FAILED));
+	free(l);
+}
+
+static void a_member_that_is_being_fenced_counts_as_lost(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_string_equal(codes_of(examine_with(DB, FENCING("on", "pending", "it's"))), "");
+	assert_string_equal(codes_of(examine_with(DB, FENCING("off", "success", "it's"))), "");
+	assert_string_equal(codes_of(examine_with(DB, FENCING("off", "pending", "away"))), "");
+	h = examine_with(DB, FENCING("reboot", "pending", "it's"));
+	assert_string_equal(codes_of(h), "fencing-pending");
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_int_equal(h->fatal_nodes, 1);
+	assert_int_equal(h->fatal_arbiters, 1);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -288,6 +375,8 @@ int main(void)
 		cmocka_unit_test(no_eviction_is_foretold_for_a_node_without_a_successor),
 		cmocka_unit_test(a_mixed_pair_is_warned_if_its_serving_node_would_lose),
 		cmocka_unit_test(a_peer_that_cannot_serve_is_named_without_its_report),
+		cmocka_unit_test(a_failed_action_withdraws_the_failovers_that_would_repeat_it),
+		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 	};
 

@@ -72,8 +72,9 @@ class Health:
         self.survives = self.paragraph("survives one of:", "\n")
 
     def paragraph(self, head: str, joint: str = " ") -> str:
-        found = re.search(rf"^{head} *(.*(?:\n +.*)*)", self.text, re.M)
-        return joint.join(line.strip() for line in found[1].splitlines()) if found else ""
+        """The last one with this head, because a service that is down comes before its cause."""
+        found = re.findall(rf"^{head} *(.*(?:\n +.*)*)", self.text, re.M)
+        return joint.join(line.strip() for line in found[-1].splitlines()) if found else ""
 
     def survives_loss(self, name: str) -> bool:
         return re.search(rf"^the loss of .*\b{name}\b", self.survives, re.M) is not None

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Finds the failed actions and pending fencings that crm_mon lists. A simulation knows of no
+ * fencing that is under way, and lets every action succeed. So these facts outrank it. */
+#include <string.h>
+
+#include "qarbctl/health/crmstate.h"
+
+/* Unfencing has the action "on". */
+#define PENDING_FENCINGS "//fence_event[@status='pending'][@action!='on'][@target=$node]"
+/* detect_devices() judges the fence devices. */
+#define INSTANCES                                                                                  \
+	"/*/resources//resource[@id=$resource][not(starts-with(@resource_agent, 'stonith:'))]"     \
+	"[@failed='false']"
+
+/* The actions that a failover needs on the node that takes over. */
+static const struct takeover_action {
+	const char *name;
+	const char *done; /* selects the instances on which it has succeeded */
+} actions[] = {
+	{ "start", INSTANCES "[node]" },
+	{ "promote", INSTANCES "[@role='Promoted' or @role='Master']" },
+};
+
+/* returns: the member with Pacemaker's name $node, as a set. It is empty for a remote node. */
+static uint64_t member_named(const struct health *h, xmlXPathContext *x)
+{
+	FOR_EACH_SLOT (i, h->members)
+		if (crmstate_holds(x, crmstate_root(x),
+				   status_text("/*/nodes/node[@id='%u'][@name=$node]",
+					       h->node[i].node_id)))
+			return slot_bit(i);
+	return 0;
+}
+
+/* The instances of a unique clone end in ":N". */
+static bool is_down(const struct health *h, const char *resource)
+{
+	const char *primitive = status_text("%.*s", (int)strcspn(resource, ":"), resource);
+
+	for (uint32_t i = 0; i < h->down_count; i++)
+		if (strcmp(h->down[i], primitive) == 0)
+			return true;
+	return false;
+}
+
+static void check_failure(struct health *h, xmlXPathContext *x, xmlNode *failure,
+			  const struct takeover_action *a)
+{
+	const char *resource = crmstate_text(
+		x, failure, status_text("substring-before(@op_key, '_%s_0')", a->name));
+	const char *node = crmstate_text(x, failure, "@node");
+	struct problem_facts facts = { .what = resource,
+				       .value = status_text("%s on %s", a->name, node) };
+	uint64_t member;
+
+	crmstate_set(x, "resource", resource);
+	crmstate_set(x, "node", node);
+	/* No failover goes to a node that is away, and a later attempt may have succeeded. */
+	if (!crmstate_holds(x, failure, "/*/nodes/node[@name=$node][@online='true']") ||
+	    crmstate_holds(x, failure, status_text("%s[node/@name=$node]", a->done)))
+		return;
+	member = member_named(h, x);
+	if (is_down(h, resource))
+		h->exposed = true; /* Pacemaker may be repeating the action in vain. */
+	else if (!crmstate_holds(x, failure, a->done))
+		return; /* The owner has switched it off. */
+	h->unchecked_nodes |= is_down(h, resource) ? h->members : h->members & ~member;
+	facts.node = member != 0 ? &h->node[slot_first(member)] : NULL;
+	problem_raise(h, PROBLEM_ACTION_FAILED, &facts);
+}
+
+static void check_failures(struct health *h, xmlXPathContext *x, const struct takeover_action *a)
+{
+	int count;
+	xmlXPathObject *found = crmstate_select(
+		x, status_text("/*/failures/failure[@task='%s']", a->name), &count);
+
+	for (int i = 0; i < count; i++)
+		check_failure(h, x, found->nodesetval->nodeTab[i], a);
+	xmlXPathFreeObject(found);
+}
+
+/* A node that has rejoined is fenced all the same. health_foresee() names the missing ones. */
+static void check_fencings(struct health *h, xmlXPathContext *x)
+{
+	FOR_EACH_SLOT (i, h->members) {
+		const char *path = status_text("/*/nodes/node[@id='%u']/@name", h->node[i].node_id);
+
+		crmstate_set(x, "node", crmstate_text(x, crmstate_root(x), path));
+		if (!crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS))
+			continue;
+		h->node[i].note = "is being fenced";
+		PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);
+		health_count_leaving(slot_bit(i));
+	}
+}
+
+void detect_actions(struct health *h)
+{
+	xmlXPathContext *x = health_sees_pacemaker(h) ? crmstate_open(h) : NULL;
+
+	if (x == NULL)
+		return;
+	check_fencings(h, x);
+	for (size_t i = 0; i < ARRAY_SIZE(actions); i++)
+		check_failures(h, x, &actions[i]);
+	xmlXPathFreeContext(x);
+}

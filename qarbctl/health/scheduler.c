@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/health/scheduler.h"
+
+#include "qarbctl/shared/text.h"
+#include "sys/clock.h"
+
+enum { SCHEDULER_RETRY_MS = 60000 }; /* after a simulation has failed */
+
+uint64_t scheduler_keep_until_ms(const struct cibloss_cluster *l)
+{
+	return l->failure == NULL ? UINT64_MAX : clock_now_ms() + SCHEDULER_RETRY_MS;
+}
+
+const char *scheduler_obstacle_text(const struct cibobstacle *o)
+{
+	switch (o->kind) {
+	case OBSTACLE_FAILURE:
+		return status_text("%s has failed on %s", o->name, o->owner);
+	case OBSTACLE_MISSING:
+		return status_text("%s is not installed on %s", o->name, o->owner);
+	case OBSTACLE_MASKED:
+		return status_text("the unit of %s is masked on %s", o->name, o->owner);
+	case OBSTACLE_UNREADY:
+		return status_text("the unit or a parameter of %s is invalid on %s", o->name,
+				   o->owner);
+	case OBSTACLE_SETTING:
+		if (o->owner[0] == 0)
+			return status_text("the cause is the setting %s", o->name);
+		return status_text("the cause is the attribute %s of %s", o->name, o->owner);
+	case OBSTACLE_CONSTRAINT:
+		return status_text("the cause is the constraint %s", o->name);
+	case OBSTACLE_CAPACITY:
+		return "no node has enough capacity";
+	case OBSTACLE_DRBD:
+	case OBSTACLE_SCORE:
+		return status_text("no copy of %s is ready", o->name);
+	case OBSTACLE_BAN:
+		return status_text("the cause is a move or ban of %s", o->name);
+	case OBSTACLE_UNKNOWN:
+		break;
+	}
+	return NULL;
+}

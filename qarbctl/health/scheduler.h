@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the detectors share that ask Pacemaker's scheduler. */
+#ifndef QARBCTL_HEALTH_SCHEDULER_H
+#define QARBCTL_HEALTH_SCHEDULER_H
+
+#include "cib/cibloss.h"
+
+enum { SCHEDULER_LIMIT_MS = 15000 }; /* for all simulations of one detector */
+
+/* returns: how long the answers about an unchanged CIB are valid. `monitor` asks each second. */
+uint64_t scheduler_keep_until_ms(const struct cibloss_cluster *l);
+/* returns: the obstacle as the cause of a problem, as status_text(); NULL if it is unknown. */
+const char *scheduler_obstacle_text(const struct cibobstacle *o);
+
+#endif
