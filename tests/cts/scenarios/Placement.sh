@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The cluster of a seed goes through check, generate, a death, a split and failback; no service moves or stays down unless qarb-crm has said so, and health is right"
+SCENARIO_TEXT="The cluster of a seed goes through check, generate, a death, a split, failback, and a death after a ban or a failed action; no service moves or stays down unless qarb-crm has said so, and health is right"
 SCENARIO_SECONDS=600
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
@@ -10,6 +10,7 @@ LAB_CRM=${QARB_SBINDIR:-$LAB_BUILD/release}/qarb-crm
 
 # placement/draw sets these. placement/README.md describes the story.
 cib='' wanted='' moved='' moved_state='' aligned='' policy='' format='' leader='' bond='' broken='' fits=yes
+trouble='' troubled='' troubled_state='' start_is_fatal=''
 
 scenario_prepare()
 {
@@ -57,12 +58,11 @@ run()
 	record "said ${said//$'\n'/$'\n'said }"
 }
 
-# In these clusters tie_breaker decides a split, wherever the primary is. A lost node must not hide an outage:
-# ask_health NODE
+# In these clusters tie_breaker decides a split, wherever the primary is: ask_health NODE
 ask_health()
 {
 	local text
-	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed,node-down,node-absent,split --output-as=json)
+	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed --output-as=json)
 	record health "${text//$'\n'/}"
 }
 
@@ -109,12 +109,22 @@ takeover()
 # is_offline OBSERVER NODE
 is_offline() { lab_crm "$1" | grep "<node name=\"$2\".* online=\"false\".* unclean=\"false\"" >/dev/null; }
 
-# loss_and_return death|split NODE
-loss_and_return()
+# Pacemaker repeats a promotion that fails without end. Then the other services have had their time:
+# settle_or_repeat NODE
+settle_or_repeat()
 {
-	local node=$2 survivor
-	survivor=$(other_than "$node")
-	check
+	local failures
+	failures=$(count_failures)
+	lab_require 90 "Pacemaker is idle, or repeats itself" is_idle_or_repeats "$1" $((failures + 6))
+}
+
+count_failures() { grep -c '^agent fail ' "$LAB_DIR/journal" || :; }
+is_idle_or_repeats() { is_idle "$1" || (($(count_failures) >= $2)); }
+
+# lose death|split NODE SURVIVOR
+lose()
+{
+	local node=$2 survivor=$3
 	ask_health "$survivor"
 	record step "$1" "$node" "fits=$fits"
 	if [[ $1 == death ]]; then
@@ -124,6 +134,15 @@ loss_and_return()
 	fi
 	sleep 6 # corosync needs longer than that
 	lab_require 60 "$node is fenced" is_offline "$survivor" "$node"
+}
+
+# loss_and_return death|split NODE
+loss_and_return()
+{
+	local node=$2 survivor
+	survivor=$(other_than "$node")
+	check
+	lose "$1" "$node" "$survivor"
 	settle "$survivor"
 	ask_health "$survivor"
 	record step return "$node"
@@ -147,6 +166,55 @@ failback()
 	[[ $(lab_in node1 cibadmin --query --scope constraints) != *qarb-failback* ]] || lab_blame placement "failback has left a constraint"
 }
 
+constrain() { lab_in node1 crm_resource --quiet --resource "$troubled" "$@" >/dev/null; }
+
+# A move that fails leaves a failed action in crm_mon: fail_elsewhere NODE
+fail_elsewhere()
+{
+	local node role=()
+	[[ $troubled_state != *.promoted ]] || role=(--promoted)
+	lab_in node1 crm_attribute --name start-failure-is-fatal --update "$start_is_fatal"
+	for node in $(lab_node_names | grep -vx "$1"); do
+		: >"$LAB_DIR/broken.${troubled_state%.promoted}.$node${role:+.promote}"
+	done
+	constrain --ban "${role[@]}" --node "$1"
+	settle_or_repeat node1
+	constrain --clear
+	# Otherwise Pacemaker might never give up the broken node.
+	lab_configure_live node1 "<constraints><rsc_location id='back' rsc='$troubled' node='$1' score='INFINITY'
+		${role:+role='Promoted'}/></constraints>"
+}
+
+# health cannot know of a broken action that Pacemaker has never tried.
+repair_untried()
+{
+	local file id node
+	for file in "$LAB_DIR"/broken.*; do
+		IFS=. read -r _ id node _ <<<"${file##*/}"
+		grep -q "^agent fail $id .* $node\$" "$LAB_DIR/journal" || rm -f "$file"
+	done
+}
+
+# The node of a service dies, after a ban or a failed action has spoilt its failover.
+trouble_and_death()
+{
+	local node survivor
+	node=$(serving_node "$troubled_state")
+	survivor=$(other_than "$node")
+	record step trouble "$trouble" "$troubled"
+	if [[ $trouble == ban ]]; then
+		constrain --ban --node "$survivor"
+	else
+		fail_elsewhere "$node"
+	fi
+	settle_or_repeat node1
+	repair_untried
+	[[ $trouble != passing-failure ]] || rm -f "$LAB_DIR"/broken.*
+	lose death "$node" "$survivor"
+	settle_or_repeat "$survivor"
+	ask_health "$survivor"
+}
+
 play_seed()
 {
 	local loser=node$LAB_NODES target
@@ -159,6 +227,7 @@ play_seed()
 	[[ -z $broken ]] || : >"$LAB_DIR/broken.$broken.$target"
 	failback "$target"
 	[[ $said != *'use --force'* ]] || failback "$target" --force
+	trouble_and_death
 }
 
 play_template()
