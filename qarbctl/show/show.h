@@ -16,8 +16,9 @@ void status_emit_fitness(struct emit *e, const struct fitness *fitness);
 void status_emit_nodes(struct emit *e, const char *key, const struct members *nodes,
 		       const char *about);
 void status_emit_times(struct emit *e, const struct policy *p);
-/* The only metric that is printed if the daemon does not run. */
+/* The metrics that are printed even if the daemon does not run. */
 void status_prometheus_up(bool up);
+void status_prometheus_problem(const struct health *h);
 void status_prometheus(const struct health *h);
 
 void why_print(const struct ipc_response *r);

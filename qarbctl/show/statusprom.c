@@ -6,6 +6,7 @@
 
 #include "cli/utf8.h"
 #include "qarbctl/health/health.h"
+#include "qarbctl/health/healthfile.h"
 #include "qarbctl/show/show.h"
 
 static void print_header(const char *name, const char *help)
@@ -118,6 +119,46 @@ static void print_attention(const struct facts *facts)
 		(void)printf("qarb_attention{level=\"%s\"} %u\n", fact_level_words[i], count[i]);
 }
 
+/* Without a status, only corosync.conf has the name. */
+static const char *cluster_name(const struct health *h)
+{
+	const struct config_items *items;
+	const char *name;
+
+	if (h->s->cluster_name[0] != 0)
+		return h->s->cluster_name;
+	items = health_file()->items;
+	name = items != NULL ? config_find(items, "totem.cluster_name") : NULL;
+	return name != NULL ? name : "";
+}
+
+static void print_cluster_sample(const struct health *h, const char *name, const char *label,
+				 const char *text, uint32_t value)
+{
+	(void)printf("qarb_%s{cluster=", name);
+	print_label_value(cluster_name(h));
+	(void)printf(",%s=", label);
+	print_label_value(text);
+	(void)printf("} %u\n", value);
+}
+
+/* The text of a problem has times in it, so only its code is a label. */
+void status_prometheus_problem(const struct health *h)
+{
+	bool has_problem = h->verdict != HEALTH_HEALTHY && h->problem_count != 0;
+
+	print_header("problem",
+		     "The verdict, as in qarb_health, with the code of the first problem.");
+	print_cluster_sample(h, "problem", "code",
+			     has_problem ? problem_types[h->problems[0]->id].code : "", h->verdict);
+	print_header("services_down", "Number of services that run nowhere, if that was checked.");
+	if (h->services_checked)
+		(void)printf("qarb_services_down %u\n", h->down_count);
+	print_header("service_down", "1 for each service that runs nowhere.");
+	for (uint32_t i = 0; i < h->down_count; i++)
+		print_cluster_sample(h, "service_down", "service", h->down[i], 1);
+}
+
 void status_prometheus_up(bool up)
 {
 	NODE_METRIC("up", up, "Whether qarbd is running on this node.")
@@ -131,6 +172,7 @@ void status_prometheus(const struct health *h)
 	NODE_METRIC(
 		"health", (uint32_t)h->verdict,
 		"Verdict for the cluster. 0: healthy, 1: at risk, 2: unprotected, 3: no quorum.")
+	status_prometheus_problem(h);
 	NODE_METRIC("stale", stale, "Whether these values are old because the decider hangs.")
 	PRINT_METRICS(ARB_FIELDS, NODE_ROW, r, &s->arb);
 	PRINT_METRICS(SERVICE_FIELDS, NODE_ROW, r, s);
