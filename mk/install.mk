@@ -18,6 +18,7 @@ ocfdir         ?= /usr/lib/ocf
 plugindir      ?= /usr/lib/nagios/plugins
 firewalldir    ?= /usr/lib/firewalld/services
 unitdir        ?= $(or $(shell $(PKG_CONFIG) --variable=systemdsystemunitdir systemd 2>/dev/null),/lib/systemd/system)
+generatordir   ?= $(unitdir)-generators
 INSTALL        ?= install
 XSLTPROC       ?= xsltproc
 
@@ -25,7 +26,7 @@ XSLTPROC       ?= xsltproc
 # DESTDIR may have a "~", because rpm puts the package's version into it.
 bad-path = $(shell LC_ALL=C; case '$(subst ','\'',$1)' in (*[!A-Za-z0-9/._+:=-]* | [!/]*) echo bad ;; esac)
 ifneq ($(filter install% uninstall%,$(MAKECMDGOALS)),)
-$(foreach v,sbindir unitdir sysusersdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir firewalldir, \
+$(foreach v,sbindir unitdir generatordir sysusersdir optionsdir docdir pkgdatadir schemadir mandir ocfdir plugindir completionsdir firewalldir, \
 	$(if $(call bad-path,$($v)),$(error $v=$($v): must be an absolute path of letters, digits and . _ + : = -)))
 $(if $(call bad-path,/$(subst ~,,$(DESTDIR))),$(error DESTDIR=$(DESTDIR): must consist of letters, digits and / . _ + : = - ~))
 endif
@@ -50,6 +51,8 @@ SCHEMAS := $(addprefix $(BUILD)/schema/,common.rng qarb-witness-status.schema.js
 define files.node
 $(call $1,$(sbindir),755,$(BUILD)/release/qarbd $(BUILD)/release/qarbctl $(BUILD)/release/qarb-check)
 $(call $1,$(unitdir),644,$(filter-out $(call only-pacemaker,$(UNITS)),$(UNITS)),$(FILL))
+$(call $1,$(unitdir)/qarbd.service.d,644,systemd/disk.conf)
+$(call $1,$(generatordir),755,systemd/qarb-generator,$(FILL))
 $(call $1,$(sysusersdir),644,systemd/sysusers.conf,,qarb.conf)
 $(call $1,$(mandir)/man5,644,$(wildcard doc/man/*.5))
 $(call $1,$(mandir)/man8,644,$(filter-out $(call only-pacemaker,$(MANUALS)),$(MANUALS)))

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `qarbctl unit-hook` is not for administrators. qarbd.service runs it:
+ * `qarbctl unit-hook` is not for administrators. qarbd.service and its generator run it:
  *
- *   started    after the start of qarbd, while Pacemaker still waits for that unit
- *   stopping   before qarbd gets SIGTERM, to show it the reason
+ *   started       after the start of qarbd, while Pacemaker still waits for that unit
+ *   stopping      before qarbd gets SIGTERM, to show it the reason
+ *   has-no-disk   succeeds only if corosync.conf is valid, and all its arbiters are remote
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "model/config_key.h"
+#include "model/kind.h"
 #include "qarbctl/node/node.h"
 #include "sys/clock.h"
 #include "sys/stopmark.h"
@@ -29,16 +30,34 @@ static bool unithook_has_job(const char *unit, const char *type)
 	       strstr(change_output, status_text("%s ", type)) != NULL;
 }
 
-static bool unithook_has_watchdog(void)
+static const struct config_items *unithook_read(void)
 {
 	static struct conf f;
 	char *text = node_load_conf(CTL_CONFIG);
-	const char *device;
 
 	conf_begin(&f, text != NULL ? text : "");
 	free(text);
-	device = config_find(&f.items, QARB "watchdog");
+	return &f.items;
+}
+
+static bool unithook_has_watchdog(void)
+{
+	const char *device = config_find(unithook_read(), QARB "watchdog");
+
 	return device != NULL && device[0] == '/';
+}
+
+static bool unithook_has_no_disk(void)
+{
+	static struct config_problems problems;
+	static struct config c;
+
+	if (config_parse(unithook_read(), &c, &problems) != RC_OK)
+		return false;
+	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
+		if (!kind_of(c.arbiter[i].device)->is_remote)
+			return false;
+	return true;
 }
 
 /* After a quick boot, fence_qarb on another node must report its success before Pacemaker joins.
@@ -71,5 +90,7 @@ int unithook_main(int argc, char **argv)
 	}
 	if (argc == 2 && strcmp(argv[1], "stopping") == 0)
 		return unithook_mark_stop() ? COMMAND_DONE : COMMAND_FAILED;
+	if (argc == 2 && strcmp(argv[1], "has-no-disk") == 0)
+		return unithook_has_no_disk() ? COMMAND_DONE : COMMAND_FAILED;
 	return command_refuse(COMMAND_USAGE, "unit-hook is only for qarbd.service: see qarbd(8)");
 }

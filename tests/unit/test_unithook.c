@@ -114,12 +114,45 @@ static void only_a_boot_with_a_watchdog_delays_pacemaker(void **state)
 	}
 }
 
+#define NODE(id) "node {\nnodeid: " id "\nname: node" id "\nring0_addr: 10.0.0." id "\n}\n"
+#define CLUSTER(device)                                                                            \
+	"totem {\nversion: 2\ncluster_name: web\n}\nnodelist {\n" NODE("1") NODE(                  \
+		"2") "}\nquorum {\nprovider: corosync_votequorum\ndevice {\nvotes: 1\n" device     \
+		     "\n}\n}\n"
+#define ARBITERS(lines) CLUSTER("model: qarb\nqarb {\n" lines "\n}")
+#define THREE(last)                                                                                \
+	ARBITERS("arbiter {\na {\ntype: witness\nhost: far\n}\nb {\ntype: witness\nhost: "         \
+		 "farther\n}\nc {\n" last "\n}\n}")
+
+static void only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi(void **state)
+{
+	static const struct machine without[] = {
+		{ .conf = CLUSTER(
+			  "model: net\nnet {\ntype: witness\nhost: far\nalgorithm: ffsplit\n}") },
+		{ .conf = ARBITERS("witness: far") },
+		{ .conf = THREE("type: witness\nhost: farthest") },
+	};
+	static const struct machine others[] = {
+		{ .conf = ARBITERS("disk: /dev/disk/by-id/san1") },
+		{ .conf = THREE("type: disk\nlabel: san1") },
+		{ .conf = ARBITERS("witness: far\ndead_ms: soon") },
+		{ .conf = NULL },
+	};
+
+	(void)state;
+	for (machine = without; machine < without + ARRAY_SIZE(without); machine++)
+		assert_int_equal(run("has-no-disk"), COMMAND_DONE);
+	for (machine = others; machine < others + ARRAY_SIZE(others); machine++)
+		assert_int_equal(run("has-no-disk"), COMMAND_FAILED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_unknown_word_is_refused),
 		cmocka_unit_test(a_stop_is_marked_with_its_reason),
 		cmocka_unit_test(only_a_boot_with_a_watchdog_delays_pacemaker),
+		cmocka_unit_test(only_a_valid_file_without_a_disk_ends_the_wait_for_iscsi),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
