@@ -81,7 +81,7 @@ struct health_node;
 struct problem_facts {
 	const struct health_node *node; /* {node}; NULL stands for this node */
 	uint64_t nodes;			/* {nodes}: a set, as in struct health */
-	uint32_t arbiters;		/* {arbiter}: one bit each; {device} is that of the first */
+	uint32_t arbiters;		/* {arbiter}: one bit each; {device}, {host}: the first */
 	const char *what, *value;	/* {what} and {value} */
 	const char *others;		/* {others}: further services that are down */
 	uint64_t left_ms;		/* {left}: when a wait ends at the latest */

@@ -65,6 +65,11 @@ static void health_without_a_daemon_says_what_to_do(void **state)
 	corosync_runs = true;
 	corosync_conf = "quorum {\n device {\n  model: net\n }\n}\n";
 	assert_problem(COMMAND_NOT_RUNNING, "not-set-up");
+	assert_null(strstr(out, "with a witness or a disk"));
+	corosync_conf = "quorum {\n device {\n  model: net\n }\n}\nnodelist {\n"
+			"node {\nnodeid: 1\n}\nnode {\nnodeid: 2\n}\nnode {\nnodeid: 3\n}\n}\n";
+	assert_problem(COMMAND_NOT_RUNNING, "not-set-up");
+	assert_non_null(strstr(out, "with a witness or a disk"));
 	corosync_conf = "quorum {\n}\n";
 	assert_problem(COMMAND_NOT_RUNNING, "no-arbiter");
 	pid = mock_server_start(serve_refusal);

@@ -57,7 +57,7 @@ static void weights_without_heuristics_get_an_advice(void **state)
 	assert_null(strstr(out, "advice:"));
 	shown.status.arb.policy.workload_auto = true;
 	assert_int_equal(call(show_health, "health", NULL), 0);
-	assert_printed(": HEALTHY\nadvice:  without heuristics, ");
+	assert_printed(": HEALTHY\nadvice:  a node that clients cannot reach ");
 	shown.status.fitness = (struct fitness){ .count = 1, .known = true, .fit = true };
 	assert_int_equal(call(show_health, "health", NULL), 0);
 	assert_printed(": HEALTHY\n\n");
@@ -379,7 +379,7 @@ static void the_only_witness_cannot_write(void **state)
 	assert_printed("the storage of the witness is read-only, so it cannot decide a failover");
 	paths[0][0].storage = STORAGE_FULL;
 	health_of(l, 0, 0);
-	assert_printed("do:      on the host of w1, free space in the state directory\n");
+	assert_printed("do:      on host w1, free space in the state directory\n");
 	paths[0][0].storage = STORAGE_WORKS;
 	health_of(l, 0, 0);
 	assert_printed("HEALTHY\n");

@@ -81,6 +81,20 @@ static void a_healthy_node_is_ok(void **state)
 	free(l);
 }
 
+/* The owner has accepted the loss of the arbiter. */
+static void a_node_without_the_vote_does_not_claim_it(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
+
+	(void)state;
+	paths[0][0].cut = paths[1][0].cut = true;
+	lab_run(l, 120000);
+	ask(l, 0, IPC_STATUS);
+	assert_int_equal(call(show, "show", "env", NULL), 0);
+	expect(check_answer(0, ""), 0, "QARB OK - this node has quorum without the vote, 0 of 1");
+	free(l);
+}
+
 static void the_verdict_decides_the_state(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1, .disks = true });
@@ -115,6 +129,7 @@ static void trouble_on_another_node_is_not_ok(void **state)
 	expect(check_node(l, 1), 1, "QARB WARNING - AT RISK: n2 does not reach san2");
 	shown.status.config_refused = true;
 	expect(check_shown(), 1, "san2\nthe last reload of corosync.conf was refused");
+	expect(1, 1, "in force\ndo: correct what 'qarbctl check'");
 	l->node[1].up = false;
 	cluster_ring(l, 1);
 	lab_run(l, 14000);
@@ -221,6 +236,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_healthy_node_is_ok),
+		cmocka_unit_test(a_node_without_the_vote_does_not_claim_it),
 		cmocka_unit_test(the_verdict_decides_the_state),
 		cmocka_unit_test(trouble_on_another_node_is_not_ok),
 		cmocka_unit_test(names_stay_text),

@@ -81,6 +81,31 @@ static void names_stay_text(void **state)
 		"run 'qarbctl arbiter replace w1 /dev/\\{node\\}\\ \\$\\(a\\)\\;\\'%s'");
 }
 
+static void the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once(void **state)
+{
+	static const struct {
+		const char *device, *text;
+	} cases[] = {
+		{ "qnetd://far.example:5403", "the qnetd on host far.example refuses connections" },
+		{ "qnetd://[fd00::1]:5403", "the qnetd on host [fd00::1] refuses connections" },
+		{ "qnetd://far", "the qnetd on host far refuses connections" },
+		{ "witness:far:7000/web", "the witness on host far refuses connections" },
+		{ "", "the witness on the arbiter's host refuses connections" },
+	};
+	struct health *h = healthy_pair();
+	const struct problem_facts facts = { .arbiters = 1, .detail = "connection refused" };
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		(void)snprintf(shown.status.disk[0].device, IPCWIRE_DEVICE_SIZE, "%s",
+			       cases[i].device);
+		h->problem_count = 0;
+		problem_raise(h, problem_for_arbiter(PROBLEM_WITNESS_STOPPED, cases[i].device),
+			      &facts);
+		assert_string_equal(h->problems[0]->text, cases[i].text);
+	}
+}
+
 static void a_full_list_keeps_the_most_urgent(void **state)
 {
 	struct health *h = healthy_pair();
@@ -100,6 +125,7 @@ int main(void)
 		cmocka_unit_test(codes_are_unique_and_every_remedy_is_used),
 		cmocka_unit_test(every_row_gives_whole_sentences_and_shows_its_command),
 		cmocka_unit_test(names_stay_text),
+		cmocka_unit_test(the_host_of_an_arbiter_is_named_and_a_refusal_is_said_once),
 		cmocka_unit_test(a_full_list_keeps_the_most_urgent),
 	};
 

@@ -373,7 +373,7 @@ lab_witness_thaw() { [[ -z ${LAB_THAW:-} ]] || (echo >&"$LAB_THAW") 2>/dev/null 
 # scene_witness_storage_failed WORDS-OF-THE-NODES WORDS-OF-THE-WITNESS
 scene_witness_storage_failed()
 {
-	local program said="UNPROTECTED.* problem: the storage of arbiter witness $1.* do: on the host of witness, "
+	local program said="UNPROTECTED.* problem: the storage of arbiter witness $1.* do: on host [0-9.]+, "
 	program=$(lab_program witness qarb-witness)
 	lab_demand 55 reported "health names the storage" lab_health_says node1 "$said"
 	scene_health "$said.*not survive: the loss of node1 or node2 a network split" node1 node2

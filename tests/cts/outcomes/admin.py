@@ -46,13 +46,13 @@ class Admin:
         self.actions: list[tuple[str, Callable[[Health], bool]]] = [
             (r"^wait for \d", self.wait_out),
             (r"until another copy has caught up", self.await_copy),
-            (r"shows as pending or failed", self.await_start),
+            (r"shows as pending or failed|shows the request", self.await_start),
             (r"^(wait; )?if this lasts, ", self.act_if_it_lasts),
             (r"run 'qarbctl (health|status)' on node\d", self.change_desk),
-            (r"boot the host of|start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
+            (r"start qarb-witness|'qarb-witness status'|-u qarb-witness'", self.look_at_witness),
             (r"start corosync-qnetd", self.look_at_qnetd),
             (r"^repair the store of", lambda h: self.repair("arbiter-off", "arbiter-path", "cable", "switch")),
-            (r"copy this cluster's key from the host", self.copy_key),
+            (r"copy this cluster's key from host", self.copy_key),
             (r"take load off the line", lambda h: self.repair("slow")),
             (r"repair its fence device|that the fence device ", self.repair_fence_device),
             (r"repair or replace the storage", lambda h: self.repair("storage")),
@@ -255,7 +255,7 @@ class Admin:
 
     def named_witness(self, health: Health) -> int:
         for k, name in enumerate(self.c.arbiter_names):
-            if name and re.search(rf"host of {name}\b", health.advice):
+            if name and re.search(rf"host {re.escape(self.c.arbiter_address(k))}\b", health.advice):
                 return k
         raise DeadEnd(f"unclear: the cluster has no such witness: \"{health.advice}\"")
 

@@ -11,7 +11,7 @@ scenario()
 	scene_both_vote
 	lab_expect steady node1
 	lab_witness_end TERM
-	scene_health 'UNPROTECTED.* problem: arbiter witness is not running.*no witness is listening.*not survive: the loss of node1 or node2 a network split' node1 node2
+	scene_health 'UNPROTECTED.* problem: the witness on host [0-9.]+ refuses connections.*not survive: the loss of node1 or node2 a network split' node1 node2
 	lab_answers node1 0 'no part gets the vote' "$LAB_QARBCTL" explain
 	lab_witness_start
 	scene_health 'HEALTHY.*split \(node1 wins\)' node1 node2

@@ -22,7 +22,7 @@ scenario()
 	scene_health HEALTHY node1 node2
 
 	lab_witness_end TERM witness3
-	scene_health 'AT RISK.* problem: arbiter witness3 is not running' node1 node2
+	scene_health 'AT RISK.* problem: the witness on host [0-9.]+ refuses connections' node1 node2
 	lab_in witness3 find "$LAB_WITNESS_STATE" -maxdepth 1 -type f -delete
 	lab_witness_start witness3
 	scene_health 'AT RISK.* problem: arbiter witness3 is new or was emptied' node1 node2

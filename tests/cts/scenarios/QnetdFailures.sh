@@ -23,12 +23,12 @@ scenario()
 	lab_expect steady node1 node2
 
 	lab_isolate qnetd
-	scene_health 'problem: the qnetd does not answer.* do: boot its host' node1 node2
+	scene_health 'problem: the qnetd on host [^ ]+ does not answer.* do: boot host' node1 node2
 	lab_heal
 	votes_return
 
 	lab_fault_signal qnetd TERM corosync-qnetd
-	scene_health 'problem: the qnetd is not running, or a firewall.* do: .*systemctl start corosync-qnetd' node1 node2
+	scene_health 'problem: the qnetd on host [^ ]+ refuses connections.* do: .*systemctl start corosync-qnetd' node1 node2
 	lab_in qnetd sh -e -c "mv $QNETD_NSSDB $QNETD_NSSDB.old; corosync-qnetd-certutil -i" >/dev/null 2>&1
 	lab_qnetd_serve
 	scene_health 'problem: a certificate keeps node1 from the qnetd.*set up anew' node1
