@@ -16,6 +16,7 @@
  *   plan.c          which steps a change needs, and what the plan shows
  *   gain.c          what the move to qarb brings, and its accepted costs
  *   cost.c          what the cluster gives up with the new file
+ *   outlook.c       the failover and the tolerance that follow from the times
  *   guard.c         the harmful settings that a change would create
  *   absent.c        which nodes are left out because they are off
  *   course.c        the order of the steps, and what follows if one fails or a node dies

@@ -47,29 +47,6 @@ const struct profile *timing_profile(const char *name)
 	return NULL;
 }
 
-struct policy timing_in_effect(const struct timing_view *v, const struct policy *p)
-{
-	struct policy effective = *p;
-
-	if (v->patient.cannot_end)
-		effective.end_consensus = false;
-	return effective;
-}
-
-/* Without a second path, or if it cannot hear the other survivors, qarbd ends the wait only when
- * the default times would. */
-static struct times_advance timing_advance_here(const struct timing_view *v, const struct policy *p,
-						uint64_t takeover_ms)
-{
-	struct policy effective = timing_in_effect(v, p);
-	struct times_advance a = times_advance(&effective, takeover_ms, v->beat_ms_max);
-
-	if (a.ended && (v->patient.paths == PATHS_SHARED || v->patient.deaf))
-		a.failover_ms = max_u64(a.failover_ms,
-					timing_default_detection_ms(p, v->node_count));
-	return a;
-}
-
 /* in: v->policy, source, live, suggest, round_trip_ms.  out: the rest. */
 static void timing_view_complete(struct timing_view *v)
 {
@@ -82,20 +59,20 @@ static void timing_view_complete(struct timing_view *v)
 
 			if (!p->live)
 				continue;
-			v->beat_ms_max = max_u32(v->beat_ms_max, p->beat_ms_max);
+			v->outlook.beat_ms_max = max_u32(v->outlook.beat_ms_max, p->beat_ms_max);
 			/* A long lease (outage_ms) never delays a failover. */
 			if (v->live->arb.disk[i].hold_ms <= v->policy.hold_ms)
 				takeover_ms = max_u64(takeover_ms, p->takeover_ms);
 		}
 	}
 	if (v->live != NULL && status_slow_beat_ms(v->live) != 0)
-		v->beat_ms_max = status_slow_beat_ms(v->live);
+		v->outlook.beat_ms_max = status_slow_beat_ms(v->live);
 	if (v->round_trip_ms != 0)
-		v->beat_ms_max = (uint32_t)v->round_trip_ms;
+		v->outlook.beat_ms_max = (uint32_t)v->round_trip_ms;
 	if (v->profile != NULL)
 		wanted.dead_ms = v->profile->dead_ms;
-	(v->round_trip_ms != 0 ? times_suggest_line : times_suggest)(&wanted, v->beat_ms_max,
-								     &v->suggestion);
+	(v->round_trip_ms != 0 ? times_suggest_line
+			       : times_suggest)(&wanted, v->outlook.beat_ms_max, &v->suggestion);
 	/* corosync.conf(5) requires a consensus of 1.2 tokens. */
 	if (v->suggest && s->end_consensus && s->consensus_ms < s->token_ms + s->token_ms / 5)
 		COMMAND_FAIL(COMMAND_UNSAFE,
@@ -104,8 +81,8 @@ static void timing_view_complete(struct timing_view *v)
 			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
 	s->wait_ms = v->policy.wait_ms;
-	v->advance = timing_advance_here(v, &v->policy, takeover_ms);
-	v->suggested = timing_advance_here(v, s, timing_own_takeover_ms(s));
+	v->advance = outlook_advance(&v->outlook, &v->policy, takeover_ms);
+	v->suggested = outlook_advance(&v->outlook, s, timing_own_takeover_ms(s));
 	if (!policy_has_slots(&v->policy))
 		timing_qnetd_complete(v);
 }
@@ -171,17 +148,6 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 /* What this node lacks for end_consensus. The plan of a change shows it for each node instead. */
 static struct config_problems lacks;
 
-static void timing_check_node(const struct conf *f, const struct config *c, struct timing_view *v)
-{
-	static struct config_problems sbd;
-
-	v->patient = patient_check(&f->items, c, &lacks);
-	if (v->patient.paths == PATHS_ELSEWHERE || sbdfile_allows(NULL, &c->policy, &sbd))
-		return;
-	v->patient.cannot_end = true;
-	config_problem(&lacks, "%s", sbd.line[0]);
-}
-
 /* A suggestion needs only the times of totem. The rest of the file may be wrong: people ask for one
  * before they configure the device, or because its times are refused. */
 static void timing_from_file(const struct conf *f, struct timing_view *v)
@@ -194,10 +160,7 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 	confile_show(stderr, "", &problems);
 	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
-	v->node_count = config.nodes.count;
-	timing_check_node(f, &config, v);
-	v->self_fences = config.watchdog[0] != 0 || v->policy.on_loss != SELF_NOTHING;
-	v->has_checks = config.heuristics.count != 0 && !config.policy.fitness_only_ranks;
+	v->outlook = outlook_of_file(&f->items, &config, &lacks);
 }
 
 /* The speed of the storage is left out, so that each node and each run computes the same file. */
@@ -238,11 +201,7 @@ static bool timing_from_daemon(struct timing_view *v)
 	if (v->suggest && status_slow_beat_ms(&r.status) != 0)
 		return false;
 	v->policy = r.status.arb.policy;
-	v->self_fences = r.status.arb.evict.watchdog_ms != 0 || v->policy.on_loss != SELF_NOTHING;
-	v->has_checks = r.status.fitness.count != 0;
-	if (v->policy.end_consensus)
-		v->patient = patient_check_running(&lacks);
-	v->node_count = r.status.node_count;
+	v->outlook = outlook_of_daemon(&r.status, &lacks);
 	v->live = &r.status;
 	v->source = "the running daemon";
 	return true;

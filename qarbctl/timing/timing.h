@@ -3,9 +3,8 @@
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
+#include "qarbctl/change/outlook.h"
 #include "qarbctl/node/conf.h"
-#include "qarbctl/node/patient.h"
-#include "qarbctl/predict/times.h"
 #include "qarbctl/status/statustext.h"
 
 /* Settings for a kind of cluster. The other times follow from them. */
@@ -26,12 +25,8 @@ struct timing_view {
 	struct policy policy;
 	const char *source;	       /* where the policy comes from */
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
-	uint32_t beat_ms_max;	       /* slowest recent heartbeat of a live node, or 0 */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
-	uint32_t node_count;	       /* of the node list */
-	bool self_fences;	       /* a watchdog or on_loss is set */
-	bool has_checks;	       /* checks that can remove a node */
-	struct patient patient;	       /* what this node lacks for end_consensus */
+	struct outlook outlook;
 	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
@@ -39,9 +34,6 @@ struct timing_view {
 	struct times_suggestion suggestion;
 	struct times_advance suggested; /* with the times of the suggestion */
 };
-
-/* returns: p, without end_consensus if that has no effect on this node. */
-struct policy timing_in_effect(const struct timing_view *v, const struct policy *p);
 
 /* From qnetd.c, if the arbiter is a qnetd. Correct the suggestion and the advances of a view. */
 void timing_qnetd_complete(struct timing_view *v);

@@ -79,7 +79,7 @@ static void print_pace(const struct timing_view *v)
 	const struct policy *p = &v->policy;
 
 	if (is_lengthened(v)) {
-		print_time("slow heartbeat", v->beat_ms_max,
+		print_time("slow heartbeat", v->outlook.beat_ms_max,
 			   "interval_ms, hold_ms, dead_ms and settle_ms are lengthened for it, "
 			   "until heartbeats are quick again");
 		print_time("stretch", p->stretch_ms, "added to sync_timeout meanwhile");
@@ -172,39 +172,20 @@ static void print_change(const struct timing_view *v, const struct policy *p,
 		(void)printf("to shorten a failover by a second or two: %s\n", change);
 }
 
-/* A cut may fail a heuristic, such as gateway. The unfit node is then removed after more than
- * dead_ms. */
-static bool removes_unfit_nodes(const struct timing_view *v)
-{
-	return v->has_checks && (v->policy.on_loss != SELF_NOTHING || v->policy.evict_on_score);
-}
-
-static struct times_tolerance tolerance_here(const struct timing_view *v, const struct policy *p)
-{
-	struct policy effective = timing_in_effect(v, p);
-	struct times_tolerance t = times_tolerance(&effective, v->self_fences);
-
-	if (effective.end_consensus && (v->patient.paths == PATHS_SHARED || v->patient.no_pair))
-		t.link_cut_ms = times_one_path_cut_ms(p);
-	if (removes_unfit_nodes(v))
-		t.link_cut_ms = min_u64(t.link_cut_ms, p->dead_ms);
-	return t;
-}
-
 static const char *link_cut_condition(const struct timing_view *v, const struct policy *p)
 {
-	if (removes_unfit_nodes(v))
+	if (v->outlook.removes_unfit)
 		return ", even if that fails a heuristic";
-	if (!timing_in_effect(v, p).end_consensus || v->patient.no_pair)
+	if (!outlook_in_effect(&v->outlook, p).end_consensus || v->outlook.patient.no_pair)
 		return "";
-	if (v->patient.paths == PATHS_SHARED)
+	if (v->outlook.patient.paths == PATHS_SHARED)
 		return ", because the arbiter has no other path";
 	return ", if the arbiter has another path";
 }
 
 static void print_tolerance(const struct timing_view *v, const struct policy *p)
 {
-	struct times_tolerance t = tolerance_here(v, p);
+	struct times_tolerance t = outlook_tolerance(&v->outlook, p);
 
 	print_time("link cut", t.link_cut_ms, "the cluster network may fail for this long%s",
 		   link_cut_condition(v, p));
@@ -212,10 +193,10 @@ static void print_tolerance(const struct timing_view *v, const struct policy *p)
 		   "a node may stand still for this long without being fenced");
 	print_time("arbiter pause", t.arbiter_pause_ms,
 		   "the arbiter may be away for this long, even if the nodes need its vote");
-	if (timing_in_effect(v, p).end_consensus)
+	if (outlook_in_effect(&v->outlook, p).end_consensus)
 		print_time("slower", timing_detection_ms(p),
 			   "token + consensus: %sa death while qarbd is down",
-			   v->patient.no_pair ? "" : "a lasting split, or ");
+			   v->outlook.patient.no_pair ? "" : "a lasting split, or ");
 }
 
 void timing_print_outlook(const struct timing_view *v)
@@ -253,8 +234,9 @@ static void print_meaning(const struct timing_view *v)
 			   a->takeover_ms <= timing_detection_ms(p)
 				   ? "detection, which covers the takeover time"
 				   : "the takeover time, which is longer than detection",
-			   v->beat_ms_max != 0 ? "4 heartbeats at the slowest recent speed ("
-					       : "a few disk accesses (at most interval_ms, ",
+			   v->outlook.beat_ms_max != 0
+				   ? "4 heartbeats at the slowest recent speed ("
+				   : "a few disk accesses (at most interval_ms, ",
 			   a->round_trips_ms);
 }
 
@@ -330,7 +312,7 @@ static void print_suggestion(const struct timing_view *v)
 	timing_print_outlook(v);
 	if (v->round_trip_ms != 0)
 		print_line(v);
-	if (v->beat_ms_max == 0 && policy_has_slots(p))
+	if (v->outlook.beat_ms_max == 0 && policy_has_slots(p))
 		(void)printf("  the speed of the storage is not known: see 'qarbctl disk probe'\n");
 	print_change(v, p, a);
 	if (p->consensus_ms < p->token_ms)
@@ -403,7 +385,7 @@ static void emit_live(struct emit *e, const struct timing_view *v)
 static void emit_outlook(struct emit *e, const struct timing_view *v, const struct policy *p,
 			 const struct times_advance *a)
 {
-	struct times_tolerance t = tolerance_here(v, p);
+	struct times_tolerance t = outlook_tolerance(&v->outlook, p);
 
 	field_open(e, FIELD_OBJECT, "advance", "Deciding ahead. Times count from a power loss.");
 	FIELD(e, "in_time", a->in_time, "Whether the survivors agree before the next ring forms.");

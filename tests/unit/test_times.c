@@ -55,9 +55,8 @@ static void a_store_raises_the_times_but_not_the_token(void **state)
 		uint32_t dead, timeout, sync, interval;
 	} table[] = {
 		{ { 5, 40 }, 2250, 1125, 2250, 282 },	 { { 210, 250 }, 2250, 1125, 3250, 375 },
-		{ { 250, 280 }, 2250, 1125, 3600, 375 },
-		{ { 300, 300 }, 2250, 1125, 4250, 375 }, { { 400, 410 }, 3000, 1500, 5750, 500 },
-		{ { 100, 600 }, 3250, 1625, 3250, 407 },
+		{ { 250, 280 }, 2250, 1125, 3600, 375 }, { { 300, 300 }, 2250, 1125, 4250, 375 },
+		{ { 400, 410 }, 3000, 1500, 5750, 500 }, { { 100, 600 }, 3250, 1625, 3250, 407 },
 	};
 	struct times_suggestion usual;
 
@@ -295,7 +294,9 @@ static void lengthened_times_are_shown_without_advice(void **state)
 
 	(void)state;
 	timing_derive(&given);
-	view = (struct timing_view){ .source = "a test", .live = &live, .beat_ms_max = 1200 };
+	view = (struct timing_view){ .source = "a test",
+				     .live = &live,
+				     .outlook.beat_ms_max = 1200 };
 	view.policy = timing_lengthened(&given, 1200);
 	view.advance = times_advance(&view.policy, timing_own_takeover_ms(&view.policy), 1200);
 	assert_int_equal(call(show_view, "timing", NULL), 0);
