@@ -200,7 +200,8 @@ static void plan_hang(struct drill *d, const struct ipc_status *s)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "no node can be evicted: first run 'qarbctl set evict=on'");
 	if (!fencing_works(&s->arb.evict))
-		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted now: see qarbctl status");
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "no node can be evicted now: see 'qarbctl status --verbose'");
 	if (cibfence_decide(CIBFENCE_SAVED).leaves_running)
 		COMMAND_FAIL(COMMAND_FAILED, "no node can be evicted: %s",
 			     evict_gate_text(EVICT_GATE_LEFT_RUNNING));

@@ -8,7 +8,7 @@ static const char evict_help[] =
 	"Fence a node, given by name or ID, through Pacemaker. Unlike an automatic eviction,\n"
 	"this does not check whether the other nodes can take over, or keep quorum.\n"
 	"If a condition of qarbctl(8) is not met, it is printed and the exit status is 4.\n"
-	"'qarbctl status' shows the progress.\n";
+	"'qarbctl status --verbose' shows the progress.\n";
 
 static const char poison_help[] =
 	"Usage: qarbctl poison NODE\n"

@@ -7,6 +7,8 @@
 
 struct health;
 
+/* The two parts of the text. */
+void status_print_summary(const struct health *h, bool before_details);
 void status_print(const struct health *h);
 /* form is FORM_JSON, FORM_XML or FORM_ENV. */
 void status_emit(const struct health *h, enum command_form form);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The manual shows `qarbctl status` for a healthy node. This test compares it with the real
+/* The manual shows the details of `status` for a healthy node. This test compares it with the real
  * output. */
 #include <ctype.h>
 
 #include "fixture_status.h"
 #include "qarbctl/status/statustext.h"
 
-static const char command[] = "\n    # qarbctl status\n";
+static const char command[] = "\n    # qarbctl status --verbose\n    …\n";
 
 /* Two nodes with the times that are suggested for corosync's default token. */
 static struct lab *healthy_lab(void)

@@ -64,7 +64,7 @@ class Admin:
             (r"boot node\d.*, run .*, and then start the cluster", self.boot_type_and_start),
             (r"^make sure that the power of node\d", self.power_off_and_type),
             (r"^on a node that took part in the change", self.type_elsewhere),
-            (r"start qarbd on the nodes that 'qarbctl status' names", self.start_qarbd_without_slot),
+            (r"start qarbd on the nodes that 'qarbctl status -v' names", self.start_qarbd_without_slot),
             (r"\bboot node\d|^start the cluster on|start corosync and Pacemaker|start the missing nodes", self.start),
             (r"reboot this node", self.reboot),
             (r"stop and start the cluster on this node", self.restart_cluster),
