@@ -8,6 +8,7 @@
 
 static const char main_help[] =
 	"Usage: qarb-crm COMMAND [OPTION]...\n"
+	"       qarb-crm help [COMMAND]\n"
 	"Keep Pacemaker's constraints consistent with the quorum arbiter.\n"
 	"\n"
 	"  check     find conflicts between the CIB and the arbiter\n"
@@ -15,7 +16,7 @@ static const char main_help[] =
 	"  failback  check a node, move a resource to it and wait\n"
 	"\n"
 	"  -V, --version  print the version and exit\n"
-	"  -h, --help     print this and exit; 'qarb-crm COMMAND --help' shows more\n"
+	"  -h, --help     print this and exit; 'qarb-crm help COMMAND' shows more\n"
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage, 3 cluster not running, 4 refused because unsafe,\n"
 	"5 not permitted; check: 6 warnings, 7 errors.\n";

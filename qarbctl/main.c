@@ -6,6 +6,7 @@
 
 static const char main_help[] =
 	"Usage: qarbctl COMMAND [OPTION]... [ARGUMENT]...\n"
+	"       qarbctl help [COMMAND]\n"
 	"Inspect and manage the quorum arbiter of this node.\n"
 #define COMMAND_GROUP(heading) "\n" heading ":\n"
 #define COMMAND(name, help) "  " help "\n"
@@ -13,7 +14,7 @@ static const char main_help[] =
 	"\n"
 	"Options:\n"
 	"  -V, --version  print the version and exit\n"
-	"  -h, --help     print this and exit; 'qarbctl COMMAND --help' shows more\n"
+	"  -h, --help     print this and exit; 'qarbctl help COMMAND' shows more\n"
 	"\n"
 	"Exit status: 0 done, 1 failed, 2 usage, 3 daemon not running, 4 refused because unsafe,\n"
 	"5 not permitted.\n";

@@ -196,6 +196,21 @@ int command_read(const struct command_line *c, int *argc, char ***argv)
 	return command_version_wanted ? command_version() : COMMAND_GO_ON;
 }
 
+static int command_run(const struct command_choice *choices, const char *group, int argc,
+		       char **argv)
+{
+	for (; choices->name != NULL; choices++)
+		if (strcmp(argv[0], choices->name) == 0)
+			return choices->run(argc, argv);
+	return command_misused(group, "unknown command '", argv[0], "'");
+}
+
+/* Whether the word asks for help. No command has such a name. */
+static bool command_is_help(const char *word)
+{
+	return strcmp(word, "help") == 0 || strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0;
+}
+
 int command_choose(const struct command_choice *choices, const char *group, const char *help,
 		   int argc, char **argv)
 {
@@ -203,16 +218,19 @@ int command_choose(const struct command_choice *choices, const char *group, cons
 		(void)fputs(help, stderr);
 		return COMMAND_USAGE;
 	}
-	if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "-h") == 0) {
+	/* The command gets none of the further words, so it cannot do anything else. */
+	if (strcmp(argv[1], "help") == 0 && argc > 2 && !command_is_help(argv[2])) {
+		char option[] = "--help";
+
+		return command_run(choices, group, 2, (char *[]){ argv[2], option, NULL });
+	}
+	if (command_is_help(argv[1])) {
 		(void)fputs(help, stdout);
 		return COMMAND_DONE;
 	}
 	if (group[0] == 0 && (strcmp(argv[1], "--version") == 0 || strcmp(argv[1], "-V") == 0))
 		return command_version();
-	for (; choices->name != NULL; choices++)
-		if (strcmp(argv[1], choices->name) == 0)
-			return choices->run(argc - 1, argv + 1);
-	return command_misused(group, "unknown command '", argv[1], "'");
+	return command_run(choices, group, argc - 1, argv + 1);
 }
 
 const char *command_word(const char *const *words, size_t count, uint32_t value)

@@ -120,12 +120,32 @@ static void what_is_wrong_is_named_in_one_line(void **state)
 	}
 }
 
+static int choose(int argc, char **argv)
+{
+	static const struct command_choice choices[] = { { "example", example }, { NULL, NULL } };
+
+	return command_choose(choices, "", "all commands\n", argc, argv);
+}
+
+static void help_shows_a_command_and_never_runs_it(void **state)
+{
+	(void)state;
+	assert_int_equal(call(choose, "qarbctl", "help", NULL), COMMAND_DONE);
+	assert_string_equal(out, "all commands\n");
+	assert_int_equal(call(choose, "qarbctl", "help", "help", NULL), COMMAND_DONE);
+	assert_string_equal(out, "all commands\n");
+	assert_int_equal(call(choose, "qarbctl", "help", "example", "--", "a", NULL), COMMAND_DONE);
+	assert_string_equal(out, "the help\n");
+	refused(call(choose, "qarbctl", "help", "x", NULL), COMMAND_USAGE, "unknown command 'x'");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_number_is_digits_alone),
 		cmocka_unit_test(options_stand_before_and_after_the_arguments),
 		cmocka_unit_test(what_is_wrong_is_named_in_one_line),
+		cmocka_unit_test(help_shows_a_command_and_never_runs_it),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
