@@ -8,13 +8,15 @@
 #include "qarbctl/change/conf_qarb.h"
 #include "qarbctl/change/rest.h"
 #include "qarbctl/health/accept.h"
+#include "qarbctl/manage/settings.h"
 #include "qarbctl/node/node.h"
 
 enum { SET_WORDS_MAX = 100 };
 
 static const char set_help[] =
-	"Usage: qarbctl set [OPTION]... KEY=VALUE...\n"
+	"Usage: qarbctl set [OPTION]... [KEY=VALUE]...\n"
 	"Change keys of the section qarb in corosync.conf on all nodes; qarb.conf(5) lists them.\n"
+	"Without arguments, list the settings that are in force.\n"
 	"KEY= removes a key or a section.  A key in a section has dots: heuristics.NAME.program.\n"
 	"\n" CHANGE_HELP;
 
@@ -96,11 +98,15 @@ int set_main(int argc, char **argv)
 	struct change_options o = { 0 };
 	bool had_slots;
 	const struct command_option options[] = { CHANGE_OPTIONS(o), { 0 } };
-	const struct command_line line = {
-		"set", set_help, options, 1, SET_WORDS_MAX, "KEY=VALUE"
-	};
+	const struct command_line line = { "set", set_help, options, 0, SET_WORDS_MAX, NULL };
 
 	ctl_parse(&line, &argc, &argv);
+	/* A script whose list of keys is empty by mistake must still fail. */
+	if (argc == 0 && change_options_given(&o))
+		return command_refuse(COMMAND_USAGE,
+				      "KEY=VALUE is needed (see 'qarbctl set --help')");
+	if (argc == 0)
+		return settings_print();
 	for (int i = 0; i < argc; i++) {
 		set_require_syntax(argv[i]);
 		set_refuse_times(argv[i]);
