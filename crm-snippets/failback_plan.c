@@ -74,7 +74,7 @@ static void add_to_plan(struct failback *b, const struct trial_step *step)
 {
 	for (ARRAY_EACH(op, step->operation)) {
 		if (b->operation == NULL)
-			(void)printf("moving %s to %s would:\n", b->rsc, b->to);
+			(void)printf("steps to move %s to %s:\n", b->rsc, b->to);
 		*ARRAY_APPEND(b->operation) = *op;
 		(void)printf("  %zu. %s\n", array_count(b->operation), transition_text(op));
 	}

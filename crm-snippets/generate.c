@@ -184,9 +184,10 @@ static const char *describe_change(const struct plan *p, const struct plan_chang
 		print_line(form, text_line("removes %s", id));
 		return text_make("%s delete %s", crm ? "crm configure" : "pcs constraint", id);
 	case PLAN_SET_STICKINESS:
-		print_line(form,
-			   text_line("changes %s: resource-stickiness of %s from %s to %s", id, rsc,
-				     text_word(c->before != NULL ? c->before : "none"), score));
+		print_line(form, text_line("%s: resource-stickiness becomes %s%s", rsc, score,
+					   c->before != NULL ? text_make(" instead of %s",
+									 text_word(c->before))
+							     : ""));
 		return text_make(crm ? "crm resource meta %s set resource-stickiness %s"
 				     : "pcs resource meta %s resource-stickiness=%s",
 				 rsc, score);
@@ -228,6 +229,35 @@ static void print_commands(struct cluster_config *cfg, const struct plan *p, enu
 	(void)printf("cibadmin --patch --xml-text %s\n", text_word(patch));
 }
 
+/* Whether a set of meta attributes counts for a resource whose stickiness the plan sets. */
+static bool set_is_affected(const struct cluster_config *cfg, const struct plan *p,
+			    const xmlNode *set)
+{
+	for (ARRAY_EACH(c, p->change)) {
+		if (c->kind != PLAN_SET_STICKINESS)
+			continue;
+		if (cibxml_is(set->parent, "rsc_defaults"))
+			return true;
+		for (const xmlNode *x = cluster_resource(cfg, c->rsc); x != NULL; x = x->parent)
+			if (x == set->parent || cibxml_template(cfg->by_id, x) == set->parent)
+				return true;
+	}
+	return false;
+}
+
+/* With such a rule, owners let a service fail back at night. */
+static void warn_of_rules(const struct cluster_config *cfg, const struct plan *p, enum format form)
+{
+	for (DOM_EACH(set, cfg->configuration, "meta_attributes"))
+		if (cibxml_child(set, "rule") != NULL &&
+		    cibxml_pair_in_set(cfg->by_id, set, "resource-stickiness") != NULL &&
+		    set_is_affected(cfg, p, set))
+			print_line(form,
+				   text_line("warning: this can override the stickiness that the "
+					     "rule in %s sets",
+					     text_word(cibxml_id(set))));
+}
+
 /* With FORMAT_NONE, only describe the changes. */
 static void print_plan(struct cluster_config *cfg, const struct plan *p, enum format form)
 {
@@ -243,6 +273,7 @@ static void print_plan(struct cluster_config *cfg, const struct plan *p, enum fo
 		print_line(form, text_line("warning: Pacemaker is due to interrupt %s, and any "
 					   "change can set that off",
 					   text_word(cibxml_id(*x))));
+	warn_of_rules(cfg, p, form);
 	if (p->unusual != NULL)
 		print_line(form, text_line("avoids the usual stickiness: %s", p->unusual));
 	for (ARRAY_EACH(c, p->change))
