@@ -115,11 +115,11 @@ static void team_await_departure(const struct change *change)
 static void team_give_up_ssh(void)
 {
 	if (isatty(STDIN_FILENO))
-		(void)puts("Either press Ctrl-C and repair the login (see --ssh-user), or run the "
+		(void)puts("Either press Ctrl-C and make ssh work (see above), or run the "
 			   "same command on every other node now.");
 	else if (!peers_another_joins(TEAM_MOMENT_MS))
 		COMMAND_FAIL(COMMAND_FAILED,
-			     "nothing was changed: repair the login (see --ssh-user), or run this "
+			     "nothing was changed: make ssh work (see above), or run this "
 			     "command with --no-ssh on all nodes at once");
 }
 

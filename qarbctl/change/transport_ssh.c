@@ -107,8 +107,10 @@ static bool ssh_find_host(const struct change *change, struct change_node *node)
 	if (reply.result == TASK_SUCCEEDED)
 		return true;
 	if (reply.result == TASK_UNANSWERED)
-		(void)command_refuse(COMMAND_FAILED, "%s: ssh cannot log in as %s", node->name,
-				     node->login.user);
+		(void)command_refuse(
+			COMMAND_FAILED,
+			"%s: ssh cannot connect, or cannot log in as %s (see --ssh-user)",
+			node->name, node->login.user);
 	else if (reply.result == TASK_NOT_RUN)
 		(void)command_refuse(COMMAND_FAILED, "%s: ssh logs in as %s, but '%s' does not run",
 				     node->name, node->login.user,

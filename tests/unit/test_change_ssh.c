@@ -103,7 +103,8 @@ static void another_user_logs_in_and_uses_sudo(void **state)
 	(void)state;
 	begin();
 	mock->ssh_user = "admin";
-	demand(setup("witness:w1") == COMMAND_FAILED && said("node2: ssh cannot log in as root"));
+	demand(setup("witness:w1") == COMMAND_FAILED &&
+	       said("node2: ssh cannot connect, or cannot log in as root"));
 	mock->ssh_config_user = "other";
 	demand(setup("--ssh-user=admin", "witness:w3") == 0 && is_done() && said("admin@w3"));
 	begin();
@@ -132,7 +133,7 @@ static void after_a_failed_login_it_waits_only_if_the_other_commands_can_come(vo
 	demand(setup("witness:w1") == COMMAND_FAILED && mock->digest == 0 && mock->changes == 0);
 	demand(said("node2: Permission denied") && ended_with("--no-ssh"));
 	mock->terminal = true;
-	demand(setup("witness:w1") == 0 && said("repair the login") && mock->digest != 0);
+	demand(setup("witness:w1") == 0 && said("make ssh work") && mock->digest != 0);
 	begin();
 	mock->ssh_user = "admin";
 	mock->peer_joins = true;
