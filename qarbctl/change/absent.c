@@ -156,9 +156,8 @@ void absent_warn_of_dropouts(const struct change *change)
 	if (!job->flags.pause || change->node_count < 2)
 		return;
 	if (keeps_device && !change->transport->sides_can_differ)
-		(void)puts(
-			"note: if the network splits while the device is stopped, only this node's "
-			"side gets the\n  vote back. So run the command on a node that serves.");
+		(void)puts("A split meanwhile is won by the node on which you type this command.\n"
+			   "So if the services run on another node, type it there instead.");
 	if (change->node_count == 2 && access(NODE_PVE_CONFIG, F_OK) == 0)
 		(void)puts("warning: if a node fails while the device is stopped, /etc/pve can be "
 			   "read-only until it\n  is back, and Proxmox resets a node with HA "

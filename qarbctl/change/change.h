@@ -14,8 +14,9 @@
  *   change.c        the checks, the question and the last line
  *   ending.c        the last line after a failure
  *   plan.c          which steps a change needs, and what the plan shows
+ *   difference.c    what is different afterwards
  *   gain.c          what the move to qarb brings, and its accepted costs
- *   cost.c          what the cluster gives up with the new file
+ *   cost.c          how many nodes quorum needs with the new file
  *   outlook.c       the failover and the tolerance that follow from the times
  *   guard.c         the harmful settings that a change would create
  *   absent.c        which nodes are left out because they are off

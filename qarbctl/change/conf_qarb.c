@@ -18,13 +18,13 @@ static void conf_choose(struct conf *f, const char *key, const char *value, cons
 	if (config_find(&f->items, key) != NULL)
 		return;
 	conf_set(f, key, value);
-	config_problem(&f->notes, "%s: %s is chosen: %s.", key + strlen(QARB), value, why);
+	config_problem(&f->reasons, "%s: %s is chosen: %s.", key + strlen(QARB), value, why);
 }
 
 void conf_note_tie_breaker(struct conf *f)
 {
 	config_problem(&f->notes,
-		       "tie_breaker decides a split, as with corosync-qdevice. To let the node "
+		       "tie_breaker decides a split, as with corosync-qdevice. To let the node\n  "
 		       "that serves win, run afterwards: qarbctl set workload=auto gateway=auto");
 }
 
@@ -87,7 +87,7 @@ void conf_use_qarb(struct conf *f, bool pacemaker)
 		if (!(k->flags & KEY_MUST_BE_OFF) && k != &config_keys[KEY_expected_votes])
 			continue;
 		if (config_find(&f->items, k->name) != NULL && !conf_has(f, k->name, "0"))
-			config_problem(&f->notes, "%s is removed: the arbiter replaces it.",
+			config_problem(&f->reasons, "%s is removed: the arbiter replaces it.",
 				       k->name);
 		conf_remove(f, k->name);
 	}

@@ -1,22 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/cost.h"
 
-#include <inttypes.h>
-
-#include "rules/timing.h"
-
-static void cost_print_arbiters(const struct job *job)
-{
-	const struct config *old = &job->before.config;
-
-	if (job->before.suits_qdevice && job->after.suits_qdevice)
-		return;
-	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
-		if (!node_has_arbiter(&job->after.config, &old->arbiter[i]))
-			(void)printf("cost: %s%s is no longer an arbiter.\n",
-				     old->arbiter[i].device, old->arbiter[i].label);
-}
-
 /* returns: the votes of nodes that are enough if the device votes, too. */
 static uint32_t cost_votes_with_device(const struct node_file *f)
 {
@@ -54,7 +38,7 @@ static void cost_print_no_device(const struct node_file *old, const struct node_
 			     cost_share(new, new->quorum), cost_votes_with_device(old));
 }
 
-static void cost_print_quorum(const struct job *job)
+void cost_print_quorum(const struct job *job)
 {
 	const struct node_file *old = &job->before, *new = &job->after;
 
@@ -70,23 +54,4 @@ static void cost_print_quorum(const struct job *job)
 		cost_share(new, new->quorum), old->quorum, cost_votes_with_device(new),
 		cost_votes_with_device(old));
 	cost_print_alternative(new);
-}
-
-static void cost_print_detection(const struct job *job)
-{
-	uint64_t old_ms = timing_detection_ms(&job->before.cluster.policy);
-	uint64_t new_ms = timing_detection_ms(&job->after.cluster.policy);
-
-	/* With end_consensus, qarbd shortens that time. */
-	if (new_ms > old_ms && !job->after.config.policy.end_consensus)
-		(void)printf("cost: corosync notices a dead node after %" PRIu64 " ms (now %" PRIu64
-			     ").\n",
-			     new_ms, old_ms);
-}
-
-void cost_print(const struct job *job)
-{
-	cost_print_arbiters(job);
-	cost_print_quorum(job);
-	cost_print_detection(job);
 }

@@ -5,8 +5,19 @@
 #define QARBCTL_CHANGE_GAIN_H
 
 #include "qarbctl/change/job.h"
+#include "qarbctl/change/outlook.h"
 
-/* Print these lines of the plan, if the job brings qarb or replaces the qnetd. */
-void gain_print(const struct job *job);
+/* From the death of a node until the others have quorum without it. */
+struct gain_failover {
+	uint64_t least_ms, most_ms;
+};
+
+struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook);
+
+/* Both print only what the job brings that is new, such as qarb, a witness or evictions. */
+/* Print what every plan has: the costs that call for an action. */
+void gain_print_advice(const struct job *job);
+/* Print the gains and the other costs. */
+void gain_print_all(const struct job *job);
 
 #endif

@@ -79,18 +79,19 @@ static void gateway_choose(struct conf *f, const char *value)
 {
 	if (value[0] == 0) {
 		config_problem(
-			&f->notes, GATEWAY_LINE
-			" is not chosen: no default router answers on some node. So a node that "
-			"clients cannot reach can win a split: see gateway in qarb.conf(5).");
+			&f->notes,
+			"a node that clients cannot reach can still win a split, because not "
+			"all nodes\n  have a default router that answers: see gateway in "
+			"qarb.conf(5).");
 		return;
 	}
 	conf_set(f, QARB "gateway", value);
 	if (strcmp(value, GATEWAY_AUTO) == 0)
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       GATEWAY_LINE " is chosen: the default routers answer on all nodes. "
 					    "A node that loses them does not win a split.");
 	else
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       "gateway: %s is chosen: a node whose cable to the services' network "
 			       "is pulled does not win a split.",
 			       value);
@@ -101,6 +102,7 @@ static const struct conf *gateway_variant(const struct conf *f, const char *valu
 {
 	conf_begin(variant, f->text);
 	variant->notes = f->notes;
+	variant->reasons = f->reasons;
 	gateway_choose(variant, value);
 	return variant;
 }
@@ -116,7 +118,7 @@ const struct conf *const *gateway_propose(struct conf *f, const char *unfinished
 		return NULL;
 	/* One more check would change what the scores of the others mean. */
 	if (gateway_has_heuristics(f)) {
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       GATEWAY_LINE " is not added: the cluster has its own heuristics.");
 		return NULL;
 	}
@@ -155,6 +157,6 @@ bool gateway_try(const struct job *job)
 	const char *failure = gateway_failure(gateway_of(job->after.text));
 
 	if (failure != NULL)
-		(void)fprintf(stderr, SURVEY_NOTE "%s\n", failure);
+		(void)fprintf(stderr, SURVEY_DETAIL "%s\n", failure);
 	return failure == NULL;
 }

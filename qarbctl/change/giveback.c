@@ -51,8 +51,8 @@ static void giveback_print_plan(const char *peer)
 	const struct ipc_status *s = change_ask_qarbd();
 
 	(void)printf("Plan for this node only, because %s is not a member:\n"
-		     "  1. Stop qarbd, and start " QDEVICE "\n"
-		     "corosync.conf and the machine with corosync-qnetd stay as they are.\n",
+		     "  - replace qarbd by " QDEVICE " as the quorum device\n"
+		     "  - keep the qnetd as arbiter, and leave corosync.conf as it is\n",
 		     peer);
 	if (s != NULL && limit_ask_quorum().needs_device)
 		(void)printf(

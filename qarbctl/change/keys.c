@@ -70,7 +70,7 @@ static const char *keys_fetch(const char *device, const struct access_key_source
 	int code;
 
 	login.may_ask = isatty(STDIN_FILENO);
-	(void)printf("Fetching the key from %s@%s\n", login.user, host);
+	(void)printf("Fetching the witness's key by ssh from %s@%s\n", login.user, host);
 	code = child_run(ssh_command(&login, (const char *const[]){ "cat", path, NULL }), &o,
 			 &output);
 	key = keys_pick(output, host);

@@ -76,18 +76,18 @@ void model_choose(struct conf *f, const struct config_items *old)
 	if (!model_has_pcs() && model_has_program("crm")) {
 		model_set_net(f, old, MODEL_NO_HOST);
 		conf_set(f, DEVICE "net.tls", "off");
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       "model: net is chosen: crm knows no other. The section net "
 			       "is only for crm, and needs no qnetd.");
 	} else if (host != NULL && !model_has_pcs()) {
 		model_set_net(f, old, host);
-		config_problem(&f->notes, "model: net stays, but the qnetd is no longer used.");
+		config_problem(&f->reasons, "model: net stays, but the qnetd is no longer used.");
 	} else if (host != NULL && model_pcs_knows(host)) {
 		model_set_net(f, old, host);
-		config_problem(&f->notes,
-			       "model: net stays. The qnetd no longer votes, but 'pcs cluster node "
-			       "add' needs pcsd and the certificates on %s.",
-			       host);
+		config_problem(
+			&f->notes,
+			"keep pcsd and the certificates on %s: 'pcs cluster node add' needs them.",
+			host);
 	}
 }
 

@@ -35,12 +35,12 @@ void rest_fit_totem(struct conf *f)
 {
 	if (rest_is_on(f) && config_find(&f->items, ROTATIONS_KEY) == NULL) {
 		conf_set(f, ROTATIONS_KEY, ROTATIONS_AT_REST);
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       ROTATIONS_KEY ": " ROTATIONS_AT_REST
 					     " is chosen: an idle corosync then sends less.");
 	} else if (!rest_is_on(f) && conf_has(f, ROTATIONS_KEY, ROTATIONS_AT_REST)) {
 		conf_remove(f, ROTATIONS_KEY);
-		config_problem(&f->notes, ROTATIONS_KEY " is removed: only rest_ms needs it.");
+		config_problem(&f->reasons, ROTATIONS_KEY " is removed: only rest_ms needs it.");
 	}
 }
 
@@ -49,14 +49,14 @@ void rest_switch_off(struct conf *f, const char *why)
 	if (!rest_is_on(f))
 		return;
 	if (rest_is_metered(f)) {
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       "the cluster keeps its rest, because requests to a bucket "
 			       "cost money. Without a bucket it would not: %s.",
 			       why);
 		return;
 	}
 	conf_unset(f, REST_KEY);
-	config_problem(&f->notes, "rest_ms is removed: %s.", why);
+	config_problem(&f->reasons, "rest_ms is removed: %s.", why);
 	rest_fit_totem(f);
 }
 
@@ -81,7 +81,7 @@ void rest_follow_arbiters(struct conf *f)
 	if (kind_any_is_metered(&new.config)) {
 		if (!was_metered && conf_has(f, REST_KEY, REST_MS_OF_WITNESS)) {
 			conf_unset(f, REST_KEY);
-			config_problem(&f->notes,
+			config_problem(&f->reasons,
 				       "rest_ms is removed: with a bucket, its default is %d.",
 				       REST_MS_WITH_BUCKET);
 		}
@@ -97,7 +97,7 @@ void rest_follow_arbiters(struct conf *f)
 		return;
 	}
 	conf_set(f, REST_KEY, REST_MS_OF_WITNESS);
-	config_problem(&f->notes, "rest_ms: " REST_MS_OF_WITNESS
-				  " is chosen: a calm cluster then seldom asks its witness.");
+	config_problem(&f->reasons, "rest_ms: " REST_MS_OF_WITNESS
+				    " is chosen: a calm cluster then seldom asks its witness.");
 	rest_fit_totem(f);
 }

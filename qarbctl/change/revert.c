@@ -106,10 +106,11 @@ static bool revert_means_the_same(const char *text, const char *expected)
 /* Change the text, and keep the notes. */
 static void revert_take_text(struct conf *f, const char *text)
 {
-	uint32_t notes = f->notes.count;
+	uint32_t notes = f->notes.count, reasons = f->reasons.count;
 
 	conf_begin(f, text);
 	f->notes.count = notes;
+	f->reasons.count = reasons;
 }
 
 /* The version only rises, so it is no part of the change. */

@@ -56,7 +56,7 @@ static void store_try(struct conf *f, const char *device, struct times_rounds *s
 				     device, t.why);
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", device, t.why);
 	}
-	config_problem(&f->notes,
+	config_problem(&f->reasons,
 		       "the store has passed its trial. A round takes %u ms, at worst %u.",
 		       t.median_round_ms, t.worst_round_ms);
 	if (t.expiry[0] != 0)
@@ -94,7 +94,7 @@ static void store_write_times(struct conf *f, const struct policy *now, struct t
 	    !conf_has(f, QARB "interval_ms", status_text("%u", p.interval_ms))) {
 		conf_set_times(f, &p);
 		conf_set_number(f, QARB "interval_ms", p.interval_ms);
-		config_problem(&f->notes,
+		config_problem(&f->reasons,
 			       "interval_ms: %u is chosen, so that a round that is a little slower "
 			       "does not end the rest.",
 			       p.interval_ms);

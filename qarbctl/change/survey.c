@@ -75,7 +75,7 @@ void survey_line(const struct config *c, uint32_t arbiter, struct config_problem
 	found = status_text("%s answers in %.1f ms, at worst in %.1f ms", name,
 			    (double)reads.best_us / 1000, (double)reads.worst_us / 1000);
 	if (times_advised_dead_ms(reads.worst_us) <= c->policy.dead_ms)
-		config_problem(warnings, SURVEY_NOTE "%s.", found);
+		config_problem(warnings, SURVEY_DETAIL "%s.", found);
 	else if (reads.worst_us / 1000 < c->policy.slow_max_ms)
 		config_problem(warnings,
 			       "%s. The times will follow that, but a failover then takes longer: "

@@ -5,14 +5,15 @@
 
 #include "qarbctl/change/job.h"
 
-/* A line of TASK_WARN that begins with this is no warning. */
+/* A line of a node that begins with one of these is no warning. Only --verbose shows a detail. */
 #define SURVEY_NOTE "note: "
+#define SURVEY_DETAIL "detail: "
 
 /* End the program if votequorum on this node has an option that excludes a device. */
 void survey_require_votequorum(const struct job *job);
 /* Add a warning if votequorum on this node keeps wait_for_all, which the new file lacks. */
 void survey_votequorum(const struct job *job, struct config_problems *warnings);
-/* Add a note or a warning about the line to an arbiter. */
+/* Add a detail or a warning about the line to an arbiter. */
 void survey_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings);
 /* Print a warning for each error that `qarb-crm check` would find with the new file. */
 void survey_pacemaker(const struct job *job);

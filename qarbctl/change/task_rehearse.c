@@ -103,7 +103,7 @@ static void rehearse_report(const struct job *job, const struct check_config *k,
 		(void)fprintf(stderr, SURVEY_NOTE "check %s fails here: %s\n", k->name,
 			      rehearse_describe(o));
 	else
-		(void)fprintf(stderr, SURVEY_NOTE "check %s passes in %u ms.\n", k->name,
+		(void)fprintf(stderr, SURVEY_DETAIL "check %s passes in %u ms.\n", k->name,
 			      o->took_ms);
 	if (o->took_ms <= c->policy.consensus_ms)
 		return;

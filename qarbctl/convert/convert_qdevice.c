@@ -29,8 +29,10 @@ static void take_algorithm(const struct config_items *items, const struct config
 	/* With two nodes both algorithms do the same. */
 	if (!lms && of->nodes.count == 2) {
 		lms = true;
-		convert_note(CONVERT_ALGORITHM_NOTE
-			     "ffsplit became lms, which does the same with two nodes.");
+		/* The plan of a change has only what makes a difference. */
+		if (convert_notes == NULL)
+			convert_note(CONVERT_ALGORITHM_NOTE
+				     "ffsplit became lms, which does the same with two nodes.");
 	} else if (lms && strcasecmp(algorithm, "lms") != 0) {
 		convert_note(CONVERT_ALGORITHM_NOTE
 			     "%s: qarb has only lms and ffsplit, so lms is used.",

@@ -38,7 +38,7 @@ void conf_load(struct conf *f, const char *path)
 void conf_begin(struct conf *f, const char *text)
 {
 	conf_join(f, 0, text, "");
-	f->notes.count = 0;
+	f->notes.count = f->reasons.count = 0;
 }
 
 void conf_remove(struct conf *f, const char *path)

@@ -17,8 +17,9 @@ struct conf {
 	const char *origin; /* the text as change_begin() loaded it, or NULL */
 	/* If the arbiter of the text or of the origin is a qnetd: whether qarbd is the device. */
 	bool taken_over, origin_taken_over;
-	struct config_items items;    /* the keys of the text */
-	struct config_problems notes; /* what the edits chose or left out, for the plan */
+	struct config_items items;	/* the keys of the text */
+	struct config_problems notes;	/* what the administrator must know of the edits */
+	struct config_problems reasons; /* why they chose their values, for --verbose */
 };
 
 /* Begin with a file, or with a copy of a text.  in: path, NULL for CTL_CONFIG. */

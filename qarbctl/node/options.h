@@ -8,6 +8,7 @@
 struct change_options {
 	bool yes;
 	bool dry_run;
+	bool verbose; /* the plan also has the diff, the steps, the reasons and all costs */
 	bool no_ssh;
 	const char *ssh_user; /* NULL: as ssh_config says */
 	bool initialise;      /* initialise the arbiters even if they stay the same */
@@ -28,7 +29,7 @@ struct change_options {
 /* Whether one of the following options was given. */
 static inline bool change_options_given(const struct change_options *o)
 {
-	return o->yes || o->dry_run || o->no_ssh || o->ssh_user != NULL;
+	return o->yes || o->dry_run || o->verbose || o->no_ssh || o->ssh_user != NULL;
 }
 
 /* The rows of a command's option table, and their help. */
@@ -36,12 +37,14 @@ static inline bool change_options_given(const struct change_options *o)
 #define CHANGE_OPTIONS(o)                                                                          \
 	{ "yes", 'y', .flag = &(o).yes },                                                          \
 	{ "dry-run", 'n', .flag = &(o).dry_run },                                                  \
+	{ "verbose", 'v', .flag = &(o).verbose },                                                  \
 	{ "ssh-user", 0, .text = &(o).ssh_user },                                                  \
 	{ "no-ssh", 0, .flag = &(o).no_ssh }
 /* clang-format on */
 #define CHANGE_HELP                                                                                \
 	"  -y, --yes             do not ask before the change\n"                                   \
 	"  -n, --dry-run         check and show the plan, but change nothing\n"                    \
+	"  -v, --verbose         also show the diff, the steps, the reasons and all costs\n"       \
 	"      --ssh-user=NAME   log in to the other machines as this user, and use sudo\n"        \
 	"      --no-ssh          wait until the same command runs on every other node\n"
 

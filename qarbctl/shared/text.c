@@ -64,3 +64,8 @@ const char *status_time(uint64_t ms)
 		i--;
 	return status_text("%" PRIu64 " %s", max_u64(ms / unit_ms[i], 1), unit[i]);
 }
+
+const char *status_seconds(uint64_t ms)
+{
+	return status_text("%" PRIu64 ".%" PRIu64 " s", ms / 1000, ms % 1000 / 100);
+}

@@ -15,5 +15,7 @@ size_t status_text_mark(void);
 void status_text_release(size_t mark);
 /* returns: a time for people, such as "3 min", as status_text(). */
 const char *status_time(uint64_t ms);
+/* returns: a time with tenths, such as "6.6 s", as status_text(). It is rounded down. */
+const char *status_seconds(uint64_t ms);
 
 #endif

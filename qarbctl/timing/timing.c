@@ -87,16 +87,16 @@ static void timing_view_complete(struct timing_view *v)
 		timing_qnetd_complete(v);
 }
 
-/* Set a key, or remove it if value is NULL. The notes name the change. */
+/* Set a key, or remove it if value is NULL. The reasons name the change. */
 static void timing_put(struct conf *f, const char *key, const char *value)
 {
 	const char *old = config_find(&f->items, key);
 
 	if (value == NULL && old != NULL) {
-		config_problem(&f->notes, "%s is removed, so that its default applies.", key);
+		config_problem(&f->reasons, "%s is removed, so that its default applies.", key);
 		conf_remove(f, key);
 	} else if (value != NULL && (old == NULL || strcmp(old, value) != 0)) {
-		config_problem(&f->notes, "%s becomes %s.", key, value);
+		config_problem(&f->reasons, "%s becomes %s.", key, value);
 		conf_set(f, key, value);
 	}
 }
@@ -181,11 +181,8 @@ void timing_write(struct conf *f, struct timing_view *v)
 		conf_set_number(f, QARB "dead_ms", p->dead_ms);
 	else
 		conf_remove(f, QARB "dead_ms");
-	config_problem(&f->notes, "token %u ms: dead_ms: %u%s, timeout: %u, sync_timeout: %u",
-		       p->token_ms, p->dead_ms,
-		       policy_has_slots(p) ? status_text(" (now %u)", v->policy.dead_ms) : "",
-		       p->timeout_ms, p->sync_timeout_ms);
-	timing_print_outlook(v);
+	if (v->profile != NULL && v->profile->fast)
+		config_problem(&f->notes, TIMING_DELAY_ADVICE);
 }
 
 /* returns: whether the daemon is running. */
@@ -254,7 +251,7 @@ int timing_main(int argc, char **argv)
 	}
 	timing_view_complete(&v);
 	if (form == FORM_TEXT) {
-		confile_show(stdout, "note: ", &f.notes);
+		confile_show(stdout, "note: ", &f.reasons);
 		timing_print(&v);
 		/* Only root can read the saved CIB, and another file may be for another cluster. */
 		if (config == NULL && geteuid() == 0)

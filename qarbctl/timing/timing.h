@@ -16,6 +16,10 @@ struct profile {
 	bool fast; /* Pacemaker's sleep of a second is a large part of the failover */
 };
 
+#define TIMING_DELAY_ADVICE                                                                        \
+	"Pacemaker often sleeps for a second in a failover. To avoid that, run:\n"                 \
+	"  crm_attribute --name transition-delay --update 100ms"
+
 #define PROFILE_OPTION "--profile=default|fast|fast-patient|cloud"
 /* in: name, the value of --profile, or NULL.  returns: its row, or NULL. */
 const struct profile *timing_profile(const char *name);
@@ -43,11 +47,9 @@ void timing_qnetd_print(const struct timing_view *v);
 void print_time(const char *name, uint64_t ms, const char *why, ...)
 	__attribute__((format(printf, 3, 4)));
 void timing_print(const struct timing_view *v);
-/* Print the failover and the tolerance of the suggested times. */
-void timing_print_outlook(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 
-/* Write the token, the profile and the times that suit them into f, and print the outlook. */
+/* Write the token, the profile and the times that suit them into f. */
 void timing_write(struct conf *f, struct timing_view *v);
 
 #endif

@@ -199,15 +199,13 @@ static void print_tolerance(const struct timing_view *v, const struct policy *p)
 			   v->outlook.patient.no_pair ? "" : "a lasting split, or ");
 }
 
-void timing_print_outlook(const struct timing_view *v)
+static void print_outlook(const struct timing_view *v)
 {
 	print_time("failover", v->suggested.failover_ms,
 		   "from the loss of power of a node to the vote of the survivors");
 	print_tolerance(v, &v->suggestion.policy);
 	if (v->profile != NULL && v->profile->fast)
-		(void)printf(
-			"Pacemaker often sleeps for a second in a failover. To avoid that, run:\n"
-			"  crm_attribute --name transition-delay --update 100ms\n");
+		(void)puts(TIMING_DELAY_ADVICE);
 }
 
 static void print_meaning(const struct timing_view *v)
@@ -309,7 +307,7 @@ static void print_suggestion(const struct timing_view *v)
 			     "failover");
 	if (policy_has_slots(p))
 		print_advance(a);
-	timing_print_outlook(v);
+	print_outlook(v);
 	if (v->round_trip_ms != 0)
 		print_line(v);
 	if (v->outlook.beat_ms_max == 0 && policy_has_slots(p))

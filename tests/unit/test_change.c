@@ -77,7 +77,7 @@ static void a_second_run_changes_nothing(void **state)
 	(void)state;
 	begin(two_node);
 	put_everywhere("/var/lib/pcsd/known-hosts", "");
-	demand(setup("--yes", "witness:w3") == 0 && is_done() && said("cold_start: last"));
+	demand(setup("-yv", "witness:w3") == 0 && is_done() && said("cold_start: last"));
 	demand(strstr(mock->log, "node1: timeout 10 pcs cluster sync corosync") != NULL);
 	demand(strstr(mock->log, "maintenance") == NULL);
 	demand(mock_text(1, "/etc/systemd/system/corosync-qdevice.service") != NULL);
@@ -101,7 +101,7 @@ static void refusals_change_nothing(void **state)
 {
 	(void)state;
 	begin(two_node);
-	demand(setup("--dry-run", "witness:w3") == 0 && said("  1. Save") && !said("[1/"));
+	demand(setup("-nv", "witness:w3") == 0 && said("  1. Save") && !said("[1/"));
 	demand(setup("--yes") == COMMAND_USAGE);
 	demand(setup("--undo") == 0 && said("Nothing to do"));
 	mock->no_witness_ssh = true;
@@ -164,7 +164,7 @@ static void an_unfinished_change_can_be_taken_back_on_another_node(void **state)
 	begin(two_node);
 	mock->fault = FAULT_KILL;
 	mock->fault_at = 25;
-	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && said("Start qarbd on all"));
+	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && said("] Stop the quorum"));
 	mock_here = 1;
 	demand(setup("--yes", "witness:w1") == COMMAND_UNSAFE && said("unfinished"));
 	demand(setup("--yes", "--undo") == 0 && is_as_before(two_node));
@@ -326,10 +326,11 @@ static void the_plan_names_what_a_dropout_would_cost(void **state)
 {
 	(void)state;
 	begin(one_witness);
-	demand(setup("--dry-run", "witness:w3") == 0 && said("only this node's side"));
+	demand(setup("--dry-run", "witness:w3") == 0 && said("A split meanwhile is won by"));
 	demand(!said("/etc/pve"));
 	put_everywhere(MOCK_PVE, one_witness);
-	demand(setup("--dry-run", "--no-ssh", "witness:w3") == 0 && !said("only this node's side"));
+	demand(setup("--dry-run", "--no-ssh", "witness:w3") == 0 &&
+	       !said("A split meanwhile is won by"));
 	demand(said("/etc/pve can be read-only"));
 }
 

@@ -56,15 +56,15 @@ static void the_plan_shows_the_diff_and_the_cost(void **state)
 {
 	(void)state;
 	begin(two_node);
-	demand(run(setup, "--dry-run", "witness:w1") == 0);
+	demand(run(setup, "--dry-run", "--verbose", "witness:w1") == 0);
 	demand(said("\n- two_node:\t1\n") && said("\n+   witness: w1\n"));
 	demand(said("\n- config_version: 7\n+ config_version: 8\n"));
 	demand(said("cost: without the arbiter, quorum needs 2 of 2 nodes (now 1). With it"));
 	begin(one_witness);
 	demand(run(setup, "--dry-run", "witness:w3") == 0 && !said("quorum needs"));
-	demand(said("cost: witness:w1/lab is no longer an arbiter"));
-	demand(run(timing, "--apply", "--dry-run", "--token=5000") == 0 && said("does not pause"));
-	demand(said("\n+ token: 5000\n") && said("a dead node after 11000 ms (now 6600)"));
+	demand(said("stop using the witness w1"));
+	demand(run(timing, "--apply", "-nv", "--token=5000") == 0 && said("nothing is restarted"));
+	demand(said("\n+ token: 5000\n") && said("  11.0 s\n"));
 	demand(mock->changes == 0);
 }
 
@@ -245,7 +245,7 @@ static void undo_takes_back_the_last_change_once(void **state)
 	demand(run(undo, "--yes") == 0 && said("Nothing to do"));
 	demand(run(arbiter, "replace", "--yes", "witness", "witness:w3") == 0 && loaded("w3"));
 	mock_here = 1;
-	demand(run(undo, "--yes") == 0 && said("\n+   witness: w1\n"));
+	demand(run(undo, "-yv") == 0 && said("\n+   witness: w1\n"));
 	mock_here = 0;
 	demand(cluster_has(one_witness) && mock_version(mock->node[0].loaded) == 9);
 	demand(run(undo, "--yes") == 0 && said("Nothing to do"));

@@ -19,13 +19,13 @@ static void the_gateway_is_written_if_the_routers_answer_on_all_nodes(void **sta
 	(void)state;
 	begin(two_node);
 	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && is_done());
+	demand(setup("-yv", "witness:w3") == 0 && is_done());
 	demand(has_gateway() && said("note: gateway: auto is chosen"));
 	begin(two_node);
 	set_routers(true, false);
-	demand(setup("--yes", "witness:w3") == 0 && is_done() && !has_gateway());
+	demand(setup("-yv", "witness:w3") == 0 && is_done() && !has_gateway());
 	demand(said("note: node2: gateway: auto would fail here: 0 of 1 answer\n"));
-	demand(said("note: gateway: auto is not chosen") && !said("auto is chosen: the default"));
+	demand(said("can still win a split") && !said("auto is chosen: the default"));
 	demand(strstr(strstr(mock_output, "Fetching") + 1, "Fetching") == NULL);
 	for (int answers = 0; answers < 2; answers++) {
 		begin(two_node);
@@ -43,11 +43,11 @@ static void the_gateway_is_not_added_to_settings_of_the_administrator(void **sta
 	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
 			"  heuristics {\n   mode: on\n   exec_a: /bin/true\n  }\n }\n"));
 	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && !has_gateway() && said("its own heuristics"));
+	demand(setup("-yv", "witness:w3") == 0 && !has_gateway() && said("its own heuristics"));
 	begin(FILE_WITH(" device {\n  model: net\n  votes: 1\n  net {\n   host: qnetd\n  }\n"
 			"  qarb {\n   gateway: auto\n  }\n }\n"));
 	set_routers(true, true);
-	demand(setup("--yes", "witness:w3") == 0 && has_gateway() && !said("is not added"));
+	demand(setup("-yv", "witness:w3") == 0 && has_gateway() && !said("is not added"));
 }
 
 static void an_unfinished_setup_keeps_its_choice_of_the_gateway(void **state)

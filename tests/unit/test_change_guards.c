@@ -295,7 +295,7 @@ static void setup_shows_the_errors_of_pacemaker_and_a_slow_line(void **state)
 	mock->ignores_quorum = true;
 	mock->node[0].line_us = 400000;
 	mock->node[1].line_us = 450000;
-	demand(setup("--dry-run", "witness:w1") == 0 && said("a delay\n  do: remove it"));
+	demand(setup("-nv", "witness:w1") == 0 && said("a delay\n  do: remove it"));
 	demand(said("warning: Pacemaker (no-quorum-ignore): ignored\n  do: heed it\n"));
 	demand(said("\nnote: node1: witness:w1/lab answers in 400.0 ms"));
 	demand(said("\nwarning: node2: witness:w1/lab answers in 450.0 ms"));

@@ -61,7 +61,7 @@ static void setup_and_remove_leave_the_file_alone(void **state)
 	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0 && program_is(true));
-	demand(said("the node that serves will win") && said("set gateway=auto"));
+	demand(said("can win a split. To prevent") && said("set gateway=auto"));
 	demand(run(setup, "--yes") == 0 && said("Nothing to do"));
 	demand(run(remove, "--yes") == 0 && program_is(false) && !said("cost:"));
 	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != NULL);
@@ -107,7 +107,8 @@ static void set_adds_a_section_that_remove_takes_away(void **state)
 	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0);
-	demand(run(set, "--yes", "workload=auto", "gateway=auto") == 0 && said("does not pause"));
+	demand(run(set, "--yes", "workload=auto", "gateway=auto") == 0 &&
+	       said("nothing is restarted"));
 	demand(loaded("workload: auto") && program_is(true));
 	demand(run(undo, "--yes") == 0 && !loaded("qarb") && program_is(true));
 	demand(run(set, "--yes", "workload=auto") == 0 && run(set, "--yes", "workload=") == 0);
@@ -259,7 +260,7 @@ static void a_new_check_that_cannot_pass_is_refused(void **state)
 	mock->node[1].check_ms = 3000;
 	demand(run(set, "--yes", "heuristics.a.program=/bin/a") == COMMAND_FAILED);
 	demand(said("10.0.0.2: check a does not end within") && mock->changes == 0);
-	demand(run(set, "--yes", "heuristics.a.program=/bin/a", "heuristics.a.interval_ms=8000") ==
+	demand(run(set, "-yv", "heuristics.a.program=/bin/a", "heuristics.a.interval_ms=8000") ==
 	       0);
 	demand(said("note: 10.0.0.2: check a passes in 3000 ms"));
 	demand(run(set, "--yes", "heuristics.a.timeout_ms=2000") == COMMAND_FAILED);
@@ -331,15 +332,16 @@ static void the_plan_has_the_gains_and_costs_of_this_cluster(void **state)
 {
 	(void)state;
 	mock_reset(pair);
-	demand(run(setup, "--yes") == 0 && said("gain: a failover begins within about 6.6 s"));
+	demand(run(setup, "-yv") == 0 && said("gain: a failover begins within about 6.6 s"));
 	demand(!said("older data"));
-	demand(said("(now 12.0 s)") && said("#early-failover") && said("#holder-lease"));
+	demand(said("(now up to 12.0 s)") && said("#early-failover") && said("#holder-lease"));
 	demand(!said("#witness-state") && !said("#eviction") && !said("quorum needs"));
-	demand(run(set, "-n", "workload=off") == 0 && !said("gain:") && !said("cost:"));
-	demand(run(set, "-n", "evict=on") == 0 && said("#eviction") && !said("#resources"));
-	demand(run(setup, "-n", "witness:w1") == 0 && said("#witness-state") && !said("(now 12"));
+	demand(run(set, "-nv", "workload=off") == 0 && !said("gain:") && !said("cost:"));
+	demand(run(set, "-nv", "evict=on") == 0 && said("#eviction") && !said("#resources"));
+	demand(run(setup, "-nv", "witness:w1") == 0 && said("#witness-state") &&
+	       !said("(now up to 12"));
 	mock_reset("totem {\n token: 10000\n}\n" FILE_OF(NODE(1) NODE(2), NET));
-	demand(run(setup, "-n") == 0 && said("note: a failover begins within about 22.0 s"));
+	demand(run(setup, "-nv") == 0 && !said("a failover begins") && said("qarbctl timing"));
 	demand(!said("#early-failover"));
 }
 

@@ -22,7 +22,7 @@ static void rest_comes_and_goes_with_the_witness(void **state)
 {
 	(void)state;
 	begin(two_node);
-	demand(run(setup, "--yes", "witness:w3") == 0 && rests());
+	demand(run(setup, "-yv", "witness:w3") == 0 && rests());
 	demand(said("note: rest_ms: 12000 is chosen"));
 	demand(run(arbiter, "replace", "--yes", "witness", "/dev/mp:w1") == 0);
 	demand(has_no_trace_of_rest());
@@ -53,7 +53,7 @@ static void rest_is_left_out_where_it_would_cost_something(void **state)
 	demand(has_no_trace_of_rest());
 	begin(two_node);
 	demand(run(setup, "--yes", "--profile=cloud", "witness:w3") == 0 && rests());
-	demand(run(timing, "--apply", "--yes", "--profile=fast-patient") == 0);
+	demand(run(timing, "--apply", "-yv", "--profile=fast-patient") == 0);
 	demand(has_no_trace_of_rest() && said("note: rest_ms is removed"));
 	begin(FILE_OF(PAIR, QARB_WITH("   disk: /dev/mp:w1\n   watchdog: /dev/watchdog\n")));
 	demand(run(setup, "--yes", "witness:w3") == 0 && has_no_trace_of_rest());

@@ -32,7 +32,8 @@ static void a_profile_replaces_the_keys_of_the_one_before(void **state)
 	(void)state;
 	begin(two_node);
 	loaded = mock->node[1].loaded;
-	demand(setup("--yes", "--profile=fast-patient", "witness:w1") == 0 && said("link cut"));
+	demand(setup("--yes", "--profile=fast-patient", "witness:w1") == 0 &&
+	       said("longest link outage tolerated"));
 	demand(said("cost: a lasting split") && said("a short pause"));
 	demand(strstr(loaded, "token: 1000\n") && strstr(loaded, "consensus: 20000\n"));
 	demand(strstr(loaded, "end_consensus: on\n") && strstr(loaded, "dead_ms: 1500\n"));

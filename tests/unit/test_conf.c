@@ -173,7 +173,7 @@ static void a_cluster_of_two_nodes_gets_the_device(void **state)
 		"      dead_ms: 2250\n      workload: auto\n      cold_start: last\n"
 		"      witness: w1\n    }\n  }\n}\n");
 	assert_string_equal(conf_node_key(&f, 3, "name"), "nodelist.node.1.name");
-	assert_int_equal(f.notes.count, 4);
+	assert_int_equal(f.reasons.count, 4);
 }
 
 static void without_pacemaker_no_workload_is_chosen(void **state)
@@ -182,7 +182,7 @@ static void without_pacemaker_no_workload_is_chosen(void **state)
 	conf_begin(&f, NODES);
 	conf_use_qarb(&f, false);
 	assert_null(strstr(f.text, "workload"));
-	assert_int_equal(f.notes.count, 1);
+	assert_int_equal(f.reasons.count, 1);
 }
 
 static void a_first_device_leaves_three_of_four_nodes_their_quorum(void **state)
@@ -271,7 +271,7 @@ static void a_heuristic_keeps_its_blanks(void **state)
 			     "exec_my-gw: /bin/ping -c1 gw\n}\n}\n}\n");
 	assert_int_equal(EDIT("san1"), COMMAND_DONE);
 	assert_string_equal(config.heuristics.check[0].program, "/bin/ping -c1 gw");
-	assert_non_null(strstr(f.notes.line[0], "ffsplit became lms"));
+	assert_true(conf_has(&f, "quorum.device.qarb.algorithm", "lms"));
 	assert_string_equal(out, "");
 }
 

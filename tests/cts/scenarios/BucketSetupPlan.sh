@@ -29,7 +29,7 @@ serve_as_node2()
 # setup_says EXIT-CODE PATTERN [ADDRESS]
 setup_says()
 {
-	lab_answers node1 "$1" "$2" env PATH="/run/lab/path:$PATH" qarbctl setup --dry-run "${3:-$(lab_bucket_device)}"
+	lab_answers node1 "$1" "$2" env PATH="/run/lab/path:$PATH" qarbctl setup --dry-run --verbose "${3:-$(lab_bucket_device)}"
 }
 
 scenario()
@@ -41,7 +41,7 @@ scenario()
 	setup_says 1 "no credentials: .* $LAB_BUCKET_FILE"
 	setup_says 2 '^qarbctl: the address of the bucket: ' "s3://user:hidden@quorum/lab?endpoint=https://$(lab_addr bucket):9000"
 	lab_bucket_credentials node1
-	setup_says 0 'sync_timeout is [3-9][0-9]{3} instead of 2250.*interval_ms: [0-9]+ is chosen.* reads a month: .1[.]00 .*nothing was changed'
+	setup_says 0 'interval_ms: [0-9]+ is chosen.*sync_timeout is [3-9][0-9]{3} instead of 2250.* reads a month: .1[.]00 .*nothing was changed'
 	lab_answers node2 0 '^$' find /etc /run -maxdepth 2 -name '*.credentials'
 	lab_bucket_owner versions quorum
 	setup_says 4 'cannot be an arbiter: .*version' "$(lab_bucket_device | sed s,/lab,/other,)"

@@ -102,7 +102,7 @@ restart_cluster() {
 # ---- interruptions
 
 # steps_of ARGUMENT...: the numbers of the steps in the plan of this command.
-steps_of() { on node1 qarbctl "$@" --dry-run | sed -En 's/^  ([0-9]+)\. .*/\1/p' | grep .; }
+steps_of() { on node1 qarbctl "$@" --dry-run --verbose | sed -En 's/^  ([0-9]+)\. .*/\1/p' | grep .; }
 
 # signalled SIGNAL STEP ARGUMENT...
 signalled() { told on node1 interrupt "$1" "[$2/" qarbctl "${@:3}" --yes; }

@@ -20,7 +20,7 @@ prints() { "${@:2}" >"$lab/printed" && grep -e "$1" "$lab/printed"; }
 
 # refuses TEXT ARGUMENT...: before its plan, and with one line for the cause.
 refuses() {
-	! change "${@:2}" >"$lab/printed" && grep -e "$1" "$lab/printed" && [ "$(grep -cv -e 'note: ' -e '^Fetching' "$lab/printed")" -le 2 ]
+	! change "${@:2}" >"$lab/printed" && grep -e "$1" "$lab/printed" && [ "$(grep -cv -e 'note: ' -e 'detail: ' -e '^Fetching' "$lab/printed")" -le 2 ]
 }
 
 restart_qdevice() { on "$1" systemctl restart corosync-qdevice && within 60 qnetd_votes "$1"; }

@@ -7,7 +7,7 @@
 . "${here:?}/lab/dropin.sh"
 
 in_and_out() {
-	step "setup names the winner of a split" eval "change setup | grep 'the node that serves will win'"
+	step "setup names the winner of a split" eval "change setup | grep 'a split is won by .* the side with the services'"
 	step "qarbd votes on both nodes" within 5 both qarbd_votes
 	step "no file has changed, and nothing was restarted" is_untouched
 	step "pcs shows the device" shows pcs quorum device status --full

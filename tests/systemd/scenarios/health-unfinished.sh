@@ -7,7 +7,7 @@
 
 reports_it() { on "$1" qarbctl health --output-as=env | grep -x "qarb_problems_0_code='change-unfinished'"; }
 vote_step() {
-	on node1 qarbctl setup witness:arbiter.example.org --dry-run | sed -En 's/^  ([0-9]+)\. Wait for the vote.*/\1/p'
+	on node1 qarbctl setup witness:arbiter.example.org --dry-run --verbose | sed -En 's/^  ([0-9]+)\. Wait for the vote.*/\1/p'
 }
 
 step "the witness gets its command" add_witness arbiter

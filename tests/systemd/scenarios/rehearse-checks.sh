@@ -36,7 +36,7 @@ step "corosync-qdevice allows it only 2 s" add_to 'model: net' 'sync_timeout: 40
 step "setup refuses" refuses 'node2: heuristic exec_primary fails under corosync-qdevice, but not' setup
 step "it allows 15 s again" both on sed -i /sync_timeout/d "$conf"
 step "corosync reloads" on node1 corosync-cfgtool -R
-step "setup works, and shows its time" prints 'node2: check exec_primary passes in [0-9]\{4,\} ms' change setup
+step "setup works, and shows its time" prints 'node2: check exec_primary passes in [0-9]\{4,\} ms' change setup --verbose
 step "it passes under qarbd" within 30 prints 'this node is fit' on node2 qarbctl heuristics
 
 step "the check is quick again" both write_check true

@@ -17,7 +17,7 @@ restart
 step "the cluster has corosync-qdevice" add_qdevice
 step "Pacemaker waits 70 s" pacemaker_waits 70
 step "it has no fence device" on node1 crm_resource --delete --resource fence --resource-type primitive
-step "the plan names the gain" prints 'watchdog of only 5 s (now 35 s)' change setup
+step "the plan names the gain" prints 'watchdog of only 5 s (now 35 s)' change setup --verbose
 cp "$lab/printed" "$lab/plan"
 
 step "corosync.conf gets its line" add_to 'model: net' "$(planned "write '\([^']*\)")"

@@ -8,7 +8,7 @@
 # Each node is the router of the other one.
 add_route() { on "$1" ip route replace default via "$2"; }
 remove_route() { on "$1" ip route flush exact 0/0; }
-plan_says() { told on node1 qarbctl setup --dry-run witness:arbiter.example.org | grep "$1"; }
+plan_says() { told on node1 qarbctl setup --dry-run --verbose witness:arbiter.example.org | grep "$1"; }
 check_says() { on "$1" qarbctl heuristics | grep "$2"; }
 
 step "the witness gets its command" add_witness arbiter

@@ -9,7 +9,7 @@ make_link() { on "$1" sh -c "mv ${conf:?} /srv/real.conf && chgrp haclient /srv/
 has_link() { [ "$(on "$1" readlink "$conf") $(on "$1" stat -c %G /srv/real.conf)" = '/srv/real.conf haclient' ]; }
 remove_link() { on "$1" sh -c "rm $conf && mv /srv/real.conf $conf && chgrp root $conf"; }
 has_copy() { on "$1" sh -c "grep -l 'model: net' /var/lib/qarb/history/corosync.conf.2*"; }
-plan_has() { on node1 qarbctl "${@:2}" --dry-run | grep -e "$1"; }
+plan_has() { on node1 qarbctl "${@:2}" --dry-run --verbose | grep -e "$1"; }
 has_key() { on "$1" qarbctl status >/dev/null && on "$1" corosync-cmapctl -g quorum.device.qarb.cold_start | grep "= $2\$"; }
 
 remember_before_setup

@@ -3,11 +3,11 @@
 # timing --apply changes the token and the times together, upwards and back. qarbd keeps running, and a failover works.
 
 token_is() { on "$1" corosync-cmapctl -g runtime.config.totem.token | grep "= $2\$"; }
-says() { on node1 qarbctl "${@:2}" | grep -F "$1"; }
+says() { on node1 qarbctl "${@:2}" | grep -e "$1"; }
 no_warning() { ! on "$1" qarbctl status | grep -e '^warning' -e '^error'; }
 
 pids=$(main_pid node1 && main_pid node2)
-step "a dry run shows the times" says 'dead_ms: 7500' timing --apply --token 10000 --dry-run
+step "a dry run shows the times" says '^  dead_ms  .*  7500$' timing --apply --token 10000 --dry-run
 step "it has changed nothing" on node1 cmp "${conf:?}" /lab/corosync.conf
 for token in 10000 2000 3000; do
 	step "one command sets the token to $token" on node1 qarbctl timing --apply --token $token --yes

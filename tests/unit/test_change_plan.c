@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the plan of a change says, with and without --verbose, and the list of `qarbctl set`. */
+#include "cib/cibfence.h"
+#include "fixture_demand.h"
+
+#define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"
+#define PAIR(totem, quorum)                                                                        \
+	"totem {\n cluster_name: lab\n" totem "}\nnodelist {\n" NODE(1)                            \
+		NODE(2) "}\nquorum {\n provider: corosync_votequorum\n" quorum "}\n"
+#define NET " device {\n votes: 1\n model: net\n net {\n host: q1\n algorithm: ffsplit\n }\n }\n"
+
+#define run(command, ...)                                                                          \
+	mock_run(command##_main, (const char *const[]){ #command, __VA_ARGS__, NULL })
+#define list_settings() mock_run(set_main, (const char *const[]){ "set", NULL })
+
+/* Four of these lines are about the routers and the fence devices of the mock. */
+enum { PLAN_LINES_MAX = 21 };
+
+static const char pair[] = PAIR("", NET);
+static bool fences_first;
+
+struct cibfence __wrap_cibfence_decide(const char *path);
+
+struct cibfence __wrap_cibfence_decide(const char *path)
+{
+	(void)path;
+	if (fences_first)
+		return (struct cibfence){ .known = true, .fences_first = true };
+	return (struct cibfence){ .known = true, .reason = "sbd is used" };
+}
+
+static void begin(const char *file)
+{
+	mock_reset(file);
+	fences_first = true;
+}
+
+/* Whether the table has this row, however wide its columns are. */
+static bool row(const char *label, const char *now, const char *afterwards)
+{
+	const char *at = strstr(mock_output, status_text("\n  %s  ", label));
+	const char *const cells[] = { label, now, afterwards };
+
+	if (at == NULL)
+		return false;
+	at++;
+	for (size_t i = 0; i < ARRAY_SIZE(cells); i++) {
+		at += strspn(at, " ");
+		if (strncmp(at, cells[i], strlen(cells[i])) != 0)
+			return false;
+		at += strlen(cells[i]);
+	}
+	return at[0] == '\n';
+}
+
+static bool is_short_and_plain(void)
+{
+	static const char *const details[] = { "(planned)", "Steps:",	 "gain:", "is chosen",
+					       "slot",	    "heartbeat", "grant", " ring" };
+	int lines = 0;
+
+	for (size_t i = 0; i < ARRAY_SIZE(details); i++)
+		if (said(details[i]))
+			return false;
+	for (const char *c = mock_output; *c != 0; c++)
+		lines += *c == '\n';
+	return lines <= PLAN_LINES_MAX && said("add --verbose");
+}
+
+static void a_takeover_says_what_differs_and_how_to_go_back(void **state)
+{
+	(void)state;
+	begin(pair);
+	demand(run(setup, "--dry-run") == 0 && is_short_and_plain());
+	demand(said("replace corosync-qdevice by qarbd") && said("leave corosync.conf as it is"));
+	demand(row("a split is won by", "the lowest node ID", "the side with the services"));
+	demand(row("from a crash to the failover", "6.6 to 12.0 s", "6.6 s"));
+	demand(said("services keep running, unless") && said("'qarbctl remove' brings"));
+	demand(!said("a node whose Pacemaker hangs") && !said("qarbctl timing") && !said("cost:"));
+	demand(run(setup, "--yes") == 0 && run(remove, "--dry-run") == 0 && is_short_and_plain());
+	demand(row("from a crash to the failover", "6.6 s", "6.6 to 12.0 s") &&
+	       said("'qarbctl undo'"));
+}
+
+static void the_move_to_a_witness_is_short_unless_it_is_verbose(void **state)
+{
+	(void)state;
+	begin(pair);
+	demand(run(setup, "--yes") == 0);
+	demand(run(setup, "--dry-run", "witness:w1") == 0 && is_short_and_plain());
+	demand(said("use the witness w1 as arbiter") && said("stop using the qnetd q1\n"));
+	demand(row("a node whose Pacemaker hangs", "keeps its services", "is fenced after 60 s"));
+	demand(said("from a backup") && said("'qarbctl undo'") && !said("a split is won by"));
+	demand(run(setup, "--dry-run", "--verbose", "witness:w1") == 0 && !said("add --verbose"));
+	demand(said("(planned)") && said("  1. Save the old") &&
+	       said("cold_start: last is chosen"));
+	demand(said("costs.md#holder-lease") && said("costs.md#resources") && said(" answers in "));
+}
+
+static void without_fencing_no_eviction_is_promised(void **state)
+{
+	(void)state;
+	begin(PAIR("", " two_node: 1\n"));
+	fences_first = false;
+	demand(run(setup, "--dry-run", "witness:w1") == 0 && !said("is fenced after"));
+	demand(said("does not fence first: sbd is used (costs.md#without-fencing)"));
+	demand(row("a split is won by", "the first to fence", "the side with the services"));
+}
+
+static void a_long_token_is_no_gain(void **state)
+{
+	(void)state;
+	begin(PAIR(" token: 5000\n", NET));
+	demand(run(setup, "--dry-run", "--verbose") == 0 && !said("gain: a failover"));
+	demand(row("from a crash to the failover", "11.0 to 12.0 s", "11.0 s"));
+	demand(run(setup, "--dry-run") == 0 && said("qarbctl timing --token=3000"));
+	begin(pair);
+	demand(run(setup, "--dry-run", "--verbose") == 0 && said("gain: a failover"));
+}
+
+static void new_times_show_the_pause_before_and_after(void **state)
+{
+	(void)state;
+	begin(pair);
+	demand(run(setup, "--yes", "witness:w1") == 0);
+	demand(run(timing, "--apply", "--dry-run", "--token=1000") == 0 && is_short_and_plain());
+	demand(row("longest node freeze tolerated", "3.6 s", "1.2 s"));
+	demand(row("from a crash to the failover", "6.6 s", "2.2 s"));
+	demand(row("totem.token", "3000 (default)", "1000"));
+	demand(run(timing, "--apply", "--yes", "--token=1000") == 0 && run(undo, "--dry-run") == 0);
+	demand(row("longest node freeze tolerated", "1.2 s", "3.6 s") && !said("'qarbctl undo'"));
+}
+
+static void set_shows_each_key_that_changes(void **state)
+{
+	(void)state;
+	begin(pair);
+	demand(run(setup, "--yes", "witness:w1") == 0);
+	demand(run(set, "--dry-run", "on_poison=stop", "cold_start=") == 0 && is_short_and_plain());
+	demand(row("on_poison", "not set", "stop") && row("cold_start", "last", "not set"));
+	demand(run(arbiter, "replace", "--dry-run", "witness:w1", "witness:w2") == 0);
+	demand(said("use the witness w2 as arbiter") && !said("afterwards\n"));
+}
+
+static void set_without_arguments_lists_the_settings(void **state)
+{
+	(void)state;
+	begin(PAIR("", " two_node: 1\n"));
+	demand(list_settings() == COMMAND_FAILED && said("first run 'qarbctl setup'"));
+	begin(pair);
+	demand(run(setup, "--yes") == 0 && list_settings() == 0);
+	demand(said("\nworkload=auto\n") && said("\nevict=off\n") && !said("cold_start"));
+	demand(run(setup, "--yes", "witness:w1") == 0 && run(set, "--yes", "outage_ms=9000") == 0);
+	/* An edit that corosync has not loaded is not in force. */
+	mock_put(0, CTL_CONFIG, pair);
+	mock->changes = 0;
+	demand(list_settings() == 0 && mock->changes == 0 && said("\nwitness=w1\n"));
+	demand(said("\noutage_ms=9000\n") && !said("outage_ms=30000") && said("\nevict=on\n"));
+	demand(run(set, "--yes") == COMMAND_USAGE && said("KEY=VALUE is needed"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_takeover_says_what_differs_and_how_to_go_back),
+		cmocka_unit_test(the_move_to_a_witness_is_short_unless_it_is_verbose),
+		cmocka_unit_test(without_fencing_no_eviction_is_promised),
+		cmocka_unit_test(a_long_token_is_no_gain),
+		cmocka_unit_test(new_times_show_the_pause_before_and_after),
+		cmocka_unit_test(set_shows_each_key_that_changes),
+		cmocka_unit_test(set_without_arguments_lists_the_settings),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
