@@ -6,7 +6,7 @@
 . "${here:?}/lab/change.sh"
 
 reports() { on node2 qarbctl health --output-as=env | grep -x "qarb_problems_0_code='$1'"; }
-advises() { on node2 qarbctl health | grep -x "do: *run '$1'"; }
+advises() { on node2 qarbctl health | grep "^do: *run '$1'"; }
 is_healthy() { on node2 qarbctl health --check; }
 
 step "the witness gets its command" add_witness arbiter
