@@ -7,7 +7,7 @@
 
 /* The magic, both versions and the checksum keep their offsets in all later formats. */
 enum { AT_VERSION = 8, AT_SUM = 4092 };
-enum { FLAG_LAB = 1 };
+enum { FLAG_LAB = 1, FLAG_RENEWED = 2 };
 
 static const uint8_t magic[8] = { 'Q', 'A', 'R', 'B', 'H', 'E', 'A', 'D' };
 
@@ -56,6 +56,30 @@ static bool header_allowed(const struct disk_header *h)
 	       h->facts.slot_count == NODES_MAX && slot_map_valid(&h->facts.map);
 }
 
+static uint32_t version_of(const struct disk_header *h)
+{
+	return h->generation != 0 ? HEADWIRE_VERSION_GENERATION : HEADWIRE_VERSION;
+}
+
+static uint32_t oldest_version_of(const struct disk_header *h)
+{
+	return h->facts.renewed ? HEADWIRE_VERSION_GENERATION : HEADWIRE_VERSION;
+}
+
+static bool versions_fit(const struct disk_header *h)
+{
+	return h->version == version_of(h) && h->version_oldest == oldest_version_of(h) &&
+	       h->version_oldest <= h->version;
+}
+
+void headwire_set_generation(struct disk_header *h, uint64_t generation, bool renewed)
+{
+	h->generation = generation;
+	h->facts.renewed = renewed;
+	h->version = version_of(h);
+	h->version_oldest = oldest_version_of(h);
+}
+
 /* A name is padded with zeros. */
 static void walk_name(struct codec *l, char *name)
 {
@@ -69,7 +93,7 @@ static void walk_name(struct codec *l, char *name)
  * returns: whether the unused bytes are zero where they must be. */
 static bool walk_header(struct codec *l, struct disk_header *h, uint32_t *copy)
 {
-	uint32_t flags = h->lab ? FLAG_LAB : 0;
+	uint32_t flags = (h->lab ? FLAG_LAB : 0U) | (h->facts.renewed ? FLAG_RENEWED : 0U);
 	bool padded;
 
 	codec_u32(l, &h->version);
@@ -78,6 +102,7 @@ static bool walk_header(struct codec *l, struct disk_header *h, uint32_t *copy)
 	codec_u32(l, copy);
 	codec_u32(l, &flags);
 	h->lab = (flags & FLAG_LAB) != 0;
+	h->facts.renewed = (flags & FLAG_RENEWED) != 0;
 	codec_u64(l, &h->created_s);
 	codec_u64(l, &h->slot_offset);
 	codec_u32(l, &h->block_size);
@@ -87,9 +112,13 @@ static bool walk_header(struct codec *l, struct disk_header *h, uint32_t *copy)
 	walk_name(l, h->cluster_name);
 	padded = !l->failed;
 	slotwire_walk_map(l, &h->facts.map);
+	if (h->version >= HEADWIRE_VERSION_GENERATION)
+		codec_u64(l, &h->generation);
 	codec_zeros(l, l->size - l->at);
-	/* A later format may use what format 1 leaves zero. */
-	return h->version != HEADWIRE_VERSION ? padded : !l->failed && flags <= FLAG_LAB;
+	/* A later format may use what the known ones leave zero. */
+	if (h->version > HEADWIRE_VERSION_NEWEST)
+		return padded;
+	return !l->failed && flags <= (FLAG_LAB | FLAG_RENEWED) && versions_fit(h);
 }
 
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
@@ -97,8 +126,7 @@ void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block)
 	struct codec l = { .data = block, .size = AT_SUM, .at = AT_VERSION };
 	struct disk_header header = *h;
 
-	CHECK(copy < HEADWIRE_COPIES && header_allowed(h));
-	CHECK(h->version == HEADWIRE_VERSION && h->version_oldest == HEADWIRE_VERSION);
+	CHECK(copy < HEADWIRE_COPIES && header_allowed(h) && versions_fit(h));
 
 	memcpy(block, magic, sizeof(magic));
 	(void)walk_header(&l, &header, &copy);
@@ -118,7 +146,7 @@ enum rc headwire_decode(const uint8_t *block, uint32_t copy, struct disk_header 
 	valid = walk_header(&l, &found, &found_copy) && header_allowed(&found);
 	/* Format 1 is the first one, so the oldest version cannot be 0. */
 	if (found.version_oldest == 0 ||
-	    found.version_oldest > min_u32(found.version, HEADWIRE_VERSION))
+	    found.version_oldest > min_u32(found.version, HEADWIRE_VERSION_NEWEST))
 		return RC_BADVERSION;
 	if (bytes_load_u32(block + AT_SUM) != crc32c_sum(block, AT_SUM))
 		return RC_BADSUM;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The header of a quorum disk, in two copies of 4096 bytes, and the layout of the disk
- * (disk-format.md). `qarbctl disk init` writes the header, and it never changes afterwards.
+ * (disk-format.md). `qarbctl disk init` or a renewal writes the header, and it never changes
+ * afterwards.
  */
 #ifndef QARB_WIRE_HEADWIRE_H
 #define QARB_WIRE_HEADWIRE_H
@@ -12,6 +13,8 @@ enum {
 	HEADWIRE_SIZE = 4096,
 	HEADWIRE_COPIES = 2,
 	HEADWIRE_VERSION = 1,
+	HEADWIRE_VERSION_GENERATION = 2, /* only for a disk that has a generation */
+	HEADWIRE_VERSION_NEWEST = HEADWIRE_VERSION_GENERATION,
 	HEADWIRE_AT_UUID = 16,
 	HEADWIRE_BLOCK_SIZE = 4096,
 	HEADWIRE_SLOT_OFFSET = HEADWIRE_COPIES * HEADWIRE_SIZE,
@@ -29,7 +32,13 @@ struct disk_header {
 	uint64_t created_s;   /* time of disk init, only for display */
 	bool lab;	      /* a regular file on a local filesystem, never a shared disk */
 	struct disk_facts facts;
+	uint64_t generation; /* orders the disks of a witness (rules/renewal.h) */
 };
+
+/* Set the generation, whether the disk is renewed, and the oldest format that can hold both.
+ * Programs that do not know the rules of a renewed disk then refuse it.
+ * in: generation, above 0 for a renewed disk. */
+void headwire_set_generation(struct disk_header *h, uint64_t generation, bool renewed);
 
 /* returns: whether label is 1 to NAME_SIZE - 1 characters of A-Z a-z 0-9 . _ - and begins with a
  * letter or digit. Labels must be easy to type into corosync.conf and to show in tables. */
@@ -40,7 +49,7 @@ bool headwire_label_allowed(const char *label);
 #define HEADWIRE_RETIRED "retired from "
 bool headwire_is_retired(const struct disk_header *h, const char *cluster_name);
 
-/* in: h, which must be a valid header of format 1 (asserted); copy, 0 or 1.
+/* in: h, which must be a valid header of a known format (asserted); copy, 0 or 1.
  * out: block, HEADWIRE_SIZE bytes, all written. */
 void headwire_encode(const struct disk_header *h, uint32_t copy, uint8_t *block);
 

@@ -132,7 +132,7 @@ static int report_damage(const struct disk_device *dev, const struct repair *r)
 	bool damaged = dev->seen.rc != RC_OK;
 	uint32_t bad = dev->seen.header_rc[0] == RC_OK ? 1 : 0;
 
-	if (damaged && dev->seen.h.version != HEADWIRE_VERSION)
+	if (damaged && dev->seen.h.version > HEADWIRE_VERSION_NEWEST)
 		(void)printf("header copy %u: %s: the disk has format %u, and only a release that "
 			     "writes this format can repair it\n",
 			     bad, rc_text(dev->seen.header_rc[bad]), dev->seen.h.version);
@@ -158,11 +158,11 @@ static void repair_header(struct disk_device *dev)
 		return;
 	}
 	/* Writing the header would remove fields that this program does not know. */
-	if (dev->seen.h.version != HEADWIRE_VERSION)
+	if (dev->seen.h.version > HEADWIRE_VERSION_NEWEST)
 		disk_fail(dev, COMMAND_FAILED,
 			  "the disk has format %u, but this program writes format %d; repair the "
 			  "header with a later release",
-			  dev->seen.h.version, HEADWIRE_VERSION);
+			  dev->seen.h.version, HEADWIRE_VERSION_NEWEST);
 	headwire_encode(&dev->seen.h, bad, dev->then + (size_t)bad * HEADWIRE_SIZE);
 	disk_write(dev, HEADWIRE_SIZE, (size_t)bad * HEADWIRE_SIZE,
 		   "the header could not be written");

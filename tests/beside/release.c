@@ -7,7 +7,7 @@
 /* clang-format off */
 #define VALUE(name) { #name, sizeof(struct name), 0 }
 static const struct extent values[] = {
-	VALUE(action), VALUE(actions), VALUE(disk_facts), VALUE(event), VALUE(event_hello),
+	VALUE(action), VALUE(actions), VALUE(event), VALUE(event_hello),
 	VALUE(event_io), VALUE(event_poll), VALUE(evict_order), VALUE(evict_report),
 	VALUE(evict_request), VALUE(extras), VALUE(fencing_seen), VALUE(fitness), VALUE(identity),
 	VALUE(log_event), VALUE(node_facts), VALUE(nodelist), VALUE(pair_heard), VALUE(pair_past),

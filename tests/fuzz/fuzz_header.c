@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* If the decoder accepts a header of format 1, the encoder writes it again byte by byte. */
+/* If the decoder accepts a header of a known format, the encoder writes it again byte by byte. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -22,7 +22,7 @@ static void check(const uint8_t *block)
 	    strnlen(h.cluster_name, NAME_SIZE) == NAME_SIZE ||
 	    headwire_slot_offset(NODES_MAX - 1, 1) + h.block_size != HEADWIRE_DISK_SIZE)
 		abort();
-	if (h.version != HEADWIRE_VERSION)
+	if (h.version > HEADWIRE_VERSION_NEWEST)
 		return;
 	headwire_encode(&h, copy, again);
 	if (memcmp(block, again, sizeof(again)) != 0)

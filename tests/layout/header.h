@@ -29,11 +29,12 @@ enum {
 	HEAD_AT_LABEL = 80,
 	HEAD_AT_CLUSTER = HEAD_AT_LABEL + NAME_SIZE,
 	HEAD_AT_MAP = HEAD_AT_CLUSTER + NAME_SIZE,
-	HEAD_AT_TAIL = HEAD_AT_MAP + 8 + 4 * NODES_MAX, /* zero up to the sum */
+	HEAD_AT_GENERATION = HEAD_AT_MAP + 8 + 4 * NODES_MAX,
+	HEAD_AT_TAIL = HEAD_AT_GENERATION + 8, /* zero up to the sum */
 	HEAD_AT_SUM = 4092,
 };
 
-_Static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 472,
+_Static_assert(NODES_MAX < 64 || HEAD_AT_TAIL == 480,
 	       "the worst case is what doc/internals/disk-format.md says");
 _Static_assert(HEAD_AT_TAIL <= HEAD_AT_SUM, "the header does not fit its block");
 _Static_assert((int)HEAD_AT_UUID == HEADWIRE_AT_UUID, "the offset that the witness uses");

@@ -91,6 +91,7 @@ static void the_table_of_the_header_is_the_codes(void **state)
 		{ HEAD_AT_LABEL, "label" },
 		{ HEAD_AT_CLUSTER, "cluster_name" },
 		{ HEAD_AT_MAP, "map" },
+		{ HEAD_AT_GENERATION, "generation" },
 		{ HEAD_AT_TAIL, "zero" },
 		{ HEAD_AT_SUM, "sum" },
 	};

@@ -100,6 +100,8 @@ static void rejects_values_out_of_range_although_the_sum_is_right(void **state)
 		{ HEAD_AT_MAP, NODES_MAX + 1, RC_BADVALUE },
 		{ HEAD_AT_MAP, NODES_MAX - 1, RC_BADVALUE },
 		{ HEAD_AT_MAP + 4, 1, RC_BADVALUE },
+		{ HEAD_AT_GENERATION, 1, RC_BADVALUE },
+		{ HEAD_AT_VERSION, 2, RC_BADVALUE }, /* without a generation */
 		{ HEAD_AT_TAIL, 1, RC_BADVALUE },
 		{ HEAD_AT_SUM - 4, 0x01000000, RC_BADVALUE },
 	};
@@ -148,7 +150,7 @@ static void a_later_format_that_names_this_one_as_readable_is_read(void **state)
 	assert_int_equal(headwire_decode(block, 0, &h), RC_OK);
 	assert_int_equal(h.version, 7);
 	assert_int_equal(h.version_oldest, 1);
-	bytes_store_u32(block + HEAD_AT_OLDEST, 2);
+	bytes_store_u32(block + HEAD_AT_OLDEST, HEADWIRE_VERSION_NEWEST + 1);
 	seal(block);
 	assert_int_equal(headwire_decode(block, 0, &h), RC_BADVERSION);
 }
@@ -183,19 +185,22 @@ static void the_last_slot_ends_where_the_disk_ends(void **state)
 
 static void golden_images_are_what_is_written_and_read(void **state)
 {
-	static const char *const name[] = { "header-worst.img", "header-two.img" };
+	static const char *const name[] = { "header-worst.img", "header-two.img",
+					    "header-renewed.img", "header-after-renewal.img" };
 	uint8_t golden[2 * HEADWIRE_SIZE];
 	uint8_t made[2 * HEADWIRE_SIZE];
 	struct disk_header h;
 	struct disk_header back;
 
 	(void)state;
-	for (int i = 0; i < 2; i++) {
+	for (size_t i = 0; i < ARRAY_SIZE(name); i++) {
 		assert_true(fixture_golden(name[i], golden, sizeof(golden)));
 		if (i == 0)
 			fixture_header(&h);
 		else
 			two_nodes(&h);
+		if (i >= 2)
+			headwire_set_generation(&h, 0x100000000 + i, i == 2);
 		headwire_encode(&h, 0, made);
 		headwire_encode(&h, 1, made + HEADWIRE_SIZE);
 		assert_memory_equal(made, golden, sizeof(made));

@@ -121,7 +121,7 @@ static void slots_of_a_disk_that_is_not_understood_are_no_scratch(void **state)
 		     path, NULL),
 		4, "--scratch 8192 is within");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
-		fixture_later_header(before + (size_t)copy * HEADWIRE_SIZE, 2, 2);
+		fixture_later_header(before + (size_t)copy * HEADWIRE_SIZE, 3, 3);
 	assert_true(fixture_put(path, before, sizeof(block), 0));
 	refused(call(disk_main, "disk", "probe", "--write", "--scratch", "8192", "--seconds", "1",
 		     path, NULL),

@@ -150,15 +150,15 @@ static void a_header_of_a_later_format_is_left_to_a_later_program(void **state)
 {
 	(void)state;
 	make_disk();
-	fixture_later_header(image, 2, 1);
+	fixture_later_header(image, 3, 1);
 	assert_true(fixture_put(path, image, HEADWIRE_SIZE, 0));
 	assert_true(fixture_put(path, "rot", 3, HEADWIRE_SIZE + 90));
 	read_whole(image);
 	assert_int_equal(call(disk_main, "disk", "repair", path, NULL), 1);
-	assert_non_null(strstr(out, "header copy 1: checksum mismatch: the disk has format 2"));
+	assert_non_null(strstr(out, "header copy 1: checksum mismatch: the disk has format 3"));
 	assert_null(strstr(out, "--header"));
 	refused(call(disk_main, "disk", "repair", "--header", path, NULL), 1,
-		"the disk has format 2, but this program writes format 1");
+		"the disk has format 3, but this program writes format 2");
 	read_whole(image_after);
 	assert_memory_equal(image, image_after, sizeof(image));
 }
