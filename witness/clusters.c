@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "witness/clusters.h"
 
+#include <errno.h>
 #include <sched.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "base/util.h"
 #include "sys/clock.h"
 #include "witness/log.h"
+#include "witness/storage_watch.h"
 
 enum {
 	TICK_MS = 125,
@@ -100,6 +102,63 @@ void clusters_put(struct cluster *c)
 const char *clusters_overloaded(void)
 {
 	return is_crowded() ? "three quarters of its connections are in use" : overload;
+}
+
+/* ---- disks in memory ---- */
+
+uint32_t clusters_in_memory(char name[NAME_SIZE])
+{
+	uint32_t count = 0;
+
+	(void)pthread_mutex_lock(&list_lock);
+	for (const struct cluster *c = list; c != NULL; c = c->next) {
+		if (c->store.in_memory && count++ == 0)
+			memcpy(name, c->store.name, NAME_SIZE);
+	}
+	(void)pthread_mutex_unlock(&list_lock);
+	return count;
+}
+
+/* A directory that cannot be read has no room to run out of. */
+bool clusters_have_room(const struct cluster *c)
+{
+	char name[NAME_SIZE];
+
+	return c->store.in_memory ||
+	       (clusters_in_memory(name) < clusters.disks_max &&
+		statedir_check_room(clusters.dir, c->store.name, clusters.disks_max) != EDQUOT);
+}
+
+/* A later run of the service may find the file, or may not. So only the file counts from now on. */
+static void drop_half_saved(struct cluster *c, int error)
+{
+	log_error("cluster %s: its disk was only partly saved, and is read again: %s",
+		  c->store.name, strerror(error));
+	for (struct session *s = c->first; s != NULL; s = s->next)
+		s->ended = true;
+	(void)store_load(&c->store);
+}
+
+/* Once it is saved, the disk depends on the journal. So the journal must work first. */
+void clusters_save(struct cluster *c)
+{
+	struct store *s = &c->store;
+	int error = EIO;
+
+	if (!s->in_memory)
+		return;
+	c->save_ms = clock_now_ms() + STORAGE_RETRY_MS;
+	if (storage_watch_state() == STORAGE_WORKS)
+		error = store_leave_memory(s);
+	if (s->in_memory && !c->logged_memory)
+		log_line(LOG_WARNING,
+			 "cluster %s: its disk cannot be saved, and a restart would lose it",
+			 s->name);
+	else if (!s->in_memory && error != 0)
+		drop_half_saved(c, error);
+	else if (!s->in_memory && c->logged_memory)
+		log_info("cluster %s: its disk is saved", s->name);
+	c->logged_memory = s->in_memory;
 }
 
 /* ---- passes over all clusters; pass_lock is held ---- */
@@ -193,7 +252,11 @@ static void tidy_up(void)
 		next = c->next;
 		if (pthread_mutex_trylock(&s->lock) != 0)
 			continue;
-		if (c->connections == 0 && s->unsaved == 0) {
+		if (s->in_memory && !written && clock_now_ms() >= c->save_ms) {
+			clusters_save(c);
+			written = true;
+		}
+		if (c->connections == 0 && s->unsaved == 0 && !s->in_memory) {
 			store_write_back(s);
 			removed = !s->dirty && remove_if_unused(c);
 		}
@@ -217,6 +280,7 @@ void clusters_stop(void)
 	save_heartbeats(true);
 	for (struct cluster *c = list; c != NULL; c = c->next) {
 		(void)pthread_mutex_lock(&c->store.lock);
+		clusters_save(c);
 		store_write_back(&c->store);
 		(void)pthread_mutex_unlock(&c->store.lock);
 	}

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The clusters that are in memory, and the thread that looks after them. A cluster stays in memory
- * while it has a connection, and until its last heartbeats are saved.
+ * while it has a connection, and until its last heartbeats or its renewed disk are saved.
  */
 #ifndef QARB_WITNESS_CLUSTERS_H
 #define QARB_WITNESS_CLUSTERS_H
@@ -16,6 +16,8 @@ struct cluster {
 	struct votes votes;    /* as they were last logged, or when the disk was loaded */
 	bool votes_stale;      /* a block or a session has come since */
 	/* For clusters.c. */
+	uint64_t save_ms; /* when to try again to save a disk that is in memory */
+	bool logged_memory;
 	struct cluster *_Atomic next;
 	_Atomic uint32_t connections;
 };
@@ -42,6 +44,13 @@ void clusters_stop(void);
  * out: why, a constant text. returns: NULL if there is no room. */
 struct cluster *clusters_get(const char *name, bool is_node, const char **why);
 void clusters_put(struct cluster *c);
+
+/* Try to save the cluster's disk, if it is only in memory.  in: its lock is held. */
+void clusters_save(struct cluster *c);
+/* Would a disk of this cluster stay within disks_max, even if only memory holds it? */
+bool clusters_have_room(const struct cluster *c);
+/* out: name, of one of them.  returns: how many disks are only in memory. */
+uint32_t clusters_in_memory(char name[NAME_SIZE]);
 
 /* returns: how many pairs are sure of their connections, in whatever order they come. */
 uint32_t clusters_pairs_max(void);

@@ -9,6 +9,7 @@
 
 #include "cli/utf8.h"
 #include "sys/clock.h"
+#include "witness/clusters.h"
 #include "witness/keyring.h"
 #include "witness/log.h"
 #include "witness/refusals.h"
@@ -121,6 +122,8 @@ void gate_print_sessions(FILE *file)
 			      (long long)c->opened_s, idle_ms, key_name);
 		if (c->session.name.role == EXPORT_NODE)
 			(void)fprintf(file, "vote=%d\n", c->session.has_vote && !lapsed);
+		if (c->session.cluster->store.in_memory)
+			(void)fputs("memory\n", file);
 	}
 	(void)pthread_mutex_unlock(&gate_mutex);
 }

@@ -57,6 +57,7 @@ static struct {
 	pthread_cond_t flushed;
 	struct journal_record *bucket[BUCKETS];
 	struct journal_write *queue;
+	int abandoned; /* an errno; set before there are threads */
 	bool flushing;
 	uint64_t writing_since_us; /* 0: no write is in progress */
 	uint64_t idle_since_ms;	   /* the end of the last flush, or the start */
@@ -286,6 +287,16 @@ int journal_open(int dir)
 	return error;
 }
 
+void journal_abandon(int error)
+{
+	journal.abandoned = error;
+}
+
+int journal_abandoned(void)
+{
+	return journal.abandoned;
+}
+
 /* ---- writing ---- */
 
 /* in: out, NULL to measure only. returns: the end of the record. */
@@ -391,6 +402,8 @@ static int write_durably(const struct journal_write *writes)
 	uint32_t other = 1 - journal.current;
 	int error;
 
+	if (journal.abandoned != 0)
+		return journal.abandoned;
 	if (journal.end < journal.limit &&
 	    write_batch(journal.fd[journal.current], journal.end, writes) == 0)
 		return 0;

@@ -28,6 +28,12 @@ struct journal_write {
  * returns: 0 or an errno. EPROTONOSUPPORT: a later release has written the journal. */
 int journal_open(int dir);
 
+/* Go on without a journal that could not be read. Every flush fails with this errno from now on,
+ * because it would replace the records. */
+void journal_abandon(int error);
+/* returns: that errno, or 0. No file of a disk may be used without its records. */
+int journal_abandoned(void);
+
 /* out: data, up to `most` bytes of the slot's newest record.
  * returns: the size of the record, or 0 if there is none or it is too long. */
 uint32_t journal_get(const char *cluster, uint32_t slot_index, uint8_t *data, uint32_t most);

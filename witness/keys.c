@@ -13,6 +13,7 @@
 #include <string.h>
 #include <sys/file.h>
 #include <sys/fsuid.h>
+#include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -209,7 +210,96 @@ static int make_key(const struct witness_options *c, const char *file, const cha
 	return COMMAND_DONE;
 }
 
-int keys_add(const struct witness_options *c, int dir, const char *cluster)
+static void take_first(const struct keyfile_key *key, void *first)
+{
+	if (((struct keyfile_key *)first)->size == 0)
+		*(struct keyfile_key *)first = *key;
+}
+
+/* keyfile_read() does not wait for a pipe, so it gets a copy.  out: key, the first one. */
+static void read_given_key(const char *from, struct keyfile_key *key)
+{
+	static char text[KEYFILE_SIZE_MAX];
+	bool is_input = strcmp(from, "-") == 0;
+	FILE *file = is_input ? stdin : fopen(from, "re");
+	size_t size = file != NULL ? fread(text, 1, sizeof(text), file) : 0;
+	int copy = file != NULL && !ferror(file) ? memfd_create("key", MFD_CLOEXEC) : -1;
+	char why[KEYFILE_WHY_SIZE], path[KEYRING_FILE_SIZE];
+
+	if (copy < 0 || write(copy, text, size) != (ssize_t)size)
+		COMMAND_FAIL(COMMAND_FAILED, "--from=%s: %s", from, strerror(errno));
+	if (!is_input)
+		(void)fclose(file);
+	(void)snprintf(path, sizeof(path), "/proc/self/fd/%d", copy);
+	if (!keyfile_read(path, take_first, key, why))
+		COMMAND_FAIL(COMMAND_FAILED, "--from=%s: not a file of keys, with lines NAME:HEX",
+			     from);
+	(void)close(copy);
+}
+
+struct namesake {
+	const struct keyfile_key *key;
+	bool found; /* a shared key has its name, but another secret */
+	bool in_use;
+	const char *cluster;
+};
+
+static void find_namesake(const struct keyfile_key *shared, void *context)
+{
+	struct namesake *n = context;
+
+	if (strcmp(shared->name, n->key->name) == 0 && memcmp(shared, n->key, sizeof(*shared)) != 0)
+		n->found = true;
+}
+
+static void find_user_of_shared_key(void *context, const char *cluster)
+{
+	struct namesake *n = context;
+	char file[KEYRING_FILE_SIZE];
+
+	if (strcmp(cluster, n->cluster) != 0 &&
+	    !exists(keys_dir, keyring_file(cluster, "psk", file)))
+		n->in_use = true;
+}
+
+/* A login finds its key by the name, and all generated shared keys have the same name. */
+static void check_namesake(const struct witness_options *c, int dir, struct namesake n)
+{
+	char why[KEYFILE_WHY_SIZE], path[PATH_MAX];
+
+	(void)snprintf(path, sizeof(path), "%s/" KEYRING_SHARED, c->keys);
+	(void)keyfile_read(path, find_namesake, &n, why);
+	if (n.found && statedir_walk(dir, find_user_of_shared_key, &n) == 0 && n.in_use)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "this key has the name of the shared key, which other clusters may "
+			     "use: run add without --from, and copy the new key to the nodes");
+}
+
+/* Bring back the key of a cluster after a new installation. A revoked key must not come back. */
+static int add_given_key(const struct witness_options *c, int dir, const char *cluster)
+{
+	struct keyfile_key key = { 0 };
+	char line[KEYFILE_LINE_SIZE];
+	struct cluster_keys k;
+
+	read_given_key(c->from, &key);
+	k = begin(c, dir, cluster);
+	if (k.has_file)
+		COMMAND_FAIL(
+			COMMAND_FAILED,
+			k.revoked ? "the key of cluster %s was revoked in %s/%s: run add without "
+				    "--from, and copy the new key to the nodes"
+				  : "cluster %s already has a key: copy %s/%s to the nodes",
+			cluster, c->keys, k.current);
+	check_namesake(c, dir, (struct namesake){ .key = &key, .cluster = cluster });
+	keyfile_format(&key, line);
+	write_file(k.current, line);
+	(void)printf("Added the key of cluster %s. Its nodes need no further command.\n", cluster);
+	start_service(c, dir);
+	return COMMAND_DONE;
+}
+
+static int add_new_key(const struct witness_options *c, int dir, const char *cluster)
 {
 	struct cluster_keys k = begin(c, dir, cluster);
 	bool shared = k.has_disk && !k.has_file;
@@ -232,6 +322,11 @@ int keys_add(const struct witness_options *c, int dir, const char *cluster)
 	(void)make_key(c, k.current, cluster, shared ? "The shared key" : NULL);
 	start_service(c, dir);
 	return COMMAND_DONE;
+}
+
+int keys_add(const struct witness_options *c, int dir, const char *cluster)
+{
+	return c->from != NULL ? add_given_key(c, dir, cluster) : add_new_key(c, dir, cluster);
 }
 
 int keys_rotate(const struct witness_options *c, int dir, const char *cluster)

@@ -22,7 +22,8 @@ static const char main_help[] =
 	"       qarb-witness list [--state=DIRECTORY]\n"
 	"       qarb-witness status [--state=DIRECTORY] [--output-as=text|json|prometheus]\n"
 	"       qarb-witness status [--state=DIRECTORY] CLUSTER\n"
-	"       qarb-witness add|rotate [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
+	"       qarb-witness add [--from=FILE] [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
+	"       qarb-witness rotate [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
 	"       qarb-witness revoke [--old] [--force] [--state=DIRECTORY] [--keys=DIRECTORY] "
 	"CLUSTER\n"
 	"       qarb-witness remove [--force] [--state=DIRECTORY] [--keys=DIRECTORY] CLUSTER\n"
@@ -36,6 +37,7 @@ static const char main_help[] =
 	"      --port=N           port (default 10809)\n"
 	"      --clusters=N       how many clusters may have a disk here (default 256)\n"
 	"      --tls=on|off       off: no encryption and no authentication\n"
+	"      --from=FILE        add the key that the nodes have; -: standard input\n"
 	"      --old              revoke only the previous key, after add or rotate\n"
 	"      --force            go ahead although the command has refused as unsafe\n"
 	"      --output-as=FORM   for status: text, json or prometheus\n"
@@ -130,6 +132,8 @@ static int run_command(const struct witness_options *c, int words, char **word)
 			"--output-as is only for the command status, without a cluster");
 	if (c->old && command.run_for != keys_revoke)
 		return command_refuse(COMMAND_USAGE, "--old is only for the command revoke");
+	if (c->from != NULL && command.run_for != keys_add)
+		return command_refuse(COMMAND_USAGE, "--from is only for the command add");
 	if ((command.run_for == keys_add || command.run_for == move_import) &&
 	    strcmp(c->state, WITNESS_STATE) == 0)
 		make_default_state();
@@ -155,6 +159,7 @@ static int read_options(struct witness_options *o, int most, int *argc, char ***
 		{ "clusters", 0, .number = &o->clusters, .least = 1,
 		  .most = STATEDIR_CLUSTERS_MAX },
 		{ "tls", 0, .word = &o->tls, .words = off_on, .allowed = "on or off" },
+		{ "from", 0, .text = &o->from },
 		{ "old", 0, .flag = &o->old },
 		{ "force", 0, .flag = &o->force },
 		{ "output-as", 0, .form = &o->form, .allowed = "text, json or prometheus" },

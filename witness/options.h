@@ -12,6 +12,7 @@ enum { WITNESS_PORT = 10809, WITNESS_LISTEN_MAX = 8 };
 
 struct witness_options {
 	const char *state;
+	const char *from; /* of add: the file with the key, or NULL */
 	const char *keys;
 	bool own_keys; /* --keys was not given, so the keys are in the state directory */
 	bool of_unit;  /* both directories are those of the systemd unit */

@@ -41,11 +41,20 @@ static void check_block(const struct witness_options *c, int dir)
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s: %s", c->state, why);
 }
 
+/* Can the service only keep renewed disks in memory? */
+static bool has_failed_storage(const struct witness_options *c)
+{
+	return access(c->state, W_OK | X_OK) != 0 && errno == EROFS;
+}
+
 static void check_state(const struct witness_options *c, int dir)
 {
 	struct filesystem_flaw flaw;
 
-	if (access(c->state, W_OK | X_OK) != 0)
+	if (has_failed_storage(c))
+		command_warn("--state=%s: %s; disks that the nodes renew stay in memory", c->state,
+			     strerror(EROFS));
+	else if (access(c->state, W_OK | X_OK) != 0)
 		command_exit(commands_refuse_state(c, errno));
 	check_block(c, dir);
 	if (!filesystem_find_flaw(dir, &flaw))
@@ -70,7 +79,7 @@ static const struct channel_login *prepare_login(const struct witness_options *c
 	}
 	(void)snprintf(shared, sizeof(shared), "%s/" KEYRING_SHARED, c->keys);
 	if (c->own_keys && !keyring_has_certificates(c->keys) && access(shared, F_OK) != 0 &&
-	    errno == ENOENT)
+	    errno == ENOENT && !has_failed_storage(c))
 		keys_generate_shared(c, dir);
 	if (!keyring_open(c->keys))
 		command_exit(COMMAND_FAILED);
@@ -94,10 +103,14 @@ static void open_state(const struct witness_options *c, int dir)
 	clusters.disks_max = (uint32_t)c->clusters;
 	service_listen(dir);
 	error = journal_open(dir);
-	if (error != 0)
+	if (has_failed_storage(c) && (error == EROFS || error == EIO))
+		journal_abandon(error);
+	else if (error != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: the journal cannot be read: %s", c->state,
 			     error == EPROTONOSUPPORT ? "a later release has written it"
 						      : strerror(error));
+	if (has_failed_storage(c))
+		journal_flush_if_idle(0);
 }
 
 static void raise_file_limit(void)

@@ -44,11 +44,26 @@ static bool service_set_timeouts(int fd, uint32_t ms)
 
 /* ---- the service ---- */
 
+/* The journal needs no free space, so it works on when only a new file does not fit. */
+static void explain_memory(struct service *s, const char *cluster)
+{
+	enum storage_state state = storage_state_of_number(s->storage_state);
+
+	if (state == STORAGE_WORKS)
+		state = STORAGE_FULL;
+	(void)snprintf(s->error, sizeof(s->error),
+		       "the storage %s, so the disk of cluster %s%s is only in memory, and a "
+		       "restart would lose it: %s",
+		       storage_state_text(state), cluster,
+		       s->disks_in_memory > 1 ? ", like others," : "", storage_state_remedy(state));
+}
+
 static void fill(struct service *s)
 {
 	const char *overloaded = clusters_overloaded();
 	struct journal_stats journal;
 	struct keyring_health keys;
+	char unsaved[NAME_SIZE];
 
 	journal_stats(&journal);
 	keyring_health(&keys);
@@ -58,6 +73,7 @@ static void fill(struct service *s)
 			       .overloaded = overloaded != NULL,
 			       .refusals = refusals_total(),
 			       .storage_state = storage_watch_judge(&journal),
+			       .disks_in_memory = clusters_in_memory(unsaved),
 			       .flushes = journal.flushes,
 			       .written_bytes = journal.bytes,
 			       .storage_errors = journal.errors,
@@ -75,6 +91,8 @@ static void fill(struct service *s)
 			       "nodes are turned away, because the connections are used up: move "
 			       "clusters to another witness");
 	storage_watch_explain(&journal, s->error, sizeof(s->error));
+	if (s->disks_in_memory != 0)
+		explain_memory(s, unsaved);
 	s->refusal_count = refusals_recent(s->refusal);
 }
 
@@ -186,6 +204,8 @@ static void read_line(struct service *s, const char *line)
 	if (strncmp(line, "vote=", 5) == 0 && s->count != 0) {
 		s->connection[s->count - 1].vote_known = true;
 		s->connection[s->count - 1].has_vote = line[5] == '1';
+	} else if (strcmp(line, "memory\n") == 0 && s->count != 0) {
+		s->connection[s->count - 1].in_memory = true;
 	} else if (sscanf(line, "%127s %63s %" SCNd64 " %" SCNu64 " %127[^\n]", name, c.peer,
 			  &c.since_s, &c.idle_ms, c.key_name) >= 4 &&
 		   exportname_parse(name, &c.name) && s->count < SESSIONS_MAX)
@@ -241,10 +261,19 @@ int service_ask(int dir, uint32_t wait_ms, struct service *s)
 	/* Without an answer, the lock of the directory shows whether a service runs. A service that
 	 * starts meanwhile waits for this shared lock (statedir_lock()). */
 	*s = (struct service){ .state = error == EAGAIN ? SERVICE_SILENT : SERVICE_NO_SOCKET };
-	if (flock(dir, LOCK_SH | LOCK_NB) != 0)
-		return errno == EWOULDBLOCK ? 0 : errno;
-	s->state = SERVICE_STOPPED;
-	return flock(dir, LOCK_UN) == 0 ? 0 : errno;
+	if (flock(dir, LOCK_SH | LOCK_NB) == 0) {
+		s->state = SERVICE_STOPPED;
+		return flock(dir, LOCK_UN) == 0 ? 0 : errno;
+	}
+	if (errno != EWOULDBLOCK)
+		return errno;
+	/* A service that has started on such storage could not create its socket. */
+	if (faccessat(dir, ".", W_OK, 0) != 0 && errno == EROFS)
+		(void)snprintf(s->error, sizeof(s->error),
+			       "the storage is read-only, so the disks in use are only in memory, "
+			       "and a restart would lose them: %s",
+			       storage_state_remedy(STORAGE_READ_ONLY));
+	return 0;
 }
 
 uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key)

@@ -8,6 +8,7 @@
  *   NAME=VALUE                            a member of struct service; unknown names are skipped
  *   EXPORT PEER SINCE_S IDLE_MS KEY_NAME  a connection
  *   vote=0|1                              whether the node of that connection has the vote
+ *   memory                                the disk of that connection is only in memory
  *   key=USE CLUSTER NAME                  a struct service_key
  *   refusal=COUNT AGE_MS TEXT             a struct refusal
  *   end
@@ -36,6 +37,7 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 	X(refusals, "refusals_total", "Clients that were turned away since the start.") \
 	X(storage_state, "storage_state", \
 	  "The storage 0: works, 1: is read-only, 2: is full, 3: fails to write, 4: hangs.") \
+	X(disks_in_memory, "disks_in_memory", "Renewed disks that a restart would lose.") \
 	X(flushes, "storage_flushes_total", "Flushes of the journal since the start.") \
 	X(written_bytes, "storage_written_bytes_total", "Bytes written to the journal.") \
 	X(storage_errors, "storage_errors_total", "Failed writes and flushes since the start.") \
@@ -62,6 +64,7 @@ struct service_connection {
 	char key_name[SESSION_KEY_NAME_SIZE]; /* empty without a pre-shared key */
 	bool vote_known; /* not for qarbctl, or from a service of release 0.3.0 */
 	bool has_vote;
+	bool in_memory;
 };
 
 /* The numbers are part of the answer. */

@@ -135,6 +135,11 @@ static void check_file(struct cluster *c)
 	(void)load_disk(store);
 }
 
+static bool is_storage_failure(int error)
+{
+	return error == EIO || error == EROFS;
+}
+
 /* in: the cluster's lock is held. */
 static bool join_cluster(struct session *s)
 {
@@ -150,6 +155,12 @@ static bool join_cluster(struct session *s)
 		if (error == 0)
 			votes_read(store->disk.image, store->uuid, &s->cluster->votes, NULL);
 	}
+	if (is_storage_failure(error) && s->name.role == EXPORT_RENEW)
+		return true;
+	/* Nodes know from the words "is not used" that they may renew the disk. */
+	if (is_storage_failure(error) && s->name.role == EXPORT_NODE)
+		return refuse(s, "refused: the file %s.disk is not used: %s", store->name,
+			      strerror(error));
 	if (error != 0)
 		return refuse(s, "refused: the witness cannot read this disk: %s", strerror(error));
 	/* qarbctl sees an empty disk instead, so that it can create a new one. */
@@ -168,13 +179,14 @@ void session_init(struct session *s, const char *peer, const char *export)
 		(void)snprintf(s->who, sizeof(s->who), "cluster %s, node %u at %s", s->name.cluster,
 			       s->name.node_id, peer);
 	else
-		(void)snprintf(s->who, sizeof(s->who), "cluster %s, qarbctl at %s", s->name.cluster,
-			       peer);
+		(void)snprintf(s->who, sizeof(s->who), "cluster %s, %s at %s", s->name.cluster,
+			       s->name.role == EXPORT_RENEW ? "qarbd" : "qarbctl", peer);
 }
 
 bool session_open(struct session *s)
 {
-	bool init = s->name.role == EXPORT_INIT || s->name.role == EXPORT_INIT_FORCE;
+	bool init = s->name.role == EXPORT_INIT || s->name.role == EXPORT_INIT_FORCE ||
+		    s->name.role == EXPORT_RENEW;
 	const char *why;
 	bool good;
 
@@ -447,7 +459,7 @@ static int make_disk(struct session *s)
 
 	if (error != 0)
 		return error;
-	if (store->disk.fd >= 0 && s->name.role != EXPORT_INIT_FORCE)
+	if ((store->disk.fd >= 0 || store->in_memory) && s->name.role != EXPORT_INIT_FORCE)
 		return refuse_write(s, WRITE_HEADER);
 	verdict = write_check_new_disk(s->new_image, store->disk.image);
 	if (verdict != WRITE_ACCEPTED)
@@ -468,6 +480,35 @@ static int make_disk(struct session *s)
 	return 0;
 }
 
+/* A renewed disk stays in memory until it can be saved. The witness must never go on from memory
+ * with the old disk. It could not write down that it has, and a restart would bring back an old
+ * state that looks valid. */
+static int renew_disk(struct session *s)
+{
+	static const uint8_t no_disk[HEADWIRE_SLOT_OFFSET];
+	struct store *store = &s->cluster->store;
+	enum write_verdict verdict;
+
+	while (!is_over(s) && store->busy != 0)
+		store_wait(store, WAIT_MS);
+	if (is_over(s))
+		return ESHUTDOWN;
+	verdict = write_check_renewal(s->new_image,
+				      store->disk.image != NULL ? store->disk.image : no_disk);
+	if (verdict != WRITE_ACCEPTED)
+		return refuse_write(s, verdict);
+	if (!clusters_have_room(s->cluster))
+		return report_storage_error(s, EDQUOT);
+	store_keep_in_memory(store, s->new_image);
+	end_all(s->cluster, NULL);
+	s->new_image = NULL;
+	s->cluster->votes_stale = true;
+	log_line(LOG_NOTICE, "cluster %s: the nodes have renewed its disk, from %s", store->name,
+		 s->peer);
+	clusters_save(s->cluster);
+	return 0;
+}
+
 static int write_new_image(struct session *s, const uint8_t *data, uint32_t size, uint64_t offset)
 {
 	struct disk_header h;
@@ -479,7 +520,7 @@ static int write_new_image(struct session *s, const uint8_t *data, uint32_t size
 		return 0;
 	(void)pthread_mutex_lock(&create_lock);
 	(void)pthread_mutex_lock(&s->cluster->store.lock);
-	error = make_disk(s);
+	error = s->name.role == EXPORT_RENEW ? renew_disk(s) : make_disk(s);
 	(void)pthread_mutex_unlock(&s->cluster->store.lock);
 	(void)pthread_mutex_unlock(&create_lock);
 	return error;

@@ -338,38 +338,54 @@ int statedir_check_room(int dir, const char *cluster, uint32_t clusters_max)
 	return error == 0 && count - statedir_has(dir, cluster) >= clusters_max ? EDQUOT : error;
 }
 
-/* Write the image durably to a new file, and make that the cluster's disk. */
-static bool install(int dir, const char *cluster, int fd, const uint8_t *image)
+/* returns: errno, which is also kept. */
+static int discard(int dir, const char *cluster, int fd)
 {
-	char id[STATEDIR_ID_SIZE];
+	int error = errno;
 
-	/* Reserve the space now, so that later writes cannot run out of it. */
-	if ((errno = posix_fallocate(fd, 0, HEADWIRE_DISK_SIZE)) != 0 ||
-	    (errno = statedir_write(fd, image, HEADWIRE_DISK_SIZE, 0)) != 0 || fsync(fd) != 0 ||
-	    renameat(dir, name_of(cluster, NEW).text, dir, name_of(cluster, DISK).text) != 0)
-		return false;
-	/* The file is not used as a disk until its id is written. After a crash before that, disk
-	 * init must be repeated. */
-	(void)unlinkat(dir, name_of(cluster, SEEN).text, 0);
-	return id_of(fd, id) && smallfile_replace(dir, name_of(cluster, ID).text, id, 0600) &&
-	       fsync(dir) == 0;
+	(void)close(fd);
+	(void)unlinkat(dir, name_of(cluster, NEW).text, 0);
+	errno = error;
+	return error;
 }
 
-int statedir_create(int dir, const char *cluster, const uint8_t *image)
+int statedir_prepare(int dir, const char *cluster, const uint8_t *image)
 {
 	struct file_name part = name_of(cluster, NEW);
-	int error;
 	int fd;
 
 	(void)unlinkat(dir, part.text, 0);
 	fd = openat(dir, part.text, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
-	if (fd < 0 || install(dir, cluster, fd, image))
+	if (fd < 0)
 		return fd;
-	error = errno;
-	(void)close(fd);
-	(void)unlinkat(dir, part.text, 0);
-	errno = error;
+	/* Reserve the space now, so that later writes cannot run out of it. */
+	if ((errno = posix_fallocate(fd, 0, HEADWIRE_DISK_SIZE)) == 0 &&
+	    (errno = statedir_write(fd, image, HEADWIRE_DISK_SIZE, 0)) == 0 && fsync(fd) == 0)
+		return fd;
+	(void)discard(dir, cluster, fd);
 	return -1;
+}
+
+int statedir_install(int dir, const char *cluster, int fd)
+{
+	char id[STATEDIR_ID_SIZE];
+
+	if (renameat(dir, name_of(cluster, NEW).text, dir, name_of(cluster, DISK).text) != 0)
+		return discard(dir, cluster, fd);
+	/* The file is not used as a disk until its id is written. After a crash before that, the
+	 * disk must be made again. */
+	(void)unlinkat(dir, name_of(cluster, SEEN).text, 0);
+	if (id_of(fd, id) && smallfile_replace(dir, name_of(cluster, ID).text, id, 0600) &&
+	    fsync(dir) == 0)
+		return 0;
+	return discard(dir, cluster, fd);
+}
+
+int statedir_create(int dir, const char *cluster, const uint8_t *image)
+{
+	int fd = statedir_prepare(dir, cluster, image);
+
+	return fd >= 0 && statedir_install(dir, cluster, fd) == 0 ? fd : -1;
 }
 
 int statedir_remove(int dir, const char *cluster)

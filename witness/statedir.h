@@ -16,8 +16,8 @@
 
 /* While this file exists, the service does not start. It holds the reason. */
 #define STATEDIR_BLOCK "blocked"
-/* For a disk that must not be used. A new disk alone would not bring the vote back. */
-#define STATEDIR_REMEDY "run qarbctl arbiter replace on a node"
+/* For a disk that must not be used. */
+#define STATEDIR_REMEDY "see qarbctl health on a node"
 
 enum {
 	STATEDIR_BLOCK_SIZE = 256,
@@ -63,6 +63,11 @@ void statedir_write_out(int dir, const char *cluster);
 /* Make a disk from an image. It replaces the present file.
  * returns: its descriptor, or -1 with errno set. */
 int statedir_create(int dir, const char *cluster, const uint8_t *image);
+/* The same in two steps. The first one writes a file that no service would use, and returns its
+ * descriptor or -1. After the second one, a service may use that file even if the step fails. It
+ * then closes the descriptor. */
+int statedir_prepare(int dir, const char *cluster, const uint8_t *image);
+int statedir_install(int dir, const char *cluster, int fd);
 
 int statedir_remove(int dir, const char *cluster);
 

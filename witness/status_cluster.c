@@ -110,6 +110,18 @@ static void print_cluster(const struct service *service, const struct store *sto
 		(void)printf("error: %s\n", service->error);
 }
 
+/* A service without a socket has an error only if its storage is read-only. */
+static bool may_be_in_memory(const struct service *service, const char *cluster)
+{
+	for (uint32_t i = 0; i < service->count; i++) {
+		const struct service_connection *c = &service->connection[i];
+
+		if (c->in_memory && strcmp(c->name.cluster, cluster) == 0)
+			return true;
+	}
+	return service->state == SERVICE_NO_SOCKET && service->error[0] != 0;
+}
+
 int commands_status_of(const struct witness_options *c, int dir, const char *cluster)
 {
 	struct status s = { 0 };
@@ -117,6 +129,10 @@ int commands_status_of(const struct witness_options *c, int dir, const char *clu
 	const char *why;
 	int error = service_ask(dir, SERVICE_WAIT_MS, &s.service);
 
+	/* The files may still show the old disk. */
+	if (error == 0 && may_be_in_memory(&s.service, cluster))
+		return command_refuse(COMMAND_FAILED, "the files do not show cluster %s: %s",
+				      cluster, s.service.error);
 	if (error == 0)
 		error = journal_open(dir);
 	if (error != 0)

@@ -126,7 +126,7 @@ static void begin_disk(struct store *s)
 
 	s->journaled = s->marked = s->resting = s->unsaved = s->lost = s->uncertain = 0;
 	memset(s->uuid, 0, UUID_SIZE);
-	if (s->disk.fd >= 0 && write_check_header(s->disk.image, &h))
+	if ((s->disk.fd >= 0 || s->in_memory) && write_check_header(s->disk.image, &h))
 		memcpy(s->uuid, h.facts.uuid, UUID_SIZE);
 }
 
@@ -152,6 +152,9 @@ int store_load(struct store *s)
 	int error;
 
 	statedir_unload(&s->disk);
+	s->in_memory = false;
+	if (journal_abandoned() != 0)
+		return journal_abandoned();
 	progress_read(s->dir, s->name, seen);
 	error = statedir_load(s->dir, s->name, &s->disk, &s->unused);
 	begin_disk(s);
@@ -166,6 +169,17 @@ int store_load(struct store *s)
 	return error;
 }
 
+/* in: fd, -1 for a disk in memory. */
+static void take_disk(struct store *s, int fd, uint8_t *image)
+{
+	if (image != s->disk.image)
+		statedir_unload(&s->disk);
+	s->disk = (struct statedir_disk){ fd, image };
+	s->in_memory = fd < 0;
+	s->unused = NULL;
+	begin_disk(s);
+}
+
 int store_replace(struct store *s, uint8_t *image)
 {
 	int fd = statedir_create(s->dir, s->name, image);
@@ -173,10 +187,30 @@ int store_replace(struct store *s, uint8_t *image)
 	if (fd < 0)
 		return errno;
 	journal_forget(s->name);
-	statedir_unload(&s->disk);
-	s->disk = (struct statedir_disk){ fd, image };
-	s->unused = NULL;
-	begin_disk(s);
+	take_disk(s, fd, image);
+	return 0;
+}
+
+/* The records of the old disk stay, so that its file is still right for nodes that have not given
+ * it up. */
+void store_keep_in_memory(struct store *s, uint8_t *image)
+{
+	take_disk(s, -1, image);
+}
+
+int store_leave_memory(struct store *s)
+{
+	int fd = statedir_prepare(s->dir, s->name, s->disk.image);
+	int error;
+
+	if (fd < 0)
+		return errno;
+	s->in_memory = false;
+	error = statedir_install(s->dir, s->name, fd);
+	if (error != 0)
+		return error;
+	journal_forget(s->name);
+	take_disk(s, fd, s->disk.image);
 	return 0;
 }
 
@@ -299,8 +333,14 @@ int store_write(struct store *s, enum write_verdict verdict, bool flush, const u
 	uint64_t slots = store_slots_of(size, offset);
 	int error = 0;
 
-	if (verdict == WRITE_REPEAT && !flush)
+	if (verdict == WRITE_REPEAT && (!flush || s->in_memory))
 		return 0;
+	if (s->in_memory) {
+		memcpy(s->disk.image + offset, data, size);
+		FOR_EACH_SLOT (i, slots)
+			(void)take_times(s, i, pair_of(s, i));
+		return 0;
+	}
 	if (verdict == WRITE_HEARTBEAT && !flush && (s->resting & slots) != 0) {
 		memcpy(s->disk.image + offset, data, size);
 		s->slot[slot_first(slots)].written_ms = clock_now_ms();

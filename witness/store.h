@@ -10,6 +10,7 @@
 #define QARB_WITNESS_STORE_H
 
 #include <pthread.h>
+#include <stdatomic.h>
 
 #include "witness/journal.h"
 #include "witness/statedir.h"
@@ -28,6 +29,9 @@ struct store {
 	char name[NAME_SIZE];
 	struct statedir_disk disk; /* without an image until it is loaded */
 	const char *unused;	   /* why its file is not used as a disk, or NULL */
+	/* It is a renewed disk, and no file or record has a part of it. Any thread may read this.
+	 */
+	atomic_bool in_memory;
 	uint8_t uuid[UUID_SIZE];
 	/* Sets of slots. */
 	uint64_t busy;	    /* a record is on its way to the journal */
@@ -48,6 +52,11 @@ void store_init(struct store *s, int dir, const char *cluster);
 int store_load(struct store *s);
 /* Make a new disk from the image, which the store owns on success. No slot may be busy. */
 int store_replace(struct store *s, uint8_t *image);
+/* The same for a renewed disk, without touching the storage. */
+void store_keep_in_memory(struct store *s, uint8_t *image);
+/* Save a disk that is in memory. If this fails and in_memory is false, a later run of the service
+ * may find the disk as it is now. So the image must not change any more: load the disk again. */
+int store_leave_memory(struct store *s);
 /* Bring the cluster's file up to date, without a flush. */
 void store_write_back(struct store *s);
 

@@ -5,6 +5,7 @@
 
 #include "base/bytes.h"
 #include "wire/windowwire.h"
+#include "witness/clusters.h"
 #include "witness/log.h"
 #include "witness/session.h"
 #include "witness/statedir.h"
@@ -38,6 +39,11 @@ static int window_begin(struct session *s, struct window_range r, uint32_t size)
 	return s->mirror != NULL ? 0 : window_break(s, "the witness is out of memory");
 }
 
+static uint8_t window_storage(const struct session *s)
+{
+	return s->cluster->store.in_memory ? WINDOWWIRE_IN_MEMORY : (uint8_t)storage_watch_state();
+}
+
 /* If the delta does not fit, reply with its length alone, and leave the mirror as it is. */
 int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 {
@@ -63,7 +69,7 @@ int window_read(struct session *s, uint8_t *out, uint32_t size, uint64_t offset)
 			(void)delta_apply(s->mirror + r.offset, r.size, delta, length);
 		}
 		if (windowwire_has_padding(size, (uint32_t)length))
-			out[size - 1] = (uint8_t)storage_watch_state();
+			out[size - 1] = window_storage(s);
 	}
 	free(now);
 	return error;

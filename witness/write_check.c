@@ -125,6 +125,18 @@ enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *befo
 	return WRITE_ACCEPTED;
 }
 
+enum write_verdict write_check_renewal(const uint8_t *disk, const uint8_t *before)
+{
+	struct disk_header old;
+	struct disk_header h;
+
+	if (headwire_choose(disk, &h) != RC_OK || !h.facts.renewed)
+		return WRITE_NOT_NEWER;
+	if (write_check_header(before, &old) && old.generation >= h.generation)
+		return WRITE_NOT_NEWER;
+	return write_check_new_disk(disk, before);
+}
+
 uint64_t write_check_sequences(const uint8_t *disk, uint64_t sequence[NODES_MAX])
 {
 	uint64_t intact = 0, fingerprint;

@@ -23,7 +23,8 @@
 	X(WRITE_BAD_SLOT, "not a valid slot block for this disk and offset") \
 	X(WRITE_FOREIGN_SLOT, "the slot belongs to another node") \
 	X(WRITE_STALE, "an old block: the slot holds a newer one") \
-	X(WRITE_NOT_NEW, "not a new quorum disk")
+	X(WRITE_NOT_NEW, "not a new quorum disk") \
+	X(WRITE_NOT_NEWER, "not a renewed disk of a higher generation")
 /* clang-format on */
 enum write_verdict { WRITE_VERDICTS(ROW_ID) };
 
@@ -45,6 +46,9 @@ bool write_check_header(const uint8_t *disk, struct disk_header *h);
  * one.
  * in: disk, complete; before, the present disk, or zeros if there is none. */
 enum write_verdict write_check_new_disk(const uint8_t *disk, const uint8_t *before);
+
+/* The same for a disk that the nodes have made. Of two that come at once, the first one stays. */
+enum write_verdict write_check_renewal(const uint8_t *disk, const uint8_t *before);
 
 /* Get the highest sequence of each slot, or 0 for a slot without a valid copy.
  * returns: the set of slots whose copies are both valid. */

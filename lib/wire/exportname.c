@@ -20,6 +20,7 @@ static const char *const role_suffix[] = {
 	[EXPORT_REPAIR] = "/repair",
 	[EXPORT_INIT] = "/init",
 	[EXPORT_INIT_FORCE] = "/init/force",
+	[EXPORT_RENEW] = "/renew",
 };
 
 static void walk_name(struct line_codec *l, struct export_name *e)

@@ -7,6 +7,7 @@
  *   CLUSTER/repair           qarbctl disk repair: may write slots and a corrupt header
  *   CLUSTER/init             qarbctl disk init: creates the disk if there is none
  *   CLUSTER/init/force       the same, but replaces an existing disk
+ *   CLUSTER/renew            a daemon: replaces the disk by a renewed one of a higher generation
  */
 #ifndef QARB_WIRE_EXPORTNAME_H
 #define QARB_WIRE_EXPORTNAME_H
@@ -22,6 +23,7 @@ enum export_role {
 	EXPORT_REPAIR,
 	EXPORT_INIT,
 	EXPORT_INIT_FORCE,
+	EXPORT_RENEW,
 };
 
 enum { EXPORTNAME_SIZE = NAME_SIZE + 40 }; /* of any name, with its NUL */

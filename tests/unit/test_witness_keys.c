@@ -9,8 +9,8 @@
 
 static void a_key_opens_only_the_disk_of_its_cluster(void **state)
 {
-	static const char *const roles[] = { "web", NODE_1, "web/repair", "web/init",
-					     "web/init/force" };
+	static const char *const roles[] = { "web",	 NODE_1,	   "web/repair",
+					     "web/init", "web/init/force", "web/renew" };
 	char secret[80];
 
 	(void)state;
@@ -31,6 +31,22 @@ static void a_key_opens_only_the_disk_of_its_cluster(void **state)
 	await_log("cluster web, node 1 at 127.0.0.1:");
 	run("add web", 1, "names must differ");
 	assert_non_null(strstr(load(WEB), secret));
+}
+
+static void the_key_of_the_nodes_is_taken_back_unless_it_was_revoked(void **state)
+{
+	(void)state;
+	start("-f");
+	save("garbage", "no key\n");
+	run("add --from=garbage web", 1, "not a file of keys");
+	run("add --from=missing web", 1, "No such file");
+	save("nodes", "qarb:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff\n");
+	run("add --from=nodes web", 0, "need no further command");
+	opens("nodes", "web/init");
+	is_refused("nodes", "db/init", "belongs to cluster web");
+	run("add --from=nodes web", 1, "already has a key");
+	run("revoke --force web", 0, "");
+	run("add --from=nodes web", 1, "was revoked");
 }
 
 static void each_failure_has_its_cause_in_the_log(void **state)
@@ -388,6 +404,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_key_opens_only_the_disk_of_its_cluster),
+		TEST(the_key_of_the_nodes_is_taken_back_unless_it_was_revoked),
 		TEST(each_failure_has_its_cause_in_the_log),
 		TEST(tls_1_2_gives_the_same_results),
 		TEST(a_cluster_moves_to_its_own_key_and_to_the_next),

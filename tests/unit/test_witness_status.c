@@ -269,7 +269,7 @@ static void a_disk_that_is_not_used_is_an_error(void **state)
 	assert_int_equal(run("cd \"$S\" && cp -a demo.disk copy && mv copy demo.disk"), 0);
 	assert_int_equal(witness("status"), 1);
 	assert_printed("error: the disk of cluster demo is not used: it is a copy");
-	assert_printed("; run qarbctl arbiter replace on a node");
+	assert_printed("; see qarbctl health on a node");
 }
 
 static void two_corrupt_headers_are_an_error(void **state)
@@ -347,7 +347,7 @@ static void list_does_not_take_a_new_block_for_a_lost_one(void **state)
 	assert_int_equal(run("rm \"$S\"/journal.*"), 0);
 	assert_int_equal(witness("list"), 0);
 	assert_printed("not used: its newest blocks were in the journal");
-	assert_printed("; run qarbctl arbiter replace on a node");
+	assert_printed("; see qarbctl health on a node");
 }
 
 static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_last_us=1500\n"
