@@ -46,6 +46,8 @@ struct access_ops {
 	enum rc (*transfer)(const struct access *io, struct transfer t, bool writing);
 	/* Only qarb writes to it, so it holds nothing but headers and slots. */
 	bool is_dedicated;
+	/* The nodes may renew its disk, so its disks are ordered (rules/renewal.h). */
+	bool has_generations;
 
 	/* Only if some stores of this kind are unfit: test one, and measure its rounds.
 	 * returns: RC_OK | RC_UNSAFE: it is unfit | RC_IO. */

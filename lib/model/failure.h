@@ -76,7 +76,9 @@
 	X(FAILURE_NOT_A_STORE, "not-a-store") /* an answer that no object store gives */ \
 	X(FAILURE_CONDITIONS_IGNORED, "conditions-ignored") /* or refused as not implemented */ \
 	X(FAILURE_OBJECT_LOST, "object-lost") /* the object of a slot is missing or malformed */ \
-	X(FAILURE_HEADER_LOST, "header-lost") /* the slots work, but no daemon can open the bucket */
+	X(FAILURE_HEADER_LOST, "header-lost") /* the slots work, but no daemon can open the bucket */ \
+	/* A single witness. */ \
+	X(FAILURE_NO_RECORD, "no-record") /* this node cannot read or write which disk is the newest */
 /* clang-format on */
 #define FAILURE_ID(id, word) id,
 enum arbiter_failure { ARBITER_FAILURES(FAILURE_ID) FAILURE_COUNT };

@@ -237,6 +237,19 @@ static enum rc decode_block(const uint8_t *block, uint32_t sum, const uint8_t *u
 	return l.failed ? RC_BADVALUE : RC_OK;
 }
 
+void slotwire_encode_new(const struct disk_facts *facts, uint32_t slot_index, uint8_t *copies)
+{
+	const struct slot s = { .node_id = facts->map.node_id[slot_index],
+				.state = SLOT_NEVER,
+				.cast = CAST_UNKNOWN,
+				.value = { .map = facts->map,
+					   .pending = slot_map_used(&facts->map) } };
+
+	for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
+		slotwire_encode(&s, facts->uuid, slot_index, copy,
+				copies + (size_t)copy * SLOTWIRE_SIZE);
+}
+
 enum rc slotwire_decode(const uint8_t *block, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 			uint32_t copy, struct slot *s)
 {

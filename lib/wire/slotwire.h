@@ -30,6 +30,11 @@ void slotwire_walk_map(struct codec *l, struct slot_map *map);
 void slotwire_encode(const struct slot *s, const uint8_t uuid[UUID_SIZE], uint32_t slot_index,
 		     uint32_t copy, uint8_t *block);
 
+/* Encode a slot of a new disk. Nothing is granted there, and every node is pending, which means
+ * that it may still have an old vote (protocol.md#the-register).
+ * in: slot_index, below facts->map.count.  out: copies, two consecutive blocks. */
+void slotwire_encode_new(const struct disk_facts *facts, uint32_t slot_index, uint8_t *copies);
+
 /* in: block, SLOTWIRE_SIZE bytes, and the disk, slot and copy that it must belong to.
  * out: s, unchanged on an error. On RC_OK all its bytes are set, even the padding.
  * returns: RC_OK | RC_BADMAGIC | RC_BADVERSION | RC_BADSUM | RC_BADUUID | RC_MISDIRECTED |

@@ -129,6 +129,9 @@ static void show_text(const struct disk_seen *seen)
 		     h->lab ? ", for tests" : "");
 	(void)printf("format %u (readable from %u), made %s\n", h->version, h->version_oldest,
 		     created);
+	if (h->generation != 0)
+		(void)printf("generation %" PRIu64 "%s\n", h->generation,
+			     h->facts.renewed ? ", renewed by the nodes" : "");
 	(void)printf("%u slots of 2 x %u bytes from byte %" PRIu64
 		     "; at init: hold %u, poll %u, d %u, interval %u ms",
 		     h->facts.slot_count, h->block_size, h->slot_offset, t->hold_ms, t->poll_ms,
@@ -267,6 +270,8 @@ static void show_json(const struct disk_seen *seen)
 	emit_number(&j, "version_oldest", h->version_oldest);
 	emit_bool(&j, "lab", h->lab);
 	emit_number(&j, "created", h->created_s);
+	emit_number(&j, "generation", h->generation);
+	emit_bool(&j, "renewed", h->facts.renewed);
 	emit_number(&j, "slot_count", h->facts.slot_count);
 	emit_number(&j, "slot_offset", h->slot_offset);
 	emit_number(&j, "block_size", h->block_size);

@@ -7,12 +7,14 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "arbiter/renewal_record.h"
 #include "base/number.h"
 #include "config/config_parser.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"
 #include "rules/timing.h"
 #include "sys/clock.h"
+#include "sys/smallfile.h"
 
 enum {
 	INTERVAL_MS_UNKNOWN = 1000, /* assumed for a slot that cannot be decoded */
@@ -296,24 +298,14 @@ static void check_content(struct disk_device *dev, struct init *i)
 				  "holds data of an unknown kind, at byte %zu%s", at, i->hint);
 }
 
-/* On a new disk nothing is granted, and every node is pending, which means that it may still have
- * an old vote (protocol.md#the-register). The header is erased first and written last, so that
- * a partly written disk is not taken for a quorum disk. */
+/* The header is erased first and written last, so that a partly written disk is not taken for a
+ * quorum disk. */
 static void write_image(struct disk_device *dev, const struct disk_header *h)
 {
-	const struct slot_map *map = &h->facts.map;
-	struct slot s = { .state = SLOT_NEVER, .cast = CAST_UNKNOWN };
-
 	memset(dev->then, 0, HEADWIRE_DISK_SIZE);
 	disk_write(dev, HEADWIRE_SLOT_OFFSET, 0, "writing");
-	s.value.pending = slot_map_used(map);
-	s.value.map = *map;
-	for (uint32_t n = 0; n < map->count; n++) {
-		s.node_id = map->node_id[n];
-		for (uint32_t copy = 0; copy < SLOTWIRE_COPIES; copy++)
-			slotwire_encode(&s, h->facts.uuid, n, copy,
-					dev->then + headwire_slot_offset(n, copy));
-	}
+	for (uint32_t n = 0; n < h->facts.map.count; n++)
+		slotwire_encode_new(&h->facts, n, dev->then + headwire_slot_offset(n, 0));
 	disk_write(dev, HEADWIRE_DISK_SIZE - HEADWIRE_SLOT_OFFSET, HEADWIRE_SLOT_OFFSET, "writing");
 	for (uint32_t copy = 0; copy < HEADWIRE_COPIES; copy++)
 		headwire_encode(h, copy, dev->then + (size_t)copy * HEADWIRE_SIZE);
@@ -345,11 +337,23 @@ static void disk_replace(const char *device, const struct disk_header *h)
 			     device, strerror(errno), h->label);
 }
 
+/* After a renewal, the nodes accept only disks of higher generations. A cluster that has had none
+ * keeps generation 0. */
+static uint64_t next_generation(const struct disk_device *dev, const char *cluster_name)
+{
+	uint64_t known = dev->seen.valid ? dev->seen.h.generation : 0;
+	struct renewal_record record;
+
+	if (!access_ops_of(dev->path)->has_generations)
+		return 0;
+	renewal_record_read(STATE_DIR, &record);
+	known = max_u64(known, renewal_record_disk(&record, cluster_name).generation);
+	return known != 0 ? known + 1 : 0;
+}
+
 static void write_disk(struct disk_device *dev, const struct init *i, const struct config *c)
 {
-	struct disk_header h = { .version = HEADWIRE_VERSION,
-				 .version_oldest = HEADWIRE_VERSION,
-				 .block_size = HEADWIRE_BLOCK_SIZE,
+	struct disk_header h = { .block_size = HEADWIRE_BLOCK_SIZE,
 				 .slot_offset = HEADWIRE_SLOT_OFFSET,
 				 .created_s = (uint64_t)time(NULL),
 				 .lab = i->lab,
@@ -359,6 +363,7 @@ static void write_disk(struct disk_device *dev, const struct init *i, const stru
 	unsigned long long takeover_ms = timing_takeover_ms(&h.facts.timings);
 	char uuid[HEADWIRE_UUID_TEXT_SIZE];
 
+	headwire_set_generation(&h, next_generation(dev, i->cluster), false);
 	(void)snprintf(h.label, sizeof(h.label), "%s", i->label);
 	(void)snprintf(h.cluster_name, sizeof(h.cluster_name), "%s%s",
 		       i->retire ? HEADWIRE_RETIRED : "", i->cluster);
@@ -497,8 +502,7 @@ static bool qarbd_uses(const struct disk_header *h)
 	return false;
 }
 
-/* returns: the word as a shell needs it. Messages have the whole command in single quotes. */
-static const char *shell_word(const char *word)
+const char *disk_shell_word(const char *word)
 {
 	const char *escaped = "";
 
@@ -518,7 +522,7 @@ static const char *label_or_default(const char *name)
 const char *disk_init_command(const char *name, const char *device, bool lab)
 {
 	return status_text("qarbctl disk init --force%s --label %s %s", lab ? " --lab" : "",
-			   label_or_default(name), shell_word(device));
+			   label_or_default(name), disk_shell_word(device));
 }
 
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)

@@ -3,7 +3,9 @@
  * dead addresses. A node knows only the cause of its own loss. */
 #include <inttypes.h>
 
+#include "arbiter/access.h"
 #include "model/kind.h"
+#include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/predict/times.h"
 
@@ -68,6 +70,7 @@ static const struct {
 	CAUSE(CONDITIONS_IGNORED, BUCKET_UNSAFE, BUCKET_UNSAFE),
 	CAUSE(OBJECT_LOST, BUCKET_OBJECT_LOST, BUCKET_OBJECT_LOST),
 	CAUSE(HEADER_LOST, DISK_SILENT, NONE),
+	CAUSE(NO_RECORD, WITNESS_RECORD, WITNESS_RECORD),
 };
 _Static_assert(ARRAY_SIZE(causes) == FAILURE_COUNT, "a failure has no problem");
 
@@ -102,6 +105,41 @@ enum problem_id problem_for_arbiter(enum problem_id id, const char *device)
 static bool is_reached(const struct health *h, uint32_t k)
 {
 	return (h->reached >> k & 1) != 0;
+}
+
+/* Would the nodes give this arbiter a new disk? */
+static bool can_be_renewed(const struct health *h)
+{
+	return h->r->version >= IPCWIRE_0_7 && h->s->arb.arbiter_count == 1 &&
+	       policy_has_slots(&h->s->arb.policy) &&
+	       access_ops_of(h->s->disk[0].device)->has_generations;
+}
+
+/* With `alone`, the administrator has vouched for the missing nodes, and need not wait for them. */
+static void raise_renewal(struct health *h)
+{
+	if (h->missing == 0)
+		PROBLEM_RAISE(h, WITNESS_RENEWING, .arbiters = 1);
+	else if (h->s->arb.alone)
+		PROBLEM_RAISE(h, ARBITER_EMPTIED, .arbiters = 1);
+	else
+		PROBLEM_RAISE(h, WITNESS_AWAITS_NODES, .arbiters = 1, .nodes = h->missing,
+			      .what = __builtin_popcountll(h->missing) == 1 ? "is" : "are");
+}
+
+/* The witness refuses this command if it has a key for the cluster, or has revoked one.
+ * returns: the beginning of an advice, or NULL. */
+static const char *return_of_the_key(const struct ipc_disk *d)
+{
+	const struct access_ops *ops = access_ops_of(d->device);
+	struct access_key_source source;
+
+	if (d->rejected_key[0] == 0 || !ops->key_source(d->device, &source))
+		return NULL;
+	return status_text("if the witness was installed again, run 'ssh root@%s %s --from=- <%s'; "
+			   "otherwise ",
+			   disk_shell_word(source.host), source.command,
+			   disk_shell_word(d->rejected_key));
 }
 
 /* returns: why arbiter k is lost, or PROBLEM_NONE if only the paths of some nodes are to blame. */
@@ -170,8 +208,13 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 				       d->answer_ms, status_answer_limit_ms(h->s));
 		f.value = status_text("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
 	}
+	if (id == PROBLEM_WITNESS_KEY && !is_reached(h, k))
+		f.value = return_of_the_key(d);
 	if (id == PROBLEM_ARBITER_NOT_SHARED)
 		raise_not_shared(h, k, &f);
+	else if (id == PROBLEM_ARBITER_EMPTIED && can_be_renewed(h) &&
+		 status_failure(h->s, k) == FAILURE_NOT_INITIALISED)
+		raise_renewal(h);
 	else
 		problem_raise(h, id, &f);
 }
@@ -226,6 +269,16 @@ static void check_addresses(struct health *h)
 	}
 }
 
+static void check_renewed_disk(struct health *h)
+{
+	if (!can_be_renewed(h) || status_failure(h->s, 0) != FAILURE_NONE)
+		return;
+	if (h->s->disk[0].in_memory)
+		PROBLEM_RAISE(h, DISK_IN_MEMORY, .arbiters = 1);
+	if (h->s->arb.disk[0].awaits_all)
+		raise_renewal(h);
+}
+
 void detect_arbiters(struct health *h)
 {
 	/* A member without the vote comes first. Only this node knows why it has none. */
@@ -246,5 +299,6 @@ void detect_arbiters(struct health *h)
 	for (size_t i = 0; i < ARRAY_SIZE(order); i++)
 		for (uint64_t rest = order[i]; rest != 0; rest &= rest - 1)
 			check_member(h, &h->node[slot_first(rest)], &explained);
+	check_renewed_disk(h);
 	check_addresses(h);
 }

@@ -38,13 +38,15 @@ static bool arbiter_may_change_rest(const struct change_options *o, const struct
 	return !o->others_are_off && !declare_is_in_force();
 }
 
-/* Does this node's qarbd use the arbiter, and could it after a restart? */
+/* Does this node's qarbd use the arbiter, and could it after a restart, even as an earlier release?
+ */
 static bool arbiter_is_sound(uint32_t index)
 {
 	static struct ipc_response r;
 
 	return ctl_ask_running(&request, &r) == COMMAND_DONE && status_usable(&r.status, index) &&
-	       r.status.disk[index].failure_code != FAILURE_HEADER_LOST;
+	       r.status.disk[index].failure_code != FAILURE_HEADER_LOST &&
+	       !r.status.arb.disk[index].renewed;
 }
 
 /* The first `going` words name the arbiters to remove. The other words are added. */

@@ -35,6 +35,8 @@ struct diskio {
 	bool several; /* the cluster has several arbiters */
 
 	struct shm_disk disk; /* as last reported to the core */
+	uint64_t disk_count;
+	bool is_replaced; /* the core knows that the worker has moved to a renewed disk */
 	bool reported_closed;
 	bool logged_late;
 	uint64_t late_until_ms; /* do not use the open arbiter before this time; 0 if no wait */

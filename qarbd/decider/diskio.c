@@ -246,6 +246,21 @@ static bool diskio_end_write(struct diskio *p, uint64_t now_ms, struct event *e)
 	return true;
 }
 
+/* Report that the worker has moved to a renewed disk. Until this process ends, it stays with the
+ * old UUID. So the witness refuses its blocks, and no slot that it reads verifies. */
+static bool diskio_disk_replaced(struct diskio *p, struct event *e)
+{
+	struct shm_disk disk;
+
+	if (p->is_replaced || !LATEST_TAKE(&p->shared->disk, p->disk_count, &disk) ||
+	    memcmp(disk.facts.uuid, p->disk.facts.uuid, UUID_SIZE) == 0)
+		return false;
+	p->is_replaced = true;
+	diskio_event(p, e, EVENT_DISK_OPENED);
+	e->u.facts = disk.facts;
+	return true;
+}
+
 /* Report that the worker has opened the arbiter, or has failed to. A new decider uses an arbiter
  * only when no write of the previous decider can still reach it. */
 static bool diskio_open_changed(struct diskio *p, uint64_t now_ms, struct event *e)
@@ -308,6 +323,8 @@ static bool diskio_overdue(const struct diskio *p, struct diskio_request *r, enu
 
 bool diskio_next(struct diskio *p, uint64_t now_ms, struct event *e)
 {
+	if (p->disk.open && diskio_disk_replaced(p, e))
+		return true;
 	if (p->write_held)
 		diskio_try_write(p, now_ms);
 	if (p->write.active && !p->write_held && !shm_io_pending(&p->shared->write) &&

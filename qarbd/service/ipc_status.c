@@ -67,8 +67,10 @@ static void fill_arbiter(const struct shm *m, struct ipc_disk *d, const struct a
 		memcpy(d->dead_host, trouble.dead_host, sizeof(d->dead_host));
 		memcpy(d->dead_host_why, trouble.dead_host_why, sizeof(d->dead_host_why));
 		memcpy(d->history, trouble.history, sizeof(d->history));
+		memcpy(d->rejected_key, trouble.rejected_key, sizeof(d->rejected_key));
 		d->failure_code = trouble.code;
 		d->storage = trouble.storage;
+		d->in_memory = trouble.in_memory;
 	}
 	if (LATEST_GET(&diskio->disk, &disk) == 0)
 		return;

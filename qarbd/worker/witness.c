@@ -215,6 +215,17 @@ static enum rc connect_once(struct witness_link *r)
 	return RC_OK;
 }
 
+/* in: h, the header that the witness has shown, or NULL. */
+static void note_found(struct witness_link *r, const struct disk_header *h)
+{
+	memset(&r->found, 0, sizeof(r->found));
+	if (h != NULL) {
+		r->found.generation = h->generation;
+		memcpy(r->found.uuid, h->facts.uuid, UUID_SIZE);
+	}
+	r->gone = r->uuid != NULL && (h == NULL || memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0);
+}
+
 /* Check which disk it is before sending any request. */
 enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 {
@@ -228,6 +239,9 @@ enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 	rc = connect_once(r);
 	reached = rc == RC_OK;
 	r->failures = r->answered ? 0 : r->failures + 1;
+	/* The witness refuses a node if it has a file that it does not use. */
+	if (rc == RC_NOTFOUND && r->w.failure == FAILURE_NOT_INITIALISED)
+		note_found(r, NULL);
 	if (rc != RC_OK || r->answered)
 		return rc;
 	rc = ask(r, &head);
@@ -240,11 +254,12 @@ enum rc witness_link_open(struct witness_link *r, struct disk_header *h)
 	r->failures = 0;
 	spare_connected(r);
 	rc = headwire_choose(r->head, h);
+	note_found(r, rc == RC_OK || rc == RC_PARTIAL ? h : NULL);
 	if (rc == RC_BADMAGIC)
 		return fail_with(r, rc, FAILURE_NOT_INITIALISED, WORKER_NO_DISK);
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return fail_with(r, rc, FAILURE_BAD_HEADER, rc_text(rc));
-	if (r->uuid != NULL && memcmp(h->facts.uuid, r->uuid, UUID_SIZE) != 0)
+	if (r->gone)
 		return fail_with(r, RC_BADUUID, FAILURE_REPLACED, WORKER_OTHER_DISK);
 	return rc;
 }
@@ -309,7 +324,7 @@ static enum rc connect_again(struct witness_link *r)
 	if (rc == RC_GONE)
 		return rc;
 	/* The witness answers, but no longer has our disk. Retrying would not help. */
-	if (r->w.nbd != NULL) {
+	if (r->w.nbd != NULL || r->w.failure == FAILURE_NOT_INITIALISED) {
 		witness_close(&r->w);
 		return RC_IO;
 	}
@@ -387,13 +402,15 @@ static void witness_worker_configure(struct worker *w)
 	/* Over a slow line the decider lengthens the lease, and a request may take longer too. */
 	r->hold_ms = latency_hold_ms(&w->diskio->write_latency, &w->latest.policy);
 	r->rest_ms = w->latest.policy.rest_ms;
+	if (atomic_exchange(&w->m->renewal.look_wanted, false))
+		w->retry_ms = 0;
 }
 
 static bool witness_worker_is_open(const struct worker *w)
 {
 	const struct witness_link *r = w->state;
 
-	return r->uuid != NULL;
+	return r->uuid != NULL && !r->gone;
 }
 
 static enum rc witness_worker_open(struct worker *w, struct disk_header *h)
@@ -402,6 +419,9 @@ static enum rc witness_worker_open(struct worker *w, struct disk_header *h)
 	enum rc rc = witness_link_open(r, h);
 
 	w->banned = r->rekey.ban[0] != 0;
+	/* renew_admit() decides about another disk of this cluster. */
+	if (rc == RC_BADUUID && strcmp(h->cluster_name, w->latest.cluster_name) == 0)
+		return RC_OK;
 	if (rc != RC_OK && rc != RC_PARTIAL)
 		return worker_fail(w, rc, r->w.failure, "%s", r->w.why);
 	return rc;
@@ -411,8 +431,11 @@ static enum rc witness_worker_use(struct worker *w, const struct disk_header *h)
 {
 	struct witness_link *r = w->state;
 
-	(void)h; /* worker_open() copies it to w->disk. */
+	if (!w->disk.open || memcmp(h->facts.uuid, w->disk.facts.uuid, UUID_SIZE) != 0)
+		atomic_store(&w->m->renewal.may_be_unsaved, h->facts.renewed);
+	/* worker_open() copies the header to w->disk. */
 	r->uuid = w->disk.facts.uuid;
+	r->gone = false;
 	return RC_OK;
 }
 
@@ -421,6 +444,7 @@ static void witness_worker_discard(struct worker *w)
 	struct witness_link *r = w->state;
 
 	witness_close(&r->w);
+	r->gone = r->uuid != NULL;
 }
 
 static void witness_worker_describe(const struct worker *w, struct shm_trouble *now)
@@ -431,13 +455,20 @@ static void witness_worker_describe(const struct worker *w, struct shm_trouble *
 	(void)snprintf(now->address, sizeof(now->address), "%s", r->w.address);
 	(void)snprintf(now->dead_host, sizeof(now->dead_host), "%s", r->spare.dead_host);
 	(void)snprintf(now->dead_host_why, sizeof(now->dead_host_why), "%s", r->spare.why);
+	(void)snprintf(now->rejected_key, sizeof(now->rejected_key), "%s", r->rekey.rejected);
 	now->storage = r->w.storage;
+	now->in_memory = r->w.in_memory;
+	renew_publish_sight(w, now->code);
+	if (now->in_memory && !w->trouble.in_memory)
+		log_warning("arbiter=%s: the witness cannot save its disk, and would lose it in a "
+			    "restart",
+			    w->config->name);
 	if (now->storage == w->trouble.storage)
 		return;
 	if (now->storage != STORAGE_WORKS)
 		log_err("arbiter=%s: the storage of the witness %s, so it cannot decide a failover",
 			w->config->name, storage_state_text(now->storage));
-	else if (r->w.nbd != NULL)
+	else if (r->w.nbd != NULL && !r->gone)
 		log_info("arbiter=%s: the storage of the witness works again", w->config->name);
 }
 
@@ -449,7 +480,7 @@ static void witness_worker_do(struct worker *w, struct shm_io *write, struct shm
 	struct witness_link *r = w->state;
 	struct shm_io *io[REQUEST_PARTS] = { write, read };
 	struct witness_request request = { .rc = { RC_IO, RC_IO } };
-	const char *why = witness_worker_is_open(w) ? r->w.why : rc_text(RC_IO);
+	const char *why = r->uuid != NULL ? r->w.why : rc_text(RC_IO);
 	uint64_t start_ms = clock_now_ms();
 	uint64_t start_us = clock_now_us();
 	bool good = true;
@@ -465,6 +496,8 @@ static void witness_worker_do(struct worker *w, struct shm_io *write, struct shm
 			good = good && request.rc[i] == RC_OK;
 		}
 	}
+	if (good && r->w.is_saved)
+		atomic_store(&w->m->renewal.may_be_unsaved, false);
 	/* If a read follows this write, the decider needs both results. */
 	if (read != NULL || !good || !shm_io_pending(&w->diskio->read))
 		shm_wake(w->m, PROC_DECIDER);
@@ -480,6 +513,7 @@ static void witness_worker_serve(struct worker *w)
 	struct shm_io *write = &w->diskio->write;
 	struct shm_io *read = &w->diskio->read;
 
+	renew_if_ordered(w);
 	if (shm_io_pending(write))
 		witness_worker_do(w, write, shm_io_pending(read) ? read : NULL);
 	if (shm_io_pending(read) && !shm_io_pending(write))
@@ -519,6 +553,7 @@ void witness_worker_run(struct shm *m, uint32_t arbiter_index)
 		.start = witness_worker_start,
 		.is_open = witness_worker_is_open,
 		.open = witness_worker_open,
+		.admit = renew_admit,
 		.use = witness_worker_use,
 		.serve = witness_worker_serve,
 		.discard = witness_worker_discard,

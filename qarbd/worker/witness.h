@@ -11,6 +11,7 @@
 #include <stdatomic.h>
 
 #include "arbiter/witness/witness.h"
+#include "model/renewal.h"
 
 /* One look at the key file. It belongs to the thread while `busy` is set, else to the worker. */
 struct rekey_trial {
@@ -29,6 +30,7 @@ struct rekey {
 	struct credentials working;	/* the path is empty until a connection has been made */
 	char warning[WITNESS_WHY_SIZE]; /* as in struct rekey_trial */
 	char ban[WITNESS_WHY_SIZE];	/* why the witness refuses this daemon for good, or empty */
+	char rejected[CREDENTIALS_PATH_SIZE]; /* the key file that it has just rejected, or empty */
 	uint64_t next_look_ms;
 	sem_t wake;
 	struct rekey_trial trial;
@@ -71,7 +73,10 @@ struct witness_link {
 	struct witness w; /* the connection; w.why explains every failure */
 	/* the previous connection, while a request still waits for its reply there */
 	struct witness late;
-	bool answered; /* the reply on `late` has arrived */
+	bool gone;	      /* the witness has answered without the disk `uuid` */
+	struct disk_id found; /* what it had at the last attempt to connect */
+	uint64_t order_count; /* of the last order to renew that was taken */
+	bool answered;	      /* the reply on `late` has arrived */
 	struct net_hosts hosts;
 	uint32_t failures; /* consecutive failures to connect */
 	uint64_t lost_ms;  /* when the first failed attempt began */
@@ -110,6 +115,15 @@ RC_MUST_CHECK enum rc rekey_connect(struct witness_link *r, struct witness_param
 /* Call this before each request. It replaces r->w when a new key has been accepted, and never
  * waits. */
 void rekey_renew(struct witness_link *r);
+
+/* From witness_renew.c, for a worker (protocol.md#renewal). */
+struct worker;
+/* As worker_ops.admit. */
+RC_MUST_CHECK enum rc renew_admit(struct worker *w, const struct disk_header *h);
+/* Tell the service what the last attempt has found.  in: failure, of that attempt. */
+void renew_publish_sight(const struct worker *w, enum arbiter_failure failure);
+/* Give the witness a new disk, if the service has ordered that. */
+void renew_if_ordered(struct worker *w);
 
 /* From witness_spare.c. The body of its thread.  in: the struct witness_link. */
 void *spare_watch(void *context);

@@ -91,6 +91,7 @@ enum rc rekey_connect(struct witness_link *r, struct witness_params *params)
 		return rc;
 	}
 	k->trial.wanted = false;
+	k->rejected[0] = 0;
 	params->credentials = &k->working;
 	if (known)
 		rc = witness_connect(w, params);
@@ -108,6 +109,8 @@ enum rc rekey_connect(struct witness_link *r, struct witness_params *params)
 			k->working = found;
 			k->warning[0] = 0;
 		}
+		if (rc != RC_OK && w->failure == FAILURE_BAD_KEY && found.key.size != 0)
+			memcpy(k->rejected, found.path, sizeof(k->rejected));
 		params->credentials = NULL;
 	}
 	if (w->banned)

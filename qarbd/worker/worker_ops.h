@@ -54,6 +54,8 @@ struct worker_ops {
 	void (*serve)(struct worker *w);
 
 	/* These may be NULL. */
+	/* Replaces the rule that an arbiter keeps its disk.  returns: RC_OK, or an error. */
+	enum rc (*admit)(struct worker *w, const struct disk_header *h);
 	void (*discard)(struct worker *w);   /* what open() has opened is not used */
 	void (*configure)(struct worker *w); /* follow w->latest; called before each round */
 	void (*describe)(const struct worker *w, struct shm_trouble *now); /* add to the status */
@@ -78,6 +80,8 @@ void worker_log_recovery(struct worker *w);
 
 /* From worker_open.c.  in: device, empty for a search by label. */
 void worker_open(struct worker *w, const char *device);
+/* returns: RC_OK, or an error if another disk has been open. */
+enum rc worker_require_same_disk(struct worker *w, const struct disk_header *h);
 /* Note why the arbiter cannot be opened.  returns: rc. */
 enum rc worker_fail(struct worker *w, enum rc rc, enum arbiter_failure failure, const char *format,
 		    ...) __attribute__((format(printf, 4, 5)));

@@ -165,6 +165,7 @@ const struct access_ops witness_access_ops = {
 	.close = witness_access_close,
 	.transfer = witness_access_transfer,
 	.is_dedicated = true,
+	.has_generations = true,
 	.key_dir = CREDENTIALS_DIR,
 	.key_text = witness_key_text,
 	.key_path = witness_key_path,

@@ -201,7 +201,10 @@ static void take_storage_state(struct witness *w, struct transfer sent)
 	if (reply == w->exchange->mirror.in) {
 		if (!windowwire_has_padding(sent.size, bytes_load_u32(reply)))
 			return;
-		state = storage_state_of_number(reply[sent.size - 1]);
+		w->in_memory = reply[sent.size - 1] == WINDOWWIRE_IN_MEMORY;
+		w->is_saved = !w->in_memory;
+		if (w->is_saved)
+			state = storage_state_of_number(reply[sent.size - 1]);
 	}
 	/* An earlier witness never reports a failure here, not even after a write that failed. */
 	if (state != STORAGE_WORKS || w->exchange->error == 0)

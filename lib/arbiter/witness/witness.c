@@ -475,6 +475,7 @@ enum rc witness_connect(struct witness *w, const struct witness_params *params)
 	w->exchange = NULL;
 	w->role = params->name->role;
 	w->storage = STORAGE_WORKS;
+	w->in_memory = w->is_saved = false;
 	w->heard = w->rejected = w->banned = false;
 	if (open_descriptors(&d))
 		ending = try_all(&d);

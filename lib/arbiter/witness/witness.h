@@ -66,6 +66,8 @@ struct witness {
 	char address[NET_ADDRESS_SIZE]; /* that the last connection was made to */
 	enum export_role role;
 	enum storage_state storage; /* as the last replies have shown it */
+	bool in_memory;		    /* likewise: the disk does not depend on that storage */
+	bool is_saved;		    /* a reply on this connection has shown the opposite */
 	struct exchange *exchange;  /* NULL until the first request */
 	uint32_t round_trip_ms;	    /* as TCP measured it on the last connection that was used */
 	uint64_t alive_ms; /* while a request waits: when TCP last showed that the path works */

@@ -77,6 +77,13 @@ static inline bool several_arbiters(const struct arb *a)
 	return a->policy.arbiter_count > 1;
 }
 
+/* Is the disk a renewed one, on which no ring has been chosen up to this value? A node that has not
+ * come to that disk may still have a lease from an older one (protocol.md#renewal). */
+static inline bool renewal_is_open(const struct arb *a, const struct agreed_state *value)
+{
+	return a->facts.renewed && ring_none(&value->grant.ring);
+}
+
 static inline uint32_t arbiter_index(const struct arb *a, const struct arbiter *s)
 {
 	return (uint32_t)(s - a->arbiter);

@@ -28,6 +28,11 @@ static bool has_all_nodes(const struct arb *a, const struct members *m)
 	return true;
 }
 
+static bool is_whole_cluster(const struct arb *a, uint64_t set, const struct members *members)
+{
+	return has_all_nodes(a, members) && (uint32_t)__builtin_popcountll(set) >= members->count;
+}
+
 static bool all_have_hint(const struct arb *a, uint64_t set, uint32_t hint)
 {
 	FOR_EACH_SLOT (i, set) {
@@ -60,6 +65,9 @@ static bool served_last(const struct arb *a, const struct agreed_state *last, ui
 bool cold_bars(const struct arb *a, const struct agreed_state *last, uint64_t set,
 	       const struct members *members)
 {
+	if (renewal_is_open(a, last) && !is_whole_cluster(a, set, members) &&
+	    RULE(a_renewed_disk_needs_all))
+		return true;
 	if (all_have_hint(a, set, HINT_BOUND) && RULE(a_bound_node_does_not_contend))
 		return true;
 	/* A node that was added to a pair knows nothing of a pledge. */
@@ -88,7 +96,7 @@ void cold_round(struct step *st)
 	bool before = a->cold_barred;
 
 	a->cold_barred = false;
-	if (cold_hint(a) == 0 || !a->reg.accepted_valid)
+	if (cold_hint(a) == 0 || !a->reg.accepted_valid || renewal_is_open(a, &a->reg.accepted))
 		return;
 	FOR_EACH_SLOT (i, peers_that(a, peer_available)) {
 		if (ring_same(&a->peer[i].slot.view.ring, &a->view.ring))

@@ -237,7 +237,7 @@ class Admin:
             return self.repair("slow")
         if "repair the network path from there" in health.advice:
             return self.repair_path(health)
-        return "run 'systemctl" in health.advice and self.type_commands(health)
+        return re.search("run '(systemctl|qarbctl arbiter)", health.advice) is not None and self.type_commands(health)
 
     def repair(self, *kinds: str) -> bool:
         events = [e for e in self.world.active if e.kind in kinds]
@@ -291,7 +291,7 @@ class Admin:
         return "storage" in self.c.run(host, "qarb-witness", "status")[1] and self.repair("storage")
 
     def copy_key(self, health: Health) -> bool:
-        """"That place" is the file that the problem names."""
+        """"That place" is the file that the problem names. A reinstalled witness of a story has a new key."""
         place = re.search(r"/etc/qarb/[\w./]+\.psk", health.problem)
         key = self.c.path(self.c.arbiter(self.named_witness(health)), f"{WITNESS_STATE}/tls/cluster-lab.psk")
         if place is None or not key.exists():

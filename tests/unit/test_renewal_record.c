@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The record of a witness's newest disk is read back. One that cannot be read is not ignored. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+#include <fcntl.h>
+#include <unistd.h>
+
+#include "arbiter/renewal_record.h"
+#include "base/util.h"
+#include "sys/smallfile.h"
+
+#define STORED "tests/golden/stored/0.7.0"
+
+static char dir[] = "/tmp/qarb-renewal.XXXXXX";
+static char path[sizeof(dir) + sizeof("/" RENEWAL_RECORD_FILE)];
+
+static int set_up(void **state)
+{
+	(void)state;
+	if (mkdtemp(dir) == NULL)
+		return -1;
+	(void)snprintf(path, sizeof(path), "%s/" RENEWAL_RECORD_FILE, dir);
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	(void)state;
+	(void)remove(path);
+	return rmdir(dir);
+}
+
+static void no_file_is_no_record(void **state)
+{
+	struct renewal_record r;
+
+	(void)state;
+	renewal_record_read(dir, &r);
+	assert_false(r.unreadable);
+	assert_int_equal(r.disk.generation, 0);
+}
+
+static void the_stored_record_is_read_and_written_alike(void **state)
+{
+	char stored[256] = "", written[256] = "";
+	struct renewal_record r;
+
+	(void)state;
+	renewal_record_read(STORED, &r);
+	assert_false(r.unreadable);
+	assert_int_equal(renewal_record_disk(&r, "lab").generation, 1);
+	assert_int_equal(renewal_record_disk(&r, "other").generation, 0);
+	assert_int_equal(renewal_record_write(dir, &r), RC_OK);
+	assert_true(smallfile_read(AT_FDCWD, STORED "/" RENEWAL_RECORD_FILE, 0, stored, 255) > 0);
+	assert_true(smallfile_read(AT_FDCWD, path, 0, written, 255) > 0);
+	assert_string_equal(written, stored);
+}
+
+static void other_content_is_unreadable(void **state)
+{
+	static const char *const garbage[] = {
+		"",
+		"\n",
+		"\xff\xfe",
+		"format=1 generation=1 uuid=00 cluster=lab\n",
+		"format=2 generation=1 uuid=000102030405060708090a0b0c0d0e0f cluster=lab\n",
+	};
+	struct renewal_record r;
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(garbage); i++) {
+		assert_true(smallfile_replace(AT_FDCWD, path, garbage[i], 0600));
+		renewal_record_read(dir, &r);
+		assert_true(r.unreadable);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(no_file_is_no_record),
+		cmocka_unit_test(the_stored_record_is_read_and_written_alike),
+		cmocka_unit_test(other_content_is_unreadable),
+	};
+
+	return cmocka_run_group_tests(tests, set_up, tear_down);
+}
