@@ -105,7 +105,7 @@ void changes_open(struct world *w)
 	uint32_t anchor;
 
 	c->rng.state = w->seed ^ 0x1157edu;
-	if (!class_allows_all(w) || w->nodes < 2 || !rng_chance(&c->rng, LISTS))
+	if (!class_allows_all(w) || w->nodes < 2 || w->renewals.on || !rng_chance(&c->rng, LISTS))
 		return;
 	for (uint32_t i = 0; i < w->nodes; i++)
 		not_sound |= sound(&w->node[i]) ? 0 : slot_bit(i);

@@ -267,6 +267,8 @@ bool corruption_final(struct world *w)
 {
 	uint32_t lost = 0;
 
+	if (w->renewals.on)
+		return renewal_is_blocked(w);
 	for (uint32_t s = 0; s < w->arbiters; s++)
 		lost += beyond_repair(w, s);
 	return 2 * lost >= w->arbiters && lost != 0;

@@ -247,6 +247,9 @@ static void do_arbiter(struct world *w, enum op op, uint32_t arbiter, uint32_t p
 	case OP_WITNESS_AWAY:
 		witness_restart(w, arbiter, param);
 		break;
+	case OP_WITNESS_DISK:
+		disks_fate(w, param);
+		break;
 	case OP_ARBITER_FAILS:
 		arbiter_away(w, arbiter, PATH_ERROR, param);
 		break;
@@ -285,7 +288,7 @@ static bool of_worker(enum op op, uint32_t param)
 bool fault_of_arbiter(enum op op, uint32_t param)
 {
 	return of_worker(op, param) || op == OP_STALL_ALL || op == OP_WITNESS_PAUSE ||
-	       op == OP_WITNESS_AWAY || (op >= OP_ARBITER_FAILS && op <= OP_ARBITER_NEW);
+	       (op >= OP_WITNESS_AWAY && op <= OP_ARBITER_NEW);
 }
 
 static void do_arbiters(struct world *w, enum op op, struct node *n, uint32_t param,

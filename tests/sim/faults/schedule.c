@@ -24,6 +24,12 @@ static uint64_t lost_slots_us(const struct world *w)
 	return w->arbiters > 1 && w->witnesses != 0 ? w->evict.dog_ms * MS : 0;
 }
 
+/* How much longer than usual the vote may take when everything is healed. */
+static uint64_t recovery_us(const struct world *w)
+{
+	return w->renewals.on ? (RENEWAL_PAUSE_MS + 5 * RENEWAL_ASK_MS) * MS : lost_slots_us(w);
+}
+
 void schedule_plan(struct world *w)
 {
 	uint64_t scale = timing_detection_ms(&w->policy);
@@ -51,7 +57,7 @@ void schedule_plan(struct world *w)
 	w->plan.heal_at = w->plan.end_at - w->plan.bound_us - SEC;
 	if (w->plan.final)
 		w->plan.heal_at -= w->plan.bound_us;
-	w->plan.end_at += lost_slots_us(w);
+	w->plan.end_at += recovery_us(w);
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if ((w->unlisted & slot_bit(i)) != 0)
 			continue;
@@ -343,7 +349,7 @@ void schedule_phase(struct world *w, bool first_deadline)
 		break;
 	case PHASE_HEALED:
 		heal(w);
-		queue_push(w, w->now + w->plan.bound_us + lost_slots_us(w), EV_PHASE, 0, 0, 0);
+		queue_push(w, w->now + w->plan.bound_us + recovery_us(w), EV_PHASE, 0, 0, 0);
 		break;
 	case PHASE_FINAL:
 		if (w->class == CLASS_PRIVATE) {

@@ -34,8 +34,10 @@ static void go_away(struct world *w, uint64_t at)
 	struct rng *r = &w->witness_rng;
 	enum witness_return how = usual[rng_below(r, ARRAY_SIZE(usual))];
 
+	if (w->renewals.on && how == RETURN_OTHER)
+		how = RETURN_SAME;
 	/* The judges have no right answer if a slot is reassigned while an arbiter loses data. */
-	if (rng_chance(r, 1000)) {
+	if (!w->renewals.on && rng_chance(r, 1000)) {
 		how = rng_chance(r, 5000) && !w->change.any ? RETURN_REWOUND : RETURN_BACKUP;
 		fault_later(w, w->now + rng_below(r, at - w->now + 1), OP_DISK_SAVE, 0, 0);
 	}
@@ -96,6 +98,26 @@ static void crash(struct world *w, uint64_t at)
 	}
 }
 
+/* Often an earlier disk comes back, or something happens to a node, in the middle of the renewal.
+ */
+static void change_disk(struct world *w, uint64_t at)
+{
+	struct rng *r = &w->witness_rng;
+	enum disk_fate fate = (enum disk_fate)rng_below(r, FATES);
+	uint32_t number = fate == FATE_FAILS ? 4 * some_ms(w) : (uint32_t)rng_range(r, 1, 3);
+
+	fault_later(w, at, OP_WITNESS_DISK, 0, fate + 8 * number);
+	for (uint64_t i = rng_below(r, 3); i > 0; i--) {
+		uint32_t v = some_node(w);
+
+		coincide(w, at + rng_below(r, 2 * SEC), v);
+	}
+	if (rng_chance(r, 4000)) {
+		at += rng_below(r, 3 * SEC) + some_ms(w) * MS;
+		fault_later(w, at, OP_WITNESS_DISK, 0, FATE_OLDER + 8 * (uint32_t)rng_below(r, 3));
+	}
+}
+
 void witness_releases(struct world *w)
 {
 	struct rng *r = &w->witness_rng;
@@ -105,7 +127,7 @@ void witness_releases(struct world *w)
 	for (uint32_t i = 0; i < w->nodes; i++)
 		w->node[i].old = rng_chance(r, 5000);
 	for (uint32_t s = 0; s < w->arbiters; s++)
-		if (w->arbiter[s].witness != NULL)
+		if (w->arbiter[s].witness != NULL && !w->renewals.on)
 			w->arbiter[s].witness->old = rng_chance(r, 3000);
 }
 
@@ -125,7 +147,9 @@ void witness_plan(struct world *w)
 		at += rng_below(r, w->plan.bound_us / 2);
 		if (at >= w->plan.heal_at)
 			break;
-		if (kind < 55)
+		if (w->renewals.on && kind < 40)
+			change_disk(w, at);
+		else if (kind < 55)
 			break_link(w, at, LINK_NO_ROOM);
 		else if (kind < 63)
 			fault_later(w, at, OP_WITNESS_PAUSE, 0, some_ms(w));

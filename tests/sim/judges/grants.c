@@ -56,6 +56,12 @@ static void new_grant(struct world *w, const struct worker *k, const struct agre
 	      (unsigned long long)g->number.ballot.counter, g->number.ballot.node_id,
 	      (unsigned long long)g->number.k, g->ring.node_id, (unsigned long long)g->ring.seq,
 	      (unsigned long long)g->set);
+	if (w->renewals.on) {
+		struct past_disk *d = &w->renewals.disk[w->arbiter[0].life];
+
+		w->cover[COVER_RENEWED_GRANTS] += d->id.generation != 0 && !d->has_granted;
+		d->has_granted = true;
+	}
 	w->cover[COVER_AHEAD] += g->ahead == AHEAD_ON;
 	w->cover[COVER_AHEAD_WITHDRAWN] += g->ahead == AHEAD_WITHDRAWN;
 	if (last != NULL && ring_same(&last->ring, &g->ring))

@@ -17,7 +17,7 @@ static int usage(void)
 	      "       sim --mutants [--stories DIRECTORY] | --bench [--arbiters N] | --selftest\n"
 	      "       sim STORY.txt [--golden FILE] [--update] [--verbose]\n"
 	      "OPTION: --nodes N, --small, --arbiters N|any (or --stores), --witness, --class C,\n"
-	      "        --plain, --no-profiles, --checks, --beside, --mutant M\n",
+	      "        --plain, --no-profiles, --checks, --renew, --beside, --mutant M\n",
 	      stderr);
 	return 2;
 }
@@ -73,6 +73,7 @@ static bool parse(struct options *o, int argc, char **argv)
 		{ "--selftest", .given = &o->selftest },
 		{ "--list", .given = &o->list },
 		{ "--witness", .given = &o->witness },
+		{ "--renew", .given = &o->renew },
 		{ "--plain", .given = &o->plain },
 		{ "--no-profiles", .given = &o->no_profiles },
 		{ "--checks", .given = &o->checks },
@@ -114,6 +115,9 @@ static bool parse(struct options *o, int argc, char **argv)
 	}
 	if (beside && (o->story != NULL || o->mutants))
 		return false;
+	if (o->renew && (o->arbiters > 1 || o->arbiters_any))
+		return false;
+	o->witness |= o->renew;
 	if (beside)
 		o->previous = previous_open();
 	for (int i = 0; i <= CLASS_PRIVATE && class != NULL; i++)

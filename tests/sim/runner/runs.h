@@ -15,6 +15,7 @@ struct options {
 	bool checks;		       /* the nodes have checks that take time */
 	bool no_profiles;	       /* the times are never those of a profile */
 	bool witness;		       /* all arbiters are witnesses */
+	bool renew;		       /* a single witness, whose disks come and go */
 	uint32_t arbiters;	       /* arbiters; 0: one, or with arbiters_any 1, 3 or 5 */
 	bool arbiters_any;
 	bool small; /* the mix has only 2 and 3 nodes: a missing rule shows soonest there */

@@ -52,6 +52,7 @@ struct decider {
 	struct arb *arb;
 	struct world *world;
 	struct feed feed;
+	bool has_disk;			      /* it has been told of an open arbiter */
 	bool started;			      /* feed_start() has returned */
 	bool config_changed, fitness_changed; /* since the feed last saw them */
 	uint64_t timer_at;

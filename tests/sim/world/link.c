@@ -86,6 +86,7 @@ static void send(struct world *w, struct worker *k, enum request_kind kind)
 		.life = l->life,
 		.start = l->start,
 		.blob = kind == REQUEST_WRITE ? l->wr->blob : NULL,
+		.disk_life = kind == REQUEST_WRITE && !worker_replaced(w, k) ? l->wr->life : 0,
 		.back_us = lat - there,
 	};
 
@@ -203,7 +204,7 @@ static void answer(struct world *w, struct worker *k, bool done)
 		l->ahead_us = wr->start_us;
 		worker_answered(w, wr, done ? IO_DONE : IO_FAILED);
 	} else {
-		rd->failing = !done;
+		rd->failing = !done || (w->renewals.on && worker_replaced(w, k));
 		read_end(w, rd);
 	}
 	link_serve(w, k);

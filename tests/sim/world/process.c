@@ -200,6 +200,7 @@ void proc_start_daemon(struct world *w, struct node *n)
 		k->life = 0;
 		link_daemon(k);
 	}
+	renewal_daemon(n);
 	witness_upgrade(w, n);
 	upgrade_at_restart(w, n);
 	n->shuts_down = false;

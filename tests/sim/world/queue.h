@@ -68,6 +68,8 @@ enum ev_kind {
 	EV_LINK,    /* epoch: enum link_signal; arg: the attempt */
 	EV_REQUEST, /* arrives at the witness */
 	EV_WITNESS, /* the witness is back */
+	/* renewal.c */
+	EV_RENEWAL,
 };
 
 enum { EV_ORDER_BITS = 32 };

@@ -164,7 +164,10 @@ static bool write_block(struct world *w, struct sim_arbiter *s, const struct req
 {
 	enum write_verdict verdict;
 
-	if (r->no_room) {
+	/* The block has the UUID of another disk. */
+	if (w->renewals.on && r->disk_life != s->life)
+		return false;
+	if (r->no_room || (disks_cannot_save(w) && !plainly_heartbeat(s, r->blob))) {
 		TRACE(w, "the witness cannot save block %llu of node %u",
 		      (unsigned long long)r->blob->slot.sequence, r->worker->node->id);
 		return false;
@@ -334,6 +337,7 @@ void witness_restart(struct world *w, uint32_t arbiter, uint32_t param)
 	x->up = false;
 	x->paused_until = 0;
 	x->life++;
+	disks_forget_memory(w);
 	memset(x->session, 0, sizeof(x->session));
 	queue_push(w, w->now + param / 8 * MS, EV_WITNESS, arbiter, x->life, param / 8 * MS);
 }
@@ -400,6 +404,7 @@ void witness_back(struct world *w, const struct ev *e)
 
 void witness_heal(struct world *w, struct witness *x)
 {
+	w->renewals.fails_until = 0;
 	x->paused_until = 0;
 	if (!x->up || x->empty) {
 		x->life++;

@@ -79,7 +79,8 @@ struct request {
 	struct worker *worker; /* that sent it */
 	uint32_t attempt, session, life, start;
 	struct blob *blob;
-	uint64_t back_us; /* that the answer takes */
+	uint32_t disk_life; /* the block has the UUID of this disk */
+	uint64_t back_us;   /* that the answer takes */
 	bool reply_lost, no_room;
 	bool written; /* the write is done, and its read is next */
 };

@@ -190,14 +190,15 @@ bool worker_runs(const struct worker *k)
 
 bool worker_replaced(const struct world *w, const struct worker *k)
 {
-	return k->life != 0 && w->arbiter[k->arbiter].life != k->life;
+	return k->life != 0 && (w->arbiter[k->arbiter].life != k->life || renewal_has_left(w, k));
 }
 
 enum path worker_path(const struct world *w, const struct worker *k)
 {
 	const struct sim_arbiter *s = &w->arbiter[k->arbiter];
 
-	if (worker_replaced(w, k))
+	/* With renewals, each request fails by itself, so that it does not stay open for ever. */
+	if (worker_replaced(w, k) && !w->renewals.on)
 		return PATH_ERROR;
 	return k->path != PATH_OK ? k->path : s->path;
 }
