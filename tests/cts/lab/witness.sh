@@ -148,6 +148,14 @@ lab_witness_restart()
 	lab_witness_await witness
 }
 
+# It restarts with nothing but its keys, like a container without a volume.
+lab_witness_forget()
+{
+	lab_witness_end KILL
+	lab_in witness find "$LAB_WITNESS_STATE" -maxdepth 1 -type f -delete
+	lab_witness_start
+}
+
 # The machines boot, their services start, and every node gets the keys.
 lab_witness_up()
 {
@@ -395,6 +403,17 @@ scene_vote_returns()
 		! scene_logged "$n" "older state|older-state|rolled back" ||
 			lab_blame rollback "$n has seen an older state of its arbiter"
 	done
+}
+
+# These nodes move to a renewed disk, and get the vote there.
+scene_disk_renewed()
+{
+	local n
+	for n in "$@"; do
+		lab_demand 30 back "$n uses a renewed disk" scene_logged "$n" disk-renewed
+	done
+	sleep 1 # until corosync shows that the old vote has ended
+	scene_vote_returns "$@"
 }
 
 # All witnesses lose power while the cluster is idle, so the last heartbeats were never flushed.

@@ -15,9 +15,7 @@ scenario()
 	lab_expect steady node1 node2
 	lab_expect service 'stop:node1?'
 	sleep 3
-	lab_witness_end KILL
-	lab_in witness find "$LAB_WITNESS_STATE" -maxdepth 1 -type f -delete
-	lab_witness_start
+	lab_witness_forget
 	lab_wait 30 lab_votes_not node1 || :
 	sleep 2
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The witness is installed again and has forgotten everything: it is not used until it has a new disk and the daemons were restarted, and the log says each step"
+SCENARIO_TEXT="The witness is installed again and has forgotten everything: health names the command that gives it the key, and the nodes do the rest"
 LAB_DEVICE=qarb
 LAB_DISK=witness
 lab_short_lease
@@ -22,19 +22,11 @@ scenario()
 	lab_witness_start
 	lab_demand 10 reported "node1 says that the keys are others" scene_logged node1 \
 		"the witness rejects this node's key"
-	lab_witness_keys
-	lab_demand 10 reported "node1 says that there is no disk" scene_logged node1 "no quorum disk: see qarbctl disk init"
-	lab_disk_format
-	lab_demand 10 reported "node1 says that it is another disk" scene_logged node1 \
-		"this is not the quorum disk that was used before, so it is ignored until qarbd restarts"
-	sleep 3
+	scene_health "do: if the witness was installed again, run 'ssh .* qarb-witness add lab --from=- </etc/qarb/tls/keys.psk'" node1
 	lab_expect mayvote node1 node2
-	for n in node1 node2; do
-		lab_device_stop "$n"
-		lab_device_start "$n"
-	done
-	for n in node1 node2; do
-		lab_require 20 "$n has the vote again" lab_votes "$n"
-	done
+	lab_in node1 cat /etc/qarb/tls/keys.psk |
+		lab_in witness "$(lab_program witness qarb-witness)" add lab --from=- >/dev/null
+	scene_disk_renewed node1 node2
+	scene_health ': HEALTHY' node1 node2
 	lab_expect voting node1 node2
 }

@@ -9,6 +9,7 @@ refuses() {
 }
 as_before() { on node1 cmp "${conf:?}" /lab/corosync.conf && on node1 test ! -e /var/lib/qarb/alone.conf; }
 is_in_force() { on node1 qarbctl status --quick | grep "alone:"; }
+is_renewed() { on node1 qarbctl disk dump witness:arbiter.example.org | grep 'renewed by the nodes'; }
 
 lose_both() {
 	step "the witness stops" on arbiter systemctl stop qarb-witness
@@ -52,7 +53,10 @@ step "it ends by itself" within 30 not is_in_force
 step "both nodes have quorum" both quorate
 step "an undo has nothing to do" alone --undo
 step "the witness is installed again" on arbiter sh -c 'cd /var/lib/qarb-witness && rm lab.* journal.* && systemctl start qarb-witness'
-step "one command initialises it" on node1 qarbctl arbiter replace witness witness:arbiter.example.org --yes
+step "the nodes renew its disk" within 60 is_renewed
+recovers
+step "one command makes a disk for earlier releases" on node1 qarbctl arbiter replace witness witness:arbiter.example.org --yes
+step "that disk is not a renewed one" not is_renewed
 recovers
 
 # This time the witness returns first.

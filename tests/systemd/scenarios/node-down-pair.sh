@@ -29,7 +29,7 @@ step "the option is needed" answers 4 --others-are-off node1 arbiter replace --y
 # shellcheck disable=SC2016 # for the shell of the witness
 step "the witness is restored from a backup" with_witness_stopped \
 	'for file in lab.* journal.*; do cp -a $file copy; mv copy $file; done'
-step "health names the command" within 60 answers 0 "$old/lab' with --others-are-off" node1 health
+step "health names the command" within 60 answers 0 "arbiter replace --others-are-off witness $old/lab'" node1 health
 step "that command works" change arbiter replace --others-are-off witness $old/lab
 is_repaired
 
