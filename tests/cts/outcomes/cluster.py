@@ -67,6 +67,9 @@ class Cluster:
         self.story, self.programs, self.control = story, programs, control
         self.qnetd = control or story.qnetd
         self.begins_with_qdevice = self.qnetd or bool(story.heuristic)
+        # Certificates take long to make. They matter only where the witness loses its key.
+        self.has_certificates = control and any(
+            (e.kind, e.what, e.arbiter) == ("restore-arbiter", "reinstalled", 0) for e in story.events)
         self.kinds = story.arbiters + ["witness"] * story.new_witnesses()
         self.all_arbiters = ["qnetd"] if control else lab_names(self.kinds)
         # To the lab, sbd's disk is one more arbiter.
@@ -89,6 +92,8 @@ class Cluster:
             words.append(f"LAB_ARBITERS={','.join(self.lab_kinds)}")
             if story.has("arbiter-off") or story.has("arbiter-path") or story.iscsi or story.sbd_disk:
                 words.append("LAB_DISK=faulty")
+        if self.has_certificates:
+            words.append("LAB_NET_TLS=required")
         if story.has("slow"):
             words.append(f"LAB_SLOW_NODE={self.arbiter(0)}")
         return words

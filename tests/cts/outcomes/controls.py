@@ -15,7 +15,7 @@ SOURCES = ("tests/cts/outcomes/**/*", "tests/cts/lab/**/*", "crm-snippets/templa
 UNUSED = ("README.md", "*.pyc", "kept/*", "test-*", "costs", "expected", "run", "admin.py", "judges.py", "tags.py",
           "quorums.py", "totals.py", "lab/*-round.sh", "lab/bench*", "lab/scenes*", "lab/shim_*", "lab/ahead.sh",
           "lab/evict.sh", "lab/fitness.sh", "lab/hang.sh", "lab/releases.sh", "lab/rest.sh", "lab/rounds.sh",
-          "lab/votequorum.sh", "monitoring.py")
+          "lab/votequorum.sh")
 PACKAGES = ("corosync", "corosync-qdevice", "corosync-qnetd", "libknet1*", "libqb1*", "pacemaker", "postgresql-[0-9]*",
             "fence-agents", "resource-agents", "resource-agents-paf", "sbd")
 

@@ -160,7 +160,8 @@ def quorum_lines(c: Cluster) -> str:
     # Corosync derives the votes for lms only if each node has one.
     votes = 1 if ffsplit else c.story.votes(c.story.nodes) - 1
     host = c.arbiter_address(0) if c.qnetd else f"10.{CLIENTS}.0.{id_of('qnetd')}"
-    net = section("net", f"host: {host}", "tls: off", f"algorithm: {'ffsplit' if ffsplit else 'lms'}")
+    tls = "required" if c.has_certificates else "off"
+    net = section("net", f"host: {host}", f"tls: {tls}", f"algorithm: {'ffsplit' if ffsplit else 'lms'}")
     return section("device", "model: net", f"votes: {votes}", net, heuristics_section(c.story.heuristic))
 
 
@@ -282,7 +283,7 @@ def sbd_settings(c: Cluster) -> str:
 def start_arbiter(c: Cluster, host: str) -> None:
     c.lab("lab_power_on", host)
     if c.qnetd:
-        c.lab("lab_qnetd_start")
+        c.lab("lab_qnetd_serve")
     elif host == "bucket":
         c.lab("lab_bucket_start")
     else:
@@ -399,16 +400,16 @@ def install(c: Cluster, users: Users) -> str:
     prepare_machines(c)
     prepare_fencing(c)
     archive, configuration = empty_database(c), cib(c)
-    for host in hosts_among(c.all_arbiters):
+    for host in [] if c.qnetd else hosts_among(c.all_arbiters):
         start_arbiter(c, host)
         if host == "bucket":
             # `qarbctl setup` must bring both files to the other nodes.
             c.lab("lab_bucket_trust", story.desk)
             c.lab("lab_bucket_credentials", story.desk)
-        elif not c.qnetd:
+        else:
             c.must(host, "qarb-witness", "add", "lab")
     moves = c.begins_with_qdevice and not c.qnetd
-    if moves:
+    if c.begins_with_qdevice:
         c.lab("lab_qnetd_start")
 
     def prepare(node: int) -> None:

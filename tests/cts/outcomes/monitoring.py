@@ -8,7 +8,9 @@ import threading
 from cluster import Broken, Cluster
 
 # None of these wakes a cluster that rests.
-QUESTIONS = (("health", "--check"), ("status", "--output-as=prometheus"))
+QUESTIONS = (("qarbctl", "health", "--check"), ("qarbctl", "status", "--output-as=prometheus"))
+# The same questions for a node without qarb. `health` also asks Pacemaker.
+STOCK_QUESTIONS = (("crm_mon", "-1", "--output-as=xml"), ("corosync-qdevice-tool", "-s"))
 # Shorter than corosync needs to notice a death, so that a question falls into each failover.
 PAUSE_SECONDS = 3
 
@@ -20,9 +22,9 @@ class Monitoring:
         self.answers = 0
 
     def follow(self, node: int) -> None:
-        for words in itertools.cycle(QUESTIONS):
+        for words in itertools.cycle(QUESTIONS if self.c.has_qarbd(node) else STOCK_QUESTIONS):
             try:
-                said = self.c.execute([*self.c.inside(node), "qarbctl", *words])[1]
+                said = self.c.execute([*self.c.inside(node), *words])[1]
             except Broken:
                 return
             self.answers += "seen from" in said or "qarb_quorate" in said
@@ -30,7 +32,7 @@ class Monitoring:
                 return
 
     def __enter__(self) -> Monitoring:
-        for node in filter(self.c.has_qarbd, self.c.story.nodes):
+        for node in self.c.story.nodes:
             threading.Thread(target=self.follow, args=(node,), daemon=True).start()
         return self
 

@@ -33,13 +33,20 @@ class Announcements:
     def __init__(self) -> None:
         self.offset = self.boot = 0
         self.members: tuple[int, ...] = ()  # empty without quorum
+        self.ring = ("", 0.0)  # the newest one and its beginning, until it has quorum
+        self.votes: list[tuple[float, float]] = []  # from the beginning of a ring to its quorum
 
     def take(self, boot: int, samples: bytes) -> None:
         """`samples` begins at the offset. A node that loses power writes no last line."""
         whole = samples[:samples.rfind(b"\n") + 1]
         self.offset += len(whole)
         for words in map(str.split, whole.decode().splitlines()):
-            if words[0] == "Q" and words[2] == "quorate=1":
+            if words[0] == "N":
+                self.ring = (words[2], int(words[1]) / 1e9)
+            elif words[0] == "Q" and words[2] == "quorate=1":
+                if words[3] == self.ring[0]:
+                    self.votes.append((self.ring[1], int(words[1]) / 1e9))
+                    self.ring = ("", 0.0)
                 self.members = tuple(map(int, words[4].removeprefix("members=").split(",")))
             elif words[0] in ("Q", "L"):
                 self.members = ()

@@ -28,6 +28,7 @@ class Outcome:
     ended_reigns: list[tuple[int, float, float]] = field(default_factory=list)  # to when the database was gone
     # Corosync announced quorum: (node, from, to, the members that it named).
     quorums: list[tuple[int, float, float, list[int]]] = field(default_factory=list)
+    votes: list[tuple[float, float]] = field(default_factory=list)  # on some node, from a new ring to its quorum
     partings: list[tuple[int, float, float]] = field(default_factory=list)  # a node lacked some peer from, to
     isolations: list[tuple[int, float, float]] = field(default_factory=list)  # it lacked all peers and its arbiter
     wrongly_fenced: list[int] = field(default_factory=list)  # reported as fenced, although nothing was switched
@@ -47,6 +48,14 @@ class Outcome:
 
     def seconds_out(self) -> float:
         return sum(min(to, self.end) - since for since, to in self.waits if since < self.end)
+
+    def seconds_for_votes(self) -> float:
+        """The part of seconds_out() that a quorum device can shorten. Nodes that wait together count once."""
+        seconds, counted = 0.0, 0.0
+        for ring, quorum in sorted(self.votes):
+            seconds += sum(max(0, min(quorum, to, self.end) - max(ring, since, counted)) for since, to in self.waits)
+            counted = max(counted, quorum)
+        return seconds
 
     def healthy_fenced(self) -> set[int]:
         return {node for at, node, healthy in self.fencings if healthy and at <= self.end}

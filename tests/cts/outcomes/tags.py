@@ -5,7 +5,9 @@ from __future__ import annotations
 from story import CUTS, RARE_FIELDS, SERVER_FAULTS, Event, Story
 
 SPLITS = ("split", "one-way")
-STATE_LOSSES = ("storage", "restore-arbiter")
+# How soon the nodes have renewed the disk of a witness. An idle witness tests its storage only every 30 s.
+HEALING_SECONDS = {"storage": 60, "restore-arbiter": 3}
+STATE_LOSSES = tuple(HEALING_SECONDS)
 
 
 def arbiters_in_faults(story: Story) -> list[str]:
@@ -72,7 +74,8 @@ def witness_tags(story: Story) -> set[str]:
     if arbiters_in_faults(story) != ["witness"]:
         return set()
     if first.kind in STATE_LOSSES and needs_decision(last):
-        return {"state-lost-when-needed"}
+        healed = first.what != "reinstalled" and last.after >= HEALING_SECONDS[first.kind]
+        return set() if healed else {"state-lost-when-needed"}
     if not needs_decision(first) or last.kind not in STATE_LOSSES:
         return set()
     parts = first.kind in (*CUTS, "pause") and not 0 < first.seconds < detection_seconds(story)

@@ -17,6 +17,11 @@ MEASURES: dict[str, Callable[[Outcome], float]] = {
     "seconds without service": Outcome.seconds_out,
     "stories that end without service": lambda seen: not seen.serves,
 }
+# These leave out the time for which a cluster was only watched, because no node could serve.
+WHERE_BOTH_SERVE: dict[str, Callable[[Outcome], float]] = {
+    "seconds, where both end with service": Outcome.seconds_out,
+    "  of these, between ring and quorum": Outcome.seconds_for_votes,
+}
 
 
 class Comparison(NamedTuple):
@@ -45,13 +50,20 @@ def levelled(c: Comparison) -> Comparison:
     return Comparison(c.story, replace(c.run, waits=ours), replace(c.control, waits=theirs))
 
 
+def rows(measures: dict[str, Callable[[Outcome], float]], comparisons: list[Comparison]) -> Iterator[str]:
+    for name, measure in measures.items():
+        ours, theirs = sum(measure(c.run) for c in comparisons), sum(measure(c.control) for c in comparisons)
+        yield f"{name:<36}{ours:8.0f}{theirs:18.0f}"
+
+
 def table(title: str, comparisons: list[Comparison]) -> Iterator[str]:
     yield ""
     yield f"{title:<36}{'qarb':>8}{'corosync-qdevice':>18}"
     yield f"{'stories':<36}{len(comparisons):8}{len(comparisons):18}"
-    for name, measure in MEASURES.items():
-        ours, theirs = sum(measure(c.run) for c in comparisons), sum(measure(c.control) for c in comparisons)
-        yield f"{name:<36}{ours:8.0f}{theirs:18.0f}"
+    yield from rows(MEASURES, comparisons)
+    yield from rows({"  of these, with this device only": lambda seen: not seen.serves},
+                    [c for c in comparisons if c.run.serves != c.control.serves])
+    yield from rows(WHERE_BOTH_SERVE, [c for c in comparisons if c.run.serves and c.control.serves])
 
 
 def lines(comparisons: list[Comparison]) -> Iterator[str]:

@@ -340,13 +340,16 @@ class World:
         self.repair_arbiter(event)
 
     def restore_arbiter(self, event: Event) -> None:
-        """corosync-qnetd has no state, so it is only rebooted."""
+        """corosync-qnetd has no state but its certificates. A new installation makes another authority."""
         c, host = self.c, self.c.arbiter(event.arbiter)
         if not host:
             return
         self.crash(host)
         self.active = [e for e in self.active
                        if e.kind not in ("storage", "arbiter-off", *SERVER_FAULTS) or e.arbiter != event.arbiter]
+        if c.has_certificates and event.what == "reinstalled":
+            c.lab("lab_power_on", host)
+            c.must(host, "sh", "-ec", "rm -r /etc/corosync/qnetd/nssdb; corosync-qnetd-certutil -i")
         if c.qnetd:
             start_arbiter(c, host)
             return
