@@ -313,7 +313,7 @@ const char *handover_find_harm(const struct handover_change *c)
 			*ARRAY_APPEND(all) = (struct takeover){ .service = cibxml_id(*x) };
 	for (ARRAY_EACH(x, c->changed))
 		add_leaders(c->was, *x, &all);
-	for (size_t i = 0; i < array_count(all) && harm == NULL; i++) {
+	for (size_t i = 0; all != NULL && i < array_count(all) && harm == NULL; i++) {
 		trial_progress("simulating takeovers", i, array_count(all));
 		harm = compare_takeovers(c, all[i]);
 	}

@@ -354,6 +354,8 @@ void stickiness_blocks_move_check(struct cluster_config *cfg, struct findings *o
 	for (ARRAY_EACH(x, cfg->service))
 		if (cluster_stickiness(cfg, *x) >= SCORE_INFINITY / 2)
 			*ARRAY_APPEND(suspects) = *x;
+	if (suspects == NULL)
+		return;
 	for (; tried < array_count(suspects) && trial_cpu_ms() < until_ms; tried++)
 		if (handover_is_blocked(cfg, cibxml_id(suspects[tried]), suspects))
 			*ARRAY_APPEND(blocked) = suspects[tried];
