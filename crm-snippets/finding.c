@@ -34,8 +34,8 @@ void finding_add_id(struct findings *all, const char *xml_id)
 
 void finding_add_ids(struct findings *all, xmlNode *const *elements)
 {
-	for (ARRAY_EACH(x, elements))
-		finding_add_id(all, cibxml_id(*x));
+	for (size_t i = 0; i < array_count(elements); i++)
+		finding_add_id(all, cibxml_id(elements[i]));
 }
 
 const char *finding_ids(const struct finding *f)

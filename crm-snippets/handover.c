@@ -323,15 +323,12 @@ const char *handover_find_harm(const struct handover_change *c)
 
 /* ---- moves ---- */
 
-/* Add the constraint of "crm_resource --move", which pcs and crm call.
- * in: eased, the services that get a moderate stickiness. */
-static bool move_works(struct cluster_config *cfg, const char *service,
-		       const struct cluster_node *to, xmlNode *const *eased)
+/* returns: a copy of the CIB in which these services have a moderate stickiness. */
+static xmlNode *eased_cib(const struct trial_step *start, xmlNode *const *services)
 {
-	xmlNode *cib = scratch_read(in_service(cfg)->cib);
-	struct trial_step s;
+	xmlNode *cib = scratch_read(start->cib);
 
-	for (ARRAY_EACH(x, eased)) {
+	for (ARRAY_EACH(x, services)) {
 		xmlNode *rsc = dom_find_with(dom_find(cib, "resources"), "id", cibxml_id(*x));
 
 		simulate_set_meta(rsc, "resource-stickiness", "1000");
@@ -339,6 +336,15 @@ static bool move_works(struct cluster_config *cfg, const char *service,
 			if (cibxml_has(pair, "name", "resource-stickiness"))
 				cibxml_set(pair, "value", "1000");
 	}
+	return cib;
+}
+
+/* Add the constraint of "crm_resource --move", which pcs and crm call. It takes over the CIB. */
+static bool move_works(struct cluster_config *cfg, xmlNode *cib, const char *service,
+		       const struct cluster_node *to)
+{
+	struct trial_step s;
+
 	simulate_set_location(cfg, cib, service, to->name, SCORE_INFINITY);
 	s = settled(cfg, cib);
 	trial_step_free(&s);
@@ -352,7 +358,7 @@ bool handover_is_blocked(struct cluster_config *cfg, const char *service, xmlNod
 
 	for (ARRAY_EACH(n, cfg->node))
 		if (!serves(cfg, start, service, n) && scores_on(allowed, n->name) >= 0)
-			return !move_works(cfg, service, n, NULL) &&
-			       move_works(cfg, service, n, suspects);
+			return !move_works(cfg, scratch_read(start->cib), service, n) &&
+			       move_works(cfg, eased_cib(start, suspects), service, n);
 	return false;
 }
