@@ -204,7 +204,7 @@ static void answer(struct world *w, struct worker *k, bool done)
 		l->ahead_us = wr->start_us;
 		worker_answered(w, wr, done ? IO_DONE : IO_FAILED);
 	} else {
-		rd->failing = !done || (w->renewals.on && worker_replaced(w, k));
+		rd->failing |= !done || (w->renewals.on && worker_replaced(w, k));
 		read_end(w, rd);
 	}
 	link_serve(w, k);

@@ -51,8 +51,11 @@ static void rd_sample(struct world *w, struct rd *rd, uint32_t which)
 	}
 }
 
+/* Only the last attempt counts. The blocks of another disk do not verify, even if the node's own
+ * disk is back when they arrive. */
 void read_all(struct world *w, struct rd *rd)
 {
+	rd->failing = false;
 	rd_sample(w, rd, ALL_COPIES);
 }
 
