@@ -11,6 +11,7 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_POLL_LATE] = "poll held up beyond H + P",
 	[OUTSIDE_ARMED_AGAIN] = "timer armed again, voter dead or its call hangs",
 	[OUTSIDE_RELOADED] = "longer times reloaded, daemon dead",
+	[OUTSIDE_CHECK_TIME] = "check time in a ring that came without a lost token, daemon dead",
 	[OUTSIDE_FORGOTTEN] = "no running daemon saw what the disk lost",
 	[OUTSIDE_OLD_YES] = "queued yes, voter held up or next ring late",
 	[OUTSIDE_RESTORED] = "snapshot with memory",
@@ -173,6 +174,14 @@ static bool old_yes_unguarded(const struct world *w, const struct node *n)
 	       w->now > sent_at + (timing_detection_ms(&p) + p.sync_timeout_ms + p.timeout_ms) * MS;
 }
 
+/* A slot shows the check time from the loss of the token on. A node that joins or leaves makes a
+ * ring without that warning. */
+static bool waits_for_checks_unwarned(const struct world *w, const struct node *n)
+{
+	return n->vq.wait && n->conf.extras.wait_ms != 0 && !n->vq.waits_long &&
+	       n->vq.ring_at < n->announced.settled_at + w->policy.consensus_ms * MS;
+}
+
 /* These cases are the limits of S1, and there are no others. */
 enum outside outside_guarantee(const struct world *w, const struct node *n)
 {
@@ -202,5 +211,7 @@ enum outside outside_guarantee(const struct world *w, const struct node *n)
 	    (last->slot.timings.counted_ms < n->conf.timeout_ms + n->conf.sync_timeout_ms ||
 	     last->slot.timings.counted_ms < v->armed_counted_ms))
 		return OUTSIDE_RELOADED;
+	if ((dead || hung(w, n)) && waits_for_checks_unwarned(w, n))
+		return OUTSIDE_CHECK_TIME;
 	return outside_forgetful(w, n) || w->starts.reused ? OUTSIDE_FORGOTTEN : GUARANTEED;
 }
