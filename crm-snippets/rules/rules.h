@@ -28,6 +28,8 @@
 	  "services move back when a node returns") \
 	X(stickiness_separates_check, "stickiness-separates", SEVERITY_WARNING, \
 	  "stickiness keeps a service from following a promoted role") \
+	X(stickiness_keeps_down_check, "stickiness-keeps-down", SEVERITY_WARNING, \
+	  "stickiness keeps a service down after a node has returned") \
 	X(stickiness_blocks_move_check, "stickiness-blocks-move", SEVERITY_INFO, \
 	  "stickiness keeps pcs and crm from moving a service") \
 	X(infinity_preference_check, "infinity-preference", SEVERITY_ERROR, \

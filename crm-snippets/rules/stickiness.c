@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* With too little stickiness, a service moves back when a node returns, so one failure interrupts
  * it twice. With too much, it stays behind when the promoted role that it is colocated with
- * moves, or when an administrator moves it. */
+ * moves, or when an administrator moves it. Or it keeps the room that another service needs. */
 #include <string.h>
 
 #include "crm-snippets/rules/rules.h"
@@ -338,6 +338,56 @@ void stickiness_separates_check(struct cluster_config *cfg, struct findings *out
 	finding_add(out, SEVERITY_INFO, NULL,
 		    "not every takeover was simulated, because that would take too long");
 	finding_remedy(out, "check a CIB with fewer resources");
+}
+
+static bool runs_primitive(const struct trial_step *s, const xmlNode *primitive)
+{
+	for (ARRAY_EACH(p, s->at))
+		if (p->primitive == primitive)
+			return true;
+	return false;
+}
+
+/* returns: the services of which a part ran at first, is down after this step, and would run
+ * without any stickiness. */
+static xmlNode **find_kept_down(const struct cluster_config *cfg, const struct trial_step *s)
+{
+	const struct failback_case all = { .step = s, .moved = cfg->service };
+	struct trial_step loose = { .at = NULL };
+	xmlNode **found = NULL;
+
+	for (ARRAY_EACH(p, cfg->trial->step[0].at)) {
+		if (p->service[0] == 0 || runs_primitive(s, p->primitive))
+			continue;
+		if (loose.at == NULL)
+			loose = try_change(cfg, &all, "0");
+		if (runs_primitive(&loose, p->primitive))
+			*ARRAY_APPEND(found) = cluster_resource(cfg, p->service);
+	}
+	return found;
+}
+
+void stickiness_keeps_down_check(struct cluster_config *cfg, struct findings *out)
+{
+	const struct trial *t = trial_of(cfg);
+	xmlNode **seen = NULL;
+
+	for (size_t i = 0; t != NULL && i < array_count(t->step); i++) {
+		const struct trial_step *s = &t->step[i];
+		xmlNode **down = s->event == TRIAL_RETURNS ? find_kept_down(cfg, s) : NULL;
+
+		for (ARRAY_EACH(x, down)) {
+			if (dom_list_has(seen, *x))
+				continue;
+			*ARRAY_APPEND(seen) = *x;
+			finding_add(out, SEVERITY_WARNING, cibxml_id(*x),
+				    "when %s returns, %s stays down: the other services stay where "
+				    "they are, and leave it no room",
+				    s->node, cibxml_id(*x));
+			finding_remedy(out, "let the services share a node, or make room with "
+					    "'qarb-crm failback' after each return");
+		}
+	}
 }
 
 /* A move prefers its target with INFINITY. In a tie with the stickiness, the service stays. */
