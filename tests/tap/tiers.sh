@@ -33,6 +33,7 @@ declare -A UNREAD=(
 	[cts]="$prose $no_cluster $outcomes $systemd $machines"
 	[outcomes]="$pages $no_cluster $cts $systemd $machines"
 	[systemd]="$prose $no_cluster $cts $outcomes $machines"
+	[debian13]="$prose $no_cluster $cts $outcomes $machines"
 	[machines]="$prose $no_cluster $cts $outcomes $systemd"
 	[cts-lab]="$prose $no_cluster $cts $outcomes $systemd $machines"
 	[install]="$prose $simulators $cts $outcomes $systemd $machines"
@@ -61,7 +62,6 @@ declare -A VARIABLES=(
 	[beside]=SIM_COUNT
 	[headers]=PACEMAKER_HEADERS
 	[unit]=QNETD
-	[systemd]=CRMSH_DEBS
 )
 
 # These variables change the programs that every tier tests.

@@ -6,13 +6,13 @@
 # shellcheck source=../lab/dropin.sh
 . "${here:?}/lab/dropin.sh"
 
-[ -d "${CRMSH_DEBS:-}" ] || skip "CRMSH_DEBS must be a directory with crmsh of Debian 13, python3-packaging and cpio"
+grep -q '^1[3-9]' "${MACHINE_TREE:-}/etc/debian_version" || skip "it needs crmsh 5: use --debian13"
 
 crm() { told on node1 crm "$@"; }
-# crm makes keys for hacluster, which cannot write to its home directory on Debian 12. It also gives sh a script for
-# bash, and expects a directory and a file of SUSE.
-install_crmsh() {
-	put "$1" /root "$CRMSH_DEBS"/*.deb && on "$1" sh -e -c 'dpkg --remove pcs && dpkg --install ~/*.deb
+# crm makes keys for hacluster, which cannot write to its home directory. It also gives sh a script for bash, and
+# expects a directory and a file of SUSE.
+prepare_crmsh() {
+	on "$1" sh -e -c 'dpkg --remove pcs
 		ln -sf bash /usr/bin/sh
 		install -D /etc/default/sbd /usr/share/fillup-templates/sysconfig.sbd
 		mkdir -p /etc/corosync/qdevice/net
@@ -37,7 +37,7 @@ use_crm() {
 step "the nodes boot" both boot
 step "the third machine boots" boot arbiter
 step "the nodes sample their quorum" both start_sampler
-step "they have crmsh 5, and no pcs" both install_crmsh
+step "they have crmsh 5, and no pcs" both prepare_crmsh
 step "crm makes a cluster" crm cluster init -y -n lab -i eth0 --skip-csync2-sync
 step "node2 joins" add_node2
 step "both nodes are online" within 120 nodes_are_online
