@@ -17,7 +17,7 @@ enum log_event_id {
  * IPC and the trace use the numbers, so add new rows at the end. */
 /* clang-format off */
 #define VOTE_REASONS(X) \
-	X(REASON_NONE, "none", "no reason") \
+	X(REASON_NONE, "none", "starting: nothing is decided yet") \
 	X(REASON_STARTING, "starting", "starting: no grant was accepted yet") \
 	X(REASON_NOT_GRANTED, "not-granted", "the vote is granted to others") \
 	X(REASON_REVOKED, "revoked", "the grant was revoked for another ring") \

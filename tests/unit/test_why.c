@@ -225,6 +225,14 @@ static void the_last_of_four_names_ffsplit_as_the_reason(void **state)
 	assert_non_null(strstr(status_vote_reason(&s), "sync_timeout"));
 }
 
+static void a_daemon_that_has_not_decided_says_so(void **state)
+{
+	static const struct ipc_status s = { .arb.reason = REASON_NONE };
+
+	(void)state;
+	assert_non_null(strstr(status_vote_reason(&s), "starting"));
+}
+
 static void a_node_in_standby_loses_against_a_smaller_part(void **state)
 {
 	struct lab *l = lab_granted(3, TIE_LOWEST);
@@ -317,6 +325,7 @@ int main(void)
 		cmocka_unit_test(a_late_node_is_added_by_growth),
 		cmocka_unit_test(ffsplit_names_the_partition_with_less_than_half),
 		cmocka_unit_test(the_last_of_four_names_ffsplit_as_the_reason),
+		cmocka_unit_test(a_daemon_that_has_not_decided_says_so),
 		cmocka_unit_test(a_node_in_standby_loses_against_a_smaller_part),
 		cmocka_unit_test(automatic_weights_are_named_as_such),
 		cmocka_unit_test(a_partition_that_cold_start_keeps_out_is_named),
