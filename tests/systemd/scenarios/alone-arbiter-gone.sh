@@ -55,6 +55,8 @@ step "an undo has nothing to do" alone --undo
 step "the witness is installed again" on arbiter sh -c 'cd /var/lib/qarb-witness && rm lab.* journal.* && systemctl start qarb-witness'
 step "the nodes renew its disk" within 60 is_renewed
 recovers
+step "the log shows that" logged node1 qarbd 'has a renewed disk'
+step "so does the timeline" eval "on node1 qarbctl timeline --since=5min | grep 'has a renewed disk'"
 step "one command makes a disk for earlier releases" on node1 qarbctl arbiter replace witness witness:arbiter.example.org --yes
 step "that disk is not a renewed one" not is_renewed
 recovers
