@@ -21,7 +21,7 @@ scenario()
 	lab_expect mayvote node1
 	lab_power_on node2
 	lab_cluster_start_once node2
-	scene_disk_renewed node1
+	scene_disk_renewed node1 node2
 	scene_vote_returns node2
 	lab_expect voting node1 node2
 }
