@@ -232,7 +232,8 @@ shorten_first_election() {
 
 make_with_pcs() {
 	step "pcsd runs" both start_pcsd
-	step "pcs knows the nodes" pcs host auth node1 node2 -u hacluster -p lab
+	# The unit of pcsd 0.12 is active a moment before it answers.
+	step "pcs knows the nodes" within 30 pcs host auth node1 node2 -u hacluster -p lab
 	step "pcs makes a cluster" pcs cluster setup lab node1 addr=10.77.0.1 addr=10.78.0.1 \
 		node2 addr=10.77.0.2 addr=10.78.0.2 "$@"
 	step "its first election will be short" both shorten_first_election

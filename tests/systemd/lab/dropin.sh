@@ -16,7 +16,7 @@ make_pcs_pair() {
 	step "pcsd runs on the third machine" start_pcsd arbiter
 	step "pcs sets corosync-qnetd up" on arbiter sh -c 'pcs qdevice destroy net && pcs qdevice setup model net --enable'
 	step "it starts, as Debian's user for it" on arbiter sh -c 'chown -R coroqnetd /etc/corosync/qnetd && pcs qdevice start net'
-	step "pcs knows that machine" pcs host auth $third -u hacluster -p lab
+	step "pcs knows that machine" within 30 pcs host auth $third -u hacluster -p lab
 	step "pcs adds the device" pcs quorum device add model net host=$third algorithm=ffsplit
 	step "corosync-qdevice votes" within 60 both qnetd_votes
 	step "a new record of quorum begins" both forget_quorum
