@@ -62,6 +62,7 @@ run()
 ask_health()
 {
 	local text
+	record asking
 	text=$(lab_in "$1" "$LAB_QARBCTL" health --accept=primary-unweighed --output-as=json)
 	record health "${text//$'\n'/}"
 }
