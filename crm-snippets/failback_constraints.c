@@ -19,6 +19,7 @@ enum {
 	 * bans only what does not work on the target anyway. */
 	TOLERATED_ATTEMPTS = 1, /* failed starts or promotions */
 	TOLERATED_CRASHES = 4,	/* failed monitors */
+	FIRST_ALARM_S = 2,
 };
 
 /* returns: the beginning of the ids of this part. */
@@ -178,6 +179,23 @@ static void draft_guards(const struct draft *d)
 	}
 }
 
+/* Pacemaker does not plan again when a transition ends, even if that has left a service down. It
+ * does when a rule expires, and that aborts nothing. */
+static void draft_alarms(const struct draft *d)
+{
+	const struct failback *b = d->b;
+	struct draft alarm = *d;
+	time_t now = time(NULL);
+
+	for (time_t after_s = FIRST_ALARM_S; b->replans && now + after_s < d->end; after_s *= 2) {
+		const char *id = text_make("%salarm-%lld", id_of(b, FAILBACK_ALL),
+					   (long long)after_s);
+
+		alarm.end = now + after_s;
+		(void)add_location(&alarm, id, b->xml, b->to, 0);
+	}
+}
+
 /* ---- what earlier moves have left ---- */
 
 /* Has the failback that wrote this constraint also written one for our resource? */
@@ -264,6 +282,7 @@ int failback_add_guards(const struct failback *b, time_t end)
 	const struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
 
 	draft_guards(&d);
+	draft_alarms(&d);
 	return add_live(d.constraints);
 }
 

@@ -72,6 +72,7 @@ static xmlNode *cib_after(const struct failback *b, const struct trial_step *mov
 /* Add the operations of a step to the plan, and print them. */
 static void add_to_plan(struct failback *b, const struct trial_step *step)
 {
+	b->replans = b->replans || step->transitions > 1;
 	for (ARRAY_EACH(op, step->operation)) {
 		if (b->operation == NULL)
 			(void)printf("steps to move %s to %s:\n", b->rsc, b->to);

@@ -115,6 +115,7 @@ struct trial_step {
 	size_t after;		     /* the index of the step that it follows */
 	struct place *before, *at;   /* where the resources run at first, and afterwards */
 	struct operation *operation; /* those that have changed something */
+	int transitions;	     /* how many they have needed */
 	xmlNode **interrupted; /* services that were stopped or migrated on a node that stayed up */
 	xmlNode *shown;	       /* crm_simulate's output after the step */
 	const char *cib;       /* the file of the CIB after the step */
