@@ -457,7 +457,7 @@ int drill_main(int argc, char **argv)
 	if (code == COMMAND_DONE && d.keeps_cut)
 		code = keep_cut(&d, fault);
 	if (code == COMMAND_DONE)
-		(void)puts("Result: as expected.");
+		(void)puts("Result: as expected.\nThe services were not checked: see crm_mon -1");
 	(void)fclose(fault);
 	return code;
 }

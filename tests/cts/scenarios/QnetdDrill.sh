@@ -15,6 +15,6 @@ scenario()
 	set_device pcmk_delay_base 5s
 	lab_answers node1 0 HEALTHY "$LAB_QARBCTL" health --wait=60
 	lab_expect fenced node2
-	lab_answers node1 0 'node2 is fenced.Result: as expected' "$LAB_QARBCTL" drill --yes split
+	lab_answers node1 0 'node2 is fenced.Result: as expected.*services were not checked' "$LAB_QARBCTL" drill --yes split
 	lab_was_fenced node2 || lab_blame drill "the drill has ended before the fencing"
 }
