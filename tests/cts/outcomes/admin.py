@@ -255,7 +255,8 @@ class Admin:
 
     def named_witness(self, health: Health) -> int:
         for k, name in enumerate(self.c.arbiter_names):
-            if name and re.search(rf"host {re.escape(self.c.arbiter_address(k))}\b", health.advice):
+            is_host = name and self.c.arbiter(k) in self.c.arbiter_hosts()
+            if is_host and re.search(rf"host {re.escape(self.c.arbiter_address(k))}\b", health.advice):
                 return k
         raise DeadEnd(f"unclear: the cluster has no such witness: \"{health.advice}\"")
 
