@@ -61,10 +61,13 @@ lab_network_create()
 		ip link set br0 up'
 }
 
+# A busy machine reuses a pid within a minute, so the time of the start must match too.
 lab_node_pid()
 {
-	local pid
-	read -r pid 2>/dev/null <"$LAB_DIR/$1/pid" && [[ -d /proc/$pid ]] && echo "$pid"
+	local pid started stat
+	{
+		read -r pid <"$LAB_DIR/$1/pid" && read -r started <"$LAB_DIR/$1/started" && read -r -a stat <"/proc/$pid/stat"
+	} 2>/dev/null && [[ ${stat[21]} == "$started" ]] && echo "$pid"
 }
 
 lab_has_power() { lab_node_pid "$1" >/dev/null; }
@@ -215,11 +218,12 @@ lab_power_off_all()
 lab_kill_node()
 {
 	local pid
-	pid=$(lab_node_pid "$1") || return 0
-	kill -KILL "$pid" 2>/dev/null || :
-	if ! lab_wait 1 lab_pid_gone "$pid"; then
-		lab_disk_abort "$1"
-		lab_wait 10 lab_pid_gone "$pid" || lab_say "$1 does not die"
+	if pid=$(lab_node_pid "$1"); then
+		kill -KILL "$pid" 2>/dev/null || :
+		if ! lab_wait 1 lab_pid_gone "$pid"; then
+			lab_disk_abort "$1"
+			lab_wait 10 lab_pid_gone "$pid" || lab_say "$1 does not die"
+		fi
 	fi
 	rm -f "$LAB_DIR/$1/pid"
 }
