@@ -322,7 +322,13 @@ class Admin:
         if not nodes:
             return self.read_on(named[0], health)
         self.world.start(*nodes)
-        if not self.changes_within(START_SECONDS, health):
+        if self.changes_within(START_SECONDS, health):
+            return True
+        # sbd resets a node some seconds after its cluster has stopped, even if that is started again meanwhile.
+        reset = [n for n in nodes if self.story.runs_sbd and not self.c.pid(n)]
+        if reset:
+            self.world.start(*reset)
+        else:
             self.read_on(nodes[0], health)
         return True
 
