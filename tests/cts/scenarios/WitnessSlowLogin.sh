@@ -29,7 +29,7 @@ scenario()
 	lab_device_start node1
 	lab_demand 90 back "node1 has the vote again" lab_votes node1
 	lab_witness_end TERM
-	keeps_naming 'no witness is listening'
+	keeps_naming 'the witness on host [0-9.]+ refuses connections'
 	lab_in witness find "$LAB_WITNESS_STATE" -mindepth 1 -delete
 	lab_witness_start
 	keeps_naming "the witness rejects this node's key"
