@@ -33,11 +33,11 @@ runs()
 settles()
 {
 	local n
+	lab_demand 20 weight "node1's slot counts its services after $1" lab_slot_weighs node2 node1 2
 	for n in node1 node2; do
 		lab_demand 20 voting "$n has the vote after $1" lab_votes "$n"
 		lab_demand 20 health "$n is healthy after $1" is_healthy "$n"
 	done
-	lab_demand 20 weight "node1's slot counts its services after $1" lab_slot_weighs node2 node1 2
 	scene_stayed node1 node2
 	echo "  $1: healthy" >>"$LAB_DIR/timeline"
 }
