@@ -16,4 +16,15 @@ static inline const struct problem *find(const struct health *h, const char *cod
 	return NULL;
 }
 
+static inline const struct health *assert_first(const char *code, const char *remedy)
+{
+	const struct health *h = health_judge(&shown);
+
+	assert_int_not_equal(h->problem_count, 0);
+	assert_string_equal(problem_types[h->problems[0]->id].code, code);
+	if (strstr(h->problems[0]->remedy.text, remedy) == NULL)
+		fail_msg("the remedy of %s is: %s", code, h->problems[0]->remedy.text);
+	return h;
+}
+
 #endif

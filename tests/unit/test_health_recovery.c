@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl health` says what Pacemaker would do, and what comes before the start of a node. */
+#include "fixture_causes.h"
+#include "qarbctl/health/health.h"
+
+static void with_quorum_ignored_no_winner_is_named(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	shown.status.pacemaker.quorum_ignored = true;
+	h = assert_first("quorum-ignored", "crm_attribute --name no-quorum-policy --delete");
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_false(h->survives_split);
+	assert_null(health_winner(h));
+	free(l);
+}
+
+/* The missing node has the property in its own copy of the CIB, so deleting it here is no cure. */
+static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_string_equal(health_judge(&shown)->advice,
+			    "boot node2 and start the cluster on it; if it runs already, run "
+			    "'qarbctl health' there");
+	shown.status.pacemaker.quorum_ignored = true;
+	assert_string_equal(health_judge(&shown)->advice,
+			    "first repair any fault of the cluster network, because Pacemaker "
+			    "ignores quorum; then boot node2 and start the cluster on it; if it "
+			    "runs already, run 'qarbctl health' there");
+	free(l);
+}
+
+static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
+{
+	cluster_ask(l, 0, 0);
+	shown.status.pacemaker = (struct pacemaker_report){ .expected = expected ? 3 : 1,
+							    .failed_count = 1,
+							    .failed = {
+								    { 2, l->now_ms - ago_ms } } };
+}
+
+static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	const struct health *h;
+
+	(void)state;
+	fencing_failed(l, 1000, true);
+	h = assert_first("fencing-failed", "stonith_admin --cleanup --history node2");
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_int_equal(h->fatal_nodes, 2);
+	assert_false(h->survives_split);
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	/* No script may confirm a fencing: only a person can know that the node is off. */
+	assert_int_equal(assert_first("fencing-fails", "stonith_admin --confirm node2")
+				 ->problems[0]
+				 ->remedy.argc,
+			 0);
+	fencing_failed(l, 1000, false);
+	assert_non_null(find(assert_first("node-down", "boot"), "fencing-failed"));
+	fencing_failed(l, 16000, true);
+	assert_non_null(strstr(assert_first("node-down", "boot")->next, "will fence node2"));
+	shown.status.arb.evict.maintenance = true;
+	assert_string_equal(health_judge(&shown)->next, "");
+	free(l);
+}
+
+static void a_node_without_corosync_waits_for_its_fencing_too(void **state)
+{
+	struct lab *l = cluster_new(pair);
+	struct peer_status *node2 = &shown.status.arb.disk[0].peer[1];
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	node2->at_work = true;
+	node2->silent_ms = 50;
+	memset(&node2->ring, 0, sizeof(node2->ring));
+	assert_non_null(find(assert_first("fencing-fails", "--confirm"), "peer-without-corosync"));
+	free(l);
+}
+
+static void fail_checks(const char *names)
+{
+	shown.status.fitness = (struct fitness){ .count = 2, .known = true };
+	(void)snprintf(shown.status.failing, sizeof(shown.status.failing), "%s", names);
+}
+
+static void a_lost_gateway_comes_before_what_it_may_cause(void **state)
+{
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	fail_checks("gateway");
+	assert_first("not-fit", "qarbctl heuristics");
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	fail_checks("space, gateway");
+	assert_non_null(find(assert_first("gateway-lost", "on node1, repair"), "fencing-fails"));
+	fail_checks("gateway2, no-gateway");
+	assert_first("fencing-fails", "--confirm");
+	free(l);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
+		cmocka_unit_test(with_quorum_ignored_the_network_comes_before_a_start),
+		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
+		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
+		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
+	};
+
+	return cmocka_run_group_tests(tests, make_folder, remove_folder);
+}
