@@ -38,6 +38,18 @@ bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc)
 	return lacked;
 }
 
+bool cibscore_any_is_permanent(const char *path)
+{
+	xmlNode *cib = cibxml_read(path);
+	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+	bool found = false;
+
+	for (const xmlNode *n = nodes; n != NULL && !found; n = cibxml_walk(nodes, n))
+		found = cibvalue_after(cibxml_attribute(n, "name"), "master-") != NULL;
+	cibxml_free(cib);
+	return found;
+}
+
 bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	return cibxml_has(cibxml_agent(c->ids, rsc), "type", "drbd");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Corrects promotion scores for a simulation, in which no agent runs. */
+/* What promotion scores mean, and their correction for a simulation, in which no agent runs. */
 #ifndef QARB_CIB_CIBSCORE_H
 #define QARB_CIB_CIBSCORE_H
 
@@ -23,6 +23,8 @@ void cibscore_correct(const struct cibactive *live, const struct cibusage_cluste
 uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc);
 /* Let all nodes promote a primitive. returns: whether a member had no such score. */
 bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
+/* Does the CIB in this file have a score in its configuration, where PAF keeps them? */
+bool cibscore_any_is_permanent(const char *path);
 bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);
 /* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
  * in: primary, a node_state. returns: the node_state of the only such peer, or NULL. */

@@ -269,4 +269,15 @@ char *__wrap_crmcheck_cib(uint32_t timeout_ms)
 	return strdup(cluster_cib);
 }
 
+/* Whether the saved CIB has promotion scores, as with PAF. */
+static bool cluster_keeps_scores;
+
+bool __wrap_cibscore_any_is_permanent(const char *path);
+
+bool __wrap_cibscore_any_is_permanent(const char *path)
+{
+	assert_string_equal(path, "/var/lib/pacemaker/cib/cib.xml");
+	return cluster_keeps_scores;
+}
+
 #endif

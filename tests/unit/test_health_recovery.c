@@ -40,6 +40,37 @@ static void with_quorum_ignored_the_network_comes_before_a_start(void **state)
 	free(l);
 }
 
+static void with_permanent_scores_a_former_primary_is_prepared_first(void **state)
+{
+	static const char prepare[] = "if a primary was replaced, first prepare that node as "
+				      "databases.md says, or it can be promoted again; then ";
+	struct lab *l = cluster_new(pair);
+
+	(void)state;
+	cluster_keeps_scores = true;
+	cluster_bridge(l, 1, UNABLE_STOPPED);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("pacemaker-stopped", status_text("%son node2, run ", prepare));
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_first("node-down", status_text("%sboot node2 and start ", prepare));
+	cluster_keeps_scores = false;
+	assert_null(strstr(health_judge(&shown)->advice, "primary"));
+	free(l);
+}
+
+static void each_start_of_a_node_has_the_words_for_a_former_primary(void **state)
+{
+	(void)state;
+	for (const struct remedy_type *r = remedy_types; r < remedy_types + REMEDY_COUNT; r++)
+		if (strstr(r->sentence, "{caution}") != NULL)
+			assert_ptr_equal(strstr(r->sentence, "{prepare}"), r->sentence);
+}
+
 static void fencing_failed(struct lab *l, uint64_t ago_ms, bool expected)
 {
 	cluster_ask(l, 0, 0);
@@ -128,6 +159,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(with_quorum_ignored_no_winner_is_named),
 		cmocka_unit_test(with_quorum_ignored_the_network_comes_before_a_start),
+		cmocka_unit_test(with_permanent_scores_a_former_primary_is_prepared_first),
+		cmocka_unit_test(each_start_of_a_node_has_the_words_for_a_former_primary),
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
 		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
 		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
