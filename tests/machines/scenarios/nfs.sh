@@ -12,10 +12,12 @@ step "node1 mounts it" on node1 mount -t nfs4 10.77.0.3:/ /mnt
 step "disk init refuses the file" eval "! on node1 qarbctl disk init --label nfs /mnt/quorum 2>'${lab:?}/said' && grep 'use a witness' '$lab/said'"
 
 step "a process is killed while its write is on the way" on node1 bash -e -c '
-	{ sleep 3; yes late | head -c 4096; } | dd of=/mnt/quorum bs=4096 iflag=fullblock oflag=direct,dsync conv=notrunc &
-	sleep 2
+	exec 3> >(exec dd of=/mnt/quorum bs=4096 iflag=fullblock oflag=direct,dsync conv=notrunc)
+	until [[ $(readlink /proc/$!/fd/1) == /mnt/quorum ]]; do sleep 0.2; done
 	ip route add blackhole 10.77.0.3
-	sleep 3
+	yes late | head -c 4096 >&3
+	until grep -q nfs_file_direct_write /proc/$!/stack; do sleep 0.2; done
+	sleep 1
 	kill -KILL $!
 	timeout 10 tail --pid=$! -f /dev/null'
 step "the write has not arrived" not on arbiter grep -q late /srv/nfs/quorum
