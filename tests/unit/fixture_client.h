@@ -5,6 +5,7 @@
 #ifndef QARB_TESTS_UNIT_FIXTURE_CLIENT_H
 #define QARB_TESTS_UNIT_FIXTURE_CLIENT_H
 
+#include "fixture_scores.h"
 #include "fixture_tool.h"
 #include "config/confile.h"
 #include "qarbctl/disk/disk.h"

@@ -7,6 +7,7 @@
 #ifndef QARB_TESTS_FIXTURE_CLUSTER_H
 #define QARB_TESTS_FIXTURE_CLUSTER_H
 
+#include "fixture_scores.h"
 #include "fixture_status.h"
 
 enum { ARBITERS = 3 };
@@ -267,17 +268,6 @@ char *__wrap_crmcheck_cib(uint32_t timeout_ms)
 {
 	assert_in_range(timeout_ms, 1, 5000);
 	return strdup(cluster_cib);
-}
-
-/* Whether the saved CIB has promotion scores, as with PAF. */
-static bool cluster_keeps_scores;
-
-bool __wrap_cibscore_any_is_permanent(const char *path);
-
-bool __wrap_cibscore_any_is_permanent(const char *path)
-{
-	assert_string_equal(path, "/var/lib/pacemaker/cib/cib.xml");
-	return cluster_keeps_scores;
 }
 
 #endif

@@ -47,7 +47,7 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **stat
 	struct lab *l = cluster_new(pair);
 
 	(void)state;
-	cluster_keeps_scores = true;
+	cib_keeps_scores = true;
 	cluster_bridge(l, 1, UNABLE_STOPPED);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
@@ -58,7 +58,7 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **stat
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
 	assert_first("node-down", status_text("%sboot node2 and start ", prepare));
-	cluster_keeps_scores = false;
+	cib_keeps_scores = false;
 	assert_null(strstr(health_judge(&shown)->advice, "primary"));
 	free(l);
 }
