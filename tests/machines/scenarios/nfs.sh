@@ -11,6 +11,7 @@ step "the third machine exports a file" on arbiter sh -e -c '
 step "node1 mounts it" on node1 mount -t nfs4 10.77.0.3:/ /mnt
 step "disk init refuses the file" eval "! on node1 qarbctl disk init --label nfs /mnt/quorum 2>'${lab:?}/said' && grep 'use a witness' '$lab/said'"
 
+# shellcheck disable=SC2016 # the guest expands them
 step "a process is killed while its write is on the way" on node1 bash -e -c '
 	exec 3> >(exec dd of=/mnt/quorum bs=4096 iflag=fullblock oflag=direct,dsync conv=notrunc)
 	until [[ $(readlink /proc/$!/fd/1) == /mnt/quorum ]]; do sleep 0.2; done
