@@ -125,6 +125,18 @@ static bool make_room(struct server *s, uint32_t limit)
 	return crowded;
 }
 
+/* The connections that were closed, but whose threads have not ended yet. */
+static uint32_t count_ending(struct server *s)
+{
+	uint32_t ending = 0;
+
+	(void)pthread_mutex_lock(&s->lock);
+	for (struct client *c = s->newest; c != NULL; c = c->older)
+		ending += c->cut;
+	(void)pthread_mutex_unlock(&s->lock);
+	return ending;
+}
+
 /* ---- new connections ---- */
 
 /* returns: NULL if a thread has taken over a copy of the channel, or else what is lacking. */
@@ -171,7 +183,9 @@ static void accept_client(struct server *s, int listener)
 		channel_close(&channel);
 		return;
 	}
-	(void)make_room(s, s->config->waiting_max);
+	/* A crowd connects faster than the threads of closed connections free their stacks. */
+	if (make_room(s, s->config->waiting_max) && count_ending(s) > s->config->waiting_max)
+		clock_sleep_ms(SERVER_RETRY_MS);
 	lack = start_client(s, &channel);
 	if (lack != NULL && make_room(s, 1)) {
 		clock_sleep_ms(SERVER_RETRY_MS);

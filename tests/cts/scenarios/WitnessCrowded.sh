@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2153
 SCENARIO_TEXT="600 silent and slow clients connect to a witness with 32 MiB of memory: all are soon closed, a new client is served, and the nodes keep the vote"
-# On a busy machine the witness can refuse the new client, as witness.md says.
-SCENARIO_ALONE=yes
 LAB_DEVICE=qarb
 LAB_DISK=witness
 lab_short_lease
