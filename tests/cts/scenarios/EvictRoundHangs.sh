@@ -7,6 +7,7 @@ LAB_BRIDGE=yes
 LAB_DISK=faulty
 LAB_REBOOTS=yes
 LAB_AUTOSTART=yes
+LAB_BOOT_SECONDS=10
 LAB_EVICT_AFTER=9000
 
 # The hang outlasts the bridge's wait for the status of the device.

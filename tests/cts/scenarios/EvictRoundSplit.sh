@@ -8,6 +8,7 @@ LAB_NODES=3
 LAB_DISK=faulty
 LAB_REBOOTS=yes
 LAB_AUTOSTART=yes
+LAB_BOOT_SECONDS=10
 LAB_EVICT_AFTER=9000
 
 # node1 wins the split, because node3 cannot cast. Its Pacemaker fences the others, or at first only the one
