@@ -28,10 +28,11 @@ scene_health()
 }
 
 # The audits of labaudit, for a scenario that judges some things itself: scene_audit_except 'AUDIT|AUDIT'
+# "AUDIT: FIRST WORDS" leaves out only that failure.
 scene_audit_except()
 {
 	local said
-	said=$("$LAB_BIN/labaudit" "$LAB_DIR" 2>&1 | grep -v -E "^FAIL ($1):")
+	said=$("$LAB_BIN/labaudit" "$LAB_DIR" 2>&1 | grep -v -E "^FAIL ($1)[:, ]")
 	grep -v '^audits ' <<<"$said"
 	grep -q '^audits ' <<<"$said" && ! grep -q '^FAIL ' <<<"$said"
 }

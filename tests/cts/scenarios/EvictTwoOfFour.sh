@@ -12,6 +12,9 @@ LAB_DC=node3
 LAB_SERVICE_NODE=node3
 LAB_SERVICE_NEXT=node2
 
+# The DC is fenced within a second of learning that node4 was, and may not have recorded that. The next DC then repeats it.
+scenario_audit() { scene_audit_except 'fenced: node4 was fenced 2 times'; }
+
 scenario()
 {
 	scene_bridges
