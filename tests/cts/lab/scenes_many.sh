@@ -158,9 +158,9 @@ scene_rings_formed() { grep -c 'A new membership' "$LAB_DIR/$1/log/corosync/coro
 # The service on node1 outlasts a loop that is longer than the long wait, and the repair.
 scene_serves_through_loop()
 {
-	local before
+	local before since
 	before=$(scene_rings_formed node1)
-	lab_expect steady node1
+	since=$(lab_now_ns)
 	scene_loop_without_node1
 	sleep 45
 	(($(scene_rings_formed node1) >= before + 4)) || lab_blame voting "node1 has not kept forming rings"
@@ -171,5 +171,7 @@ scene_serves_through_loop()
 	lab_cable_slow 0 0
 	lab_require 60 "the nodes are one ring again" lab_ring_is_active node1 1,2,3
 	sleep 5
+	# While the ring of all synchronises, votequorum counts the votes one by one. Only what it announces matters.
+	scene_kept_quorum node1 "$since" "during the loop or the repair"
 	lab_service_runs node1 || lab_blame service "node1 does not serve any more"
 }
