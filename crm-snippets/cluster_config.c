@@ -270,3 +270,11 @@ bool cluster_is_promoted(const char *role)
 {
 	return cibvalue_is(role, "Promoted") || cibvalue_is(role, "Master");
 }
+
+bool cluster_is_only_in_cib(const struct cluster_config *cfg, const struct cluster_node *n)
+{
+	for (ARRAY_EACH(other, cfg->node))
+		if (other->in_corosync)
+			return !n->in_corosync;
+	return false;
+}

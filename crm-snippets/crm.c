@@ -4,25 +4,10 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <crm/common/results.h>
 
 #include "config/confile.h"
-
-void crm_print(const char *line)
-{
-	/* On a terminal, erase the progress line first. */
-	(void)fprintf(stderr, "%sqarb-crm: %s\n", isatty(STDERR_FILENO) != 0 ? "\r\033[K" : "",
-		      line);
-}
-
-void crm_quit(int code, const char *message)
-{
-	(void)fflush(stdout);
-	crm_message("%s", message);
-	_exit(code);
-}
 
 static xmlNode *read_live(void)
 {

@@ -132,7 +132,7 @@ void node_unfenced_check(struct cluster_config *cfg, struct findings *out)
 	for (ARRAY_EACH(n, cfg->node)) {
 		struct fencing x = fencing_of(cfg, n);
 
-		if (x.fenced != CIBDEVICE_NO || node_is_only_in_cib(cfg, n))
+		if (x.fenced != CIBDEVICE_NO || cluster_is_only_in_cib(cfg, n))
 			continue;
 		finding_add(out, SEVERITY_ERROR, cibxml_id(n->xml),
 			    "no fencing device %scan fence %s: when it fails, its services are "

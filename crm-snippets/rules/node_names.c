@@ -17,14 +17,6 @@ static void check_nameless(const struct cluster_config *cfg, struct findings *ou
 			    "--name, then run corosync-cfgtool -R");
 }
 
-bool node_is_only_in_cib(const struct cluster_config *cfg, const struct cluster_node *n)
-{
-	for (ARRAY_EACH(other, cfg->node))
-		if (other->in_corosync)
-			return !n->in_corosync;
-	return false;
-}
-
 /* Such a node runs nothing, so it needs no fence device, but its removal. */
 static void report_only_in_cib(const struct cluster_config *cfg, const struct cluster_node *n,
 			       struct findings *out)
@@ -73,7 +65,7 @@ static void check_node(const struct cluster_node *n, struct findings *out)
 void node_names_check(struct cluster_config *cfg, struct findings *out)
 {
 	for (ARRAY_EACH(n, cfg->node)) {
-		if (node_is_only_in_cib(cfg, n))
+		if (cluster_is_only_in_cib(cfg, n))
 			report_only_in_cib(cfg, n, out);
 		else if (n->xml != NULL && n->in_corosync)
 			check_node(n, out);

@@ -59,6 +59,11 @@ void tie_breaker_check_service(struct cluster_config *cfg, xmlNode *rsc, struct 
 void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct findings *out);
 /* Are the services spread on purpose, so that some follow the tie-breaker and others do not? */
 bool tie_breaker_is_shared(struct cluster_config *cfg);
+/* Does a service prefer the loser of a tie, although it may run on the winner? */
+bool tie_breaker_clashes_by_scores(struct cluster_config *cfg, xmlNode *rsc);
+/* Parts of a remedy: how to let the node of a service win a tie, and what outranks a priority. */
+const char *tie_breaker_bind_text(const struct cluster_config *cfg, const char *id);
+const char *tie_breaker_role_exception(const struct cluster_config *cfg);
 /* The node that a service prefers with a score of INFINITY, or NULL. */
 const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
 /* Sometimes a service stays in place only if other services are sticky too.
@@ -67,8 +72,6 @@ const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *serv
 
 /* Is fencing enabled, although no device can fence this node? */
 bool node_is_unfenced(const struct cluster_config *cfg, const struct cluster_node *n);
-/* Does corosync.conf's nodelist lack this node, but have others? node-names reports that. */
-bool node_is_only_in_cib(const struct cluster_config *cfg, const struct cluster_node *n);
 
 /* plan.c: computes the changes to the CIB that give one resource a placement policy. */
 
