@@ -239,6 +239,14 @@ static const struct timeline_entry *cause_of_leaving(const struct timeline *t,
 
 /* ---- which of them came first ---- */
 
+static bool cause_began_before(const struct timeline *t, const struct timeline_entry *result,
+			       const struct timeline_entry *loss)
+{
+	const struct timeline_entry *request = cause_find_request(t, result);
+
+	return request != NULL && request < loss;
+}
+
 /* returns: the result of a fencing that had begun before this loss, and can have caused it. */
 static const struct timeline_entry *cause_fencing_before(const struct timeline *t, uint32_t node_id,
 							 const struct timeline_entry *loss)
@@ -247,14 +255,12 @@ static const struct timeline_entry *cause_fencing_before(const struct timeline *
 
 	for (const struct timeline_entry *e = cause_seek(t, from_ms);
 	     cause_is_in(t, e, loss->at_ms + TIMELINE_CAUSE_MS); e++) {
-		const struct timeline_entry *request;
-
 		if (e->about != node_id || !timeline_ends_fencing(e))
 			continue;
-		if (e < loss && (!e->yes || timeline_joined_between(e, loss, node_id)))
-			continue;
-		request = cause_find_request(t, e);
-		return e < loss || (request != NULL && request < loss) ? e : NULL;
+		if (e >= loss)
+			return cause_began_before(t, e, loss) ? e : NULL;
+		if (e->yes && !timeline_joined_between(e, loss, node_id))
+			return e;
 	}
 	return NULL;
 }
@@ -288,9 +294,17 @@ static bool cause_answers(const struct timeline *t, const struct timeline_cause 
 	/* DLM and DRBD ask for the fencing of a lost node, as Pacemaker does. */
 	if (cause_has(c->line, WHY_FENCED))
 		return c->request != NULL && cause_is_recent(t, loss, c->request);
+	if (c->request == NULL || cause_find_no_leave(t, loss) != NULL)
+		return true;
 	/* A node that has left cleanly needs no fencing, unless the scheduler misses it. */
-	return c->line != NULL || c->request == NULL || cause_find_no_leave(t, loss) != NULL ||
-	       loss->at_ms + CAUSE_AT_ONCE_MS >= c->request->at_ms;
+	return c->line != NULL || loss->at_ms + CAUSE_AT_ONCE_MS >= c->request->at_ms;
+}
+
+static bool cause_stayed_away(const struct timeline_entry *loss, const struct timeline_entry *until,
+			      uint32_t node_id)
+{
+	return !members_contain(&loss->joined, node_id) &&
+	       !timeline_joined_between(loss, until, node_id);
 }
 
 /* Pacemaker survives the end of some of its daemons. So only the last such event counts.
@@ -322,8 +336,7 @@ static const struct timeline_entry *cause_of_fencing(const struct timeline *t,
 	if (cause_has(c->line, USE_DECISION) && cause_has(c->line, WHY_FENCED))
 		return NULL;
 	loss = cause_loss_before(t, c->node_id, start);
-	if (loss != NULL && !members_contain(&loss->joined, c->node_id) &&
-	    !timeline_joined_between(loss, start, c->node_id))
+	if (loss != NULL && cause_stayed_away(loss, start, c->node_id))
 		return cause_answers(t, c, loss) ? loss : NULL;
 	if (cause_has(c->line, WHY_FENCED))
 		return NULL;
