@@ -349,7 +349,7 @@ static const char *why_spared(const struct drill *d, const struct ipc_status *s)
 		bool spared = t->gate == EVICT_GATE_LAST_ABLE || t->gate == EVICT_GATE_MAINTENANCE;
 
 		if (t->hangs && t->node_id == d->node_id && spared)
-			return status_hang_outlook(s, t);
+			return status_hang_text(s, t);
 	}
 	return NULL;
 }
@@ -363,7 +363,7 @@ static bool print_countdown(const struct drill *d, const struct ipc_status *s, u
 		if (!t->hangs || t->node_id != d->node_id || t->until_ms == 0)
 			continue;
 		(void)printf("%10.1f s  %s %s\n", (double)ms / 1000, d->name,
-			     status_hang_outlook(s, t));
+			     status_hang_text(s, t));
 		return true;
 	}
 	return false;

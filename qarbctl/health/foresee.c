@@ -14,7 +14,7 @@ static const char *condition_of(const struct health *h, const struct health_node
 	return "";
 }
 
-/* The core reports the time (core/evict/outlook.c). */
+/* The core reports the time (core/evict/countdown.c). */
 static uint64_t eviction_in_ms(const struct health *h, const struct health_node *n)
 {
 	/* A core without arbiters cannot see whether any node is left to evict its own. */
@@ -65,7 +65,7 @@ static const char *foresee_hang(const struct health *h)
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (t->hangs && health_has(h, PROBLEM_CONTROLLER_HANGS))
 			return status_text("%s %s", status_node_called(h->s, t->node_id),
-					   status_hang_outlook(h->s, t));
+					   status_hang_text(h->s, t));
 	return "";
 }
 

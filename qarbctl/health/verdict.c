@@ -122,10 +122,10 @@ void verdict_list_down(struct health *h, const char *const *names, uint32_t coun
 	h->services_checked = complete;
 }
 
-enum outlook { SURVIVED, FATAL, NOT_CHECKED };
+enum split_result { SURVIVED, FATAL, NOT_CHECKED };
 
 /* The losers of a split are fenced. So it is survived if their loss is. */
-static enum outlook judge_split(const struct health *h)
+static enum split_result judge_split(const struct health *h)
 {
 	bool pair = __builtin_popcountll(h->members) == 2;
 	const struct health_node *winner;
@@ -149,7 +149,7 @@ static enum outlook judge_split(const struct health *h)
 
 const struct health *verdict_conclude(struct health *h)
 {
-	enum outlook split;
+	enum split_result split;
 
 	problem_sort(h);
 	(void)snprintf(h->next, sizeof(h->next), "%s", health_foresee(h));

@@ -64,9 +64,9 @@ struct evict_case gate_case(const struct arb *a, uint32_t node_id, enum evict_wh
 /* What the fence bridge has reported about the node. */
 const struct node_facts *gate_facts(const struct arb *a, uint32_t node_id);
 
-/* --- outlook.c: the evictions that are ahead, for the status */
+/* --- countdown.c: the evictions that are ahead, for the status */
 /* Fill in evict_at_ms for the node of slot i. in: state and silent_ms of s. */
-void outlook_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
+void countdown_report(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s);
 
 /* --- suspects.c: the questions to the fence bridge */
 /* out: s, which the caller has zeroed. */

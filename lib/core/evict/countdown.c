@@ -16,7 +16,7 @@ static bool leads_to_fencing(enum evict_gate gate)
 	return leads[gate];
 }
 
-static void outlook_peer(const struct arb *a, uint8_t i, struct peer_status *s)
+static void countdown_of_peer(const struct arb *a, uint8_t i, struct peer_status *s)
 {
 	struct target t;
 	uint64_t at_ms;
@@ -50,7 +50,7 @@ static bool own_loss_counts(const struct arb *a)
 
 /* Another node decides. Without its arbiters, this one knows only the gates that all nodes share.
  */
-static void outlook_self(const struct arb *a, uint64_t now_ms, struct peer_status *s)
+static void countdown_of_self(const struct arb *a, uint64_t now_ms, struct peer_status *s)
 {
 	struct evict_case c = gate_case(a, a->node_id, EVICT_DEAD);
 
@@ -70,12 +70,12 @@ static bool still_writes(const struct peer *p, uint64_t now_ms)
 	return now_ms < p->first_end_ms + 2 * (uint64_t)p->slot.beat_ms_max;
 }
 
-void outlook_eviction(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s)
+void countdown_report(const struct arb *a, uint8_t i, uint64_t now_ms, struct peer_status *s)
 {
 	if (s->state != SLOT_RUNNING)
 		return;
 	if (i == a->own_slot)
-		outlook_self(a, now_ms, s);
+		countdown_of_self(a, now_ms, s);
 	else if (!still_writes(&a->peer[i], now_ms))
-		outlook_peer(a, i, s);
+		countdown_of_peer(a, i, s);
 }
