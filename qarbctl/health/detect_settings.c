@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds settings of qarb that do not suit this cluster. */
-#include "cib/cibfence.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/node/patient.h"
 #include "rules/timing.h"
@@ -31,12 +30,11 @@ static bool could_evict(const struct health *h)
 	return h->r->version >= IPCWIRE_0_7 && h->s->fences_first && a->evict.bridge;
 }
 
-/* The saved CIB is read only if it can matter. */
 static bool waits_for_qnetd(const struct health *h)
 {
 	if (policy_has_slots(&h->s->arb.policy) || h->s->fences_first || !h->s->arb.evict.known)
 		return false;
-	return cibfence_decide(CIBFENCE_SAVED).leaves_running;
+	return h->s->fencing_leaves_running;
 }
 
 /* A weight cannot help a node that would have no quorum with the device. */

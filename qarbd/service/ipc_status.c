@@ -90,6 +90,7 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 
 	(void)LATEST_GET(&m->cibfence, &fence);
 	s->fences_first = fence.fences_first;
+	s->fencing_leaves_running = fence.leaves_running;
 	(void)snprintf(s->fences_first_reason, sizeof(s->fences_first_reason), "%s", fence.reason);
 	(void)snprintf(s->hang_obstacle, sizeof(s->hang_obstacle), "%s", fence.hang_obstacle);
 	if (LATEST_GET(&m->watchdog, &watchdog) != 0)

@@ -40,6 +40,7 @@ static inline void fullest_status(struct ipc_response *r)
 	fill_text(s->other_device, sizeof(s->other_device), 'o');
 	s->config_refused = true;
 	s->fences_first = true;
+	s->fencing_leaves_running = true;
 	fill_text(s->fences_first_reason, sizeof(s->fences_first_reason), 'r');
 	fill_text(s->hang_obstacle, sizeof(s->hang_obstacle), 'h');
 	s->wait_for_all = IPC_WFA_WAITING;

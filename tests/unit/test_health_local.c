@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` finds what is wrong on a node although its qarbd works. */
-#include "cib/cibfence.h"
 #include "client/peer.h"
 #include "fixture_clock.h"
 #include "fixture_health.h"
@@ -42,16 +41,6 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	if (strcmp(argv[1], "is-enabled") == 0)
 		return strstr(enabled, status_text("%s ", argv[2])) != NULL ? 0 : 1;
 	return unit[0] != 0 ? 0 : 1;
-}
-
-static bool has_sbd;
-
-struct cibfence __wrap_cibfence_decide(const char *path);
-
-struct cibfence __wrap_cibfence_decide(const char *path)
-{
-	(void)path;
-	return (struct cibfence){ .known = true, .leaves_running = has_sbd };
 }
 
 void __wrap_detect_links(struct health *h);
@@ -204,7 +193,7 @@ static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **state)
 
 	(void)state;
 	ask_without_bridge();
-	s->arb.evict.bridge = s->arb.evict.known = has_sbd = true;
+	s->arb.evict.bridge = s->arb.evict.known = s->fencing_leaves_running = true;
 	s->fences_first = false;
 	assert_false(health_has(health_judge(&shown), PROBLEM_QNETD_WAIT));
 	s->arb.policy.qnetd = true;
@@ -213,7 +202,7 @@ static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **state)
 	assert_int_equal(h->verdict, HEALTH_HEALTHY);
 	assert_int_equal(h->problems[0]->id, PROBLEM_QNETD_WAIT);
 	assert_non_null(strstr(h->problems[0]->text, "can wait 41 s"));
-	has_sbd = false;
+	s->fencing_leaves_running = false;
 	assert_false(health_has(health_judge(&shown), PROBLEM_QNETD_WAIT));
 }
 
