@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Lets `qarbctl health` examine a CIB with the real crm_simulate and crm_mon. */
+#ifndef QARB_TESTS_FIXTURE_EXAMINE_H
+#define QARB_TESTS_FIXTURE_EXAMINE_H
+
+#include "fixture_health.h"
+#include "fixture_scheduler.h"
+#include "qarbctl/health/health.h"
+
+#define FAILED_START(node, rsc)                                                                    \
+	ON(node, "fail-count-" rsc "#start_0", "INFINITY"),                                        \
+		"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                       \
+		"<lrm_rsc_op id='" rsc                                                             \
+		"_last_failure_0' operation='start' call-id='90' op-status='0' interval='0' "      \
+		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+#define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
+#define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
+#define WITH(rsc, other, score)                                                                    \
+	CONSTRAINT("<rsc_colocation id='c' rsc='" rsc "' with-rsc='" other "' score='" score "'/"  \
+		   ">")
+#define ACCEPTING(codes) "quorum {\ndevice {\nqarb {\naccept: " codes "\n}\n}\n}\n"
+
+static uint64_t skipped_ms;
+static bool fencer_runs;
+
+bool __wrap_health_fencer_runs(void);
+uint64_t __real_clock_now_ms(void);
+uint64_t __wrap_clock_now_ms(void);
+void __wrap_detect_links(struct health *h);
+void __wrap_detect_local(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_resources(struct health *h) __attribute__((alias("__wrap_detect_links")));
+
+/* The clock is slow, so that no simulation times out on a busy machine. */
+uint64_t __wrap_clock_now_ms(void)
+{
+	return __real_clock_now_ms() / 100 + skipped_ms;
+}
+
+void __wrap_detect_links(struct health *h)
+{
+	(void)h;
+}
+
+bool __wrap_health_fencer_runs(void)
+{
+	return fencer_runs;
+}
+
+char *__real_crmcheck_state(uint32_t timeout_ms);
+char *__wrap_crmcheck_state(uint32_t timeout_ms);
+
+/* The real crm_mon reads the CIB of the test. */
+char *__wrap_crmcheck_state(uint32_t timeout_ms)
+{
+	char path[] = "/tmp/qarb-crm-mon.XXXXXX", *state;
+	int fd = mkstemp(path);
+
+	assert_int_equal(write(fd, cluster_cib, strlen(cluster_cib)), strlen(cluster_cib));
+	assert_int_equal(close(fd) + setenv("CIB_file", path, 1), 0);
+	state = __real_crmcheck_state(100 * timeout_ms);
+	assert_int_equal(unlink(path) + unsetenv("CIB_file"), 0);
+	assert_non_null(state);
+	return state;
+}
+
+static inline const struct health *examine(void)
+{
+	skipped_ms += 3600000;
+	return health_examine(&shown);
+}
+
+static inline int show_examined(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(examine(), NODES_MAX);
+	return 0;
+}
+
+#endif

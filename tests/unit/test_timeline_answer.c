@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl timeline`: its answer, and the journals of other nodes. */
+#include "fixture_timeline.h"
+#include "qarbctl/timeline/timeline.h"
+#include "sys/clock.h"
+
+/* An ssh that records its calls, and then runs these commands. */
+static void have_ssh(const char *commands)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	put("ssh",
+	    status_text("#!/bin/sh\n[ \"$1\" != -G ] || exit 0\necho \"$*\" >>'%s/calls'\n%s\n",
+			dir, commands),
+	    path);
+	assert_int_equal(chmod(path, 0700), 0);
+}
+
+static const char *ssh_calls(void)
+{
+	static char calls[4096];
+	FILE *f = fopen(status_text("%s/calls", dir), "re");
+
+	assert_non_null(f);
+	calls[fread(calls, 1, sizeof(calls) - 1, f)] = 0;
+	(void)fclose(f);
+	return calls;
+}
+
+static const char lost_token[] =
+	"1766000020.900000 one corosync[77]: [TOTEM ] A processor failed, forming new "
+	"configuration: token timed out (1000ms), waiting 300ms for consensus.\n"
+	"1766000021.199000 one corosync[77]: [TOTEM ] A new membership (1.d) was formed. Members "
+	"left: 2\n"
+	"1766000021.199100 one corosync[77]: [TOTEM ] Failed to receive the leave message. failed: "
+	"2\n";
+
+/* The shell greets, the host has another name than the node, and the line has odd characters. */
+static const char crash[] = "printf 'Welcome\\n1766000020.000000 other systemd[1]: "
+			    "corosync.service: Main process exited, "
+			    "code=dumped, status=<\"\\033[2J\\377&>\\n'";
+
+static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **state)
+{
+	(void)state;
+	have_journal(lost_token);
+	have_ssh(crash);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	expect("The line does not say whether");
+	expect("\ndo:   run 'qarbctl timeline --all-nodes', or read the journal of two: ");
+	assert_int_equal(access(status_text("%s/calls", dir), F_OK), -1);
+
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+			 COMMAND_DONE);
+	expect("\nwhy:  A daemon of the cluster crashed on two, or was killed.\n"
+	       "log:  2025-12-17 19:33:40.000 two systemd: corosync.service: Main process exited, "
+	       "code=dumped, status=<\"?[2J?&>\n\n");
+	assert_non_null(strstr(ssh_calls(), " -l root -- two echo ; journalctl "));
+	assert_null(strstr(ssh_calls(), "--boot"));
+	assert_null(strstr(ssh_calls(), "-- one"));
+}
+
+static void all_nodes_tries_the_address_and_uses_sudo(void **state)
+{
+	(void)state;
+	have_journal(lost_token);
+	have_ssh(status_text("case $* in *'-- two '*) exit 255 ;; esac\n%s", crash));
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes",
+			      "--ssh-user=admin", NULL),
+			 COMMAND_DONE);
+	expect("crashed on two");
+	assert_non_null(strstr(ssh_calls(), " -l admin -- 127.0.0.2 echo ; sudo -n journalctl "));
+	refused(call(timeline_main, "timeline", "--ssh-user=admin", NULL), COMMAND_USAGE,
+		"needs --all-nodes");
+	refused(call(timeline_main, "timeline", "--all-nodes", "--ssh-user=-oX", NULL),
+		COMMAND_USAGE, "must be the name of a user");
+	write_conf("totem {\n cluster_name: demo\n}\n");
+	refused(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), COMMAND_FAILED,
+		"must have a nodelist");
+}
+
+static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
+{
+	static const struct {
+		const char *end;
+		const char *reason;
+	} failures[] = { { "exit 255", "ssh cannot connect" },
+			 { "exit 1", "journalctl or ssh does not run" } };
+
+	(void)state;
+	have_journal(lost_token);
+	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
+		have_ssh(status_text("%s\n%s", crash, failures[i].end));
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+				 COMMAND_DONE);
+		expect(status_text("\nnot read: the journal of two: %s", failures[i].reason));
+		expect("\ndo:   read the journal of two: ");
+		expect_not("crashed");
+	}
+}
+
+static void a_node_that_hangs_is_given_up_at_the_time_limit(void **state)
+{
+	static struct timeline t = { .all_nodes = true, .own_id = 1, .not_read = "skipped" };
+	const char *path = status_text("%s", getenv("PATH"));
+
+	(void)state;
+	have_ssh("exec /bin/sleep 600");
+	timelinenodes_read(&t, conf);
+	assert_int_equal(setenv("PATH", dir, 1), 0);
+	timelinejournal_read(&t, (struct timeline_span){ .to_ms = 1 }, clock_now_ms() + 300);
+	assert_int_equal(setenv("PATH", path, 1), 0);
+	assert_non_null(strstr(t.node[1].not_read, "no complete answer"));
+}
+
+static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
+{
+	static const char *const forms[] = { "xml", "json" };
+	char file[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	have_journal(lost_token);
+	have_ssh("exit 255");
+	put("other",
+	    "1766000020.000 two systemd[1]: corosync.service: Main process exited, code=dumped, "
+	    "status=<\"\033\377&>\n"
+	    "1766000090.000 two systemd[1]: Failed to start sbd.service - Fencing daemon.\n",
+	    other);
+	fixture_path("out", file);
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", "-o",
+				      forms[i], other, NULL),
+				 COMMAND_DONE);
+		expect("\"crashed\"");
+		expect("\"sbd-refused\"");
+		expect("ssh cannot connect");
+		if (system(status_text("tests/schema-validate %s timeline %s 2>&1", forms[i],
+				       file)) != 0)
+			fail_msg("not what the schema says:\n%s", out);
+	}
+}
+
+/* After a boot, the bridge reports an older fencing with the time 0. */
+static void a_fencing_from_before_the_boot_is_no_new_incident(void **state)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	put("trace-1.txt",
+	    "# day_ms=1766900000000\nbegin format=1 node=1 incarnation=0x2f start=9000\n"
+	    "event fenced now=9500 entropy=0x1 arbiter=0 node=2 action=reboot result=done at=0\n",
+	    path);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
+	expect("\nwhen: 2025-12-17 19:33:41.200: two left the ring");
+}
+
+/* Of an old incident, only the minutes around it are read. The repair came later. */
+static void an_old_failure_to_come_back_is_not_shown_as_current(void **state)
+{
+	(void)state;
+	have_journal(lost_token);
+	have_ssh("echo '1766000200.000 two systemd[1]: Failed to start sbd.service - Fencing.'");
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+			 COMMAND_DONE);
+	expect("Failed to start sbd");
+	expect_not("not back");
+}
+
+/* Pacemaker was restarted, and then the power failed. Only the trace has the ring. */
+static void without_the_line_of_the_ring_no_shutdown_is_named(void **state)
+{
+	(void)state;
+	have_journal("");
+	have_ssh("echo \"1766000010.000 two pacemakerd[9]: notice: Caught 'Terminated' signal\"");
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
+			 COMMAND_DONE);
+	expect("\nwhy:  No line that was read says");
+}
+
+static void without_a_vote_this_nodes_view_of_a_split_is_shown(void **state)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	put("trace-0.txt",
+	    "# day_ms=1766000000000\nbegin format=1 node=1 incarnation=0x1f start=5000\n", path);
+	put("other",
+	    status_text("%s1766000021.300 two corosync[7]: [TOTEM ] A new membership (2.d) was "
+			"formed. Members left: 1\n",
+			lost_token),
+	    other);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
+	expect("lost: two\n");
+}
+
+static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void **state)
+{
+	static struct timeline t;
+	const char *path = status_text("%s", getenv("PATH"));
+
+	(void)state;
+	write_conf("totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n }\n"
+		   " node {\n  nodeid: 2\n }\n node {\n  nodeid: 3\n  name: db.south\n }\n}\n");
+	put("cibadmin",
+	    "#!/bin/sh\necho '<nodes>\n <node id=\"1\" uname=\"web.north\"/>\n"
+	    " <node uname=\"db.north\" id=\"2\">\n </node>\n <node id=\"3\" "
+	    "uname=\"old\"/>\n</nodes>'\n",
+	    other);
+	assert_int_equal(chmod(other, 0700), 0);
+	timelinenodes_read(&t, conf);
+	assert_int_equal(setenv("PATH", dir, 1), 0);
+	timelinenodes_ask_pacemaker(&t);
+	assert_int_equal(setenv("PATH", path, 1), 0);
+	assert_int_equal(timelinenodes_find_name(&t, "DB.north"), 2);
+	assert_int_equal(timelinenodes_find_name(&t, "old"), 0);
+	assert_int_equal(timelinenodes_find_host(&t, "web"), 1);
+	assert_int_equal(timelinenodes_find_host(&t, "web.south"), 0);
+	assert_int_equal(timelinenodes_find_host(&t, "db"), 0);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(all_nodes_finds_the_cause_in_the_journal_of_the_lost_node),
+		TEST(all_nodes_tries_the_address_and_uses_sudo),
+		TEST(a_journal_that_cannot_be_read_is_named_and_not_used),
+		TEST(a_node_that_hangs_is_given_up_at_the_time_limit),
+		TEST(causes_obstacles_and_unread_journals_fit_the_schema),
+		TEST(a_fencing_from_before_the_boot_is_no_new_incident),
+		TEST(an_old_failure_to_come_back_is_not_shown_as_current),
+		TEST(without_the_line_of_the_ring_no_shutdown_is_named),
+		TEST(nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names),
+		TEST(without_a_vote_this_nodes_view_of_a_split_is_shown),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
