@@ -40,6 +40,11 @@ step "corosync crashes" on "$lost" systemctl kill --signal SEGV corosync
 fenced_and_back
 names token-lost crashed
 
+incident kill-requested other survivor
+step "$survivor has that corosync killed" on "$survivor" corosync-cfgtool -k "${lost#node}"
+fenced_and_back
+names token-lost kill-requested
+
 incident pacemaker-crashed other lost
 step "Pacemaker will restart late" on "$lost" sh -c 'mkdir /run/systemd/system/pacemaker.service.d &&
 	printf "[Service]\\nRestartSec=30\\n" >/run/systemd/system/pacemaker.service.d/late.conf && systemctl daemon-reload'
