@@ -173,6 +173,8 @@ struct timeline_cause timelinecause_find(const struct timeline *t, uint32_t node
 /* Find the last failed attempt of a node to come back. The nodes of `lost` come first. */
 struct timeline_cause timelinecause_find_obstacle(const struct timeline *t,
 						  const struct members *lost);
+/* returns: when the token last came before this loss, as far as the logs tell. */
+uint64_t timelinecause_silence_ms(const struct timeline *t, const struct timeline_entry *loss);
 
 void timeline_print(const struct timeline *t, const struct timeline_window *w, bool since);
 void timeline_emit(const struct timeline *t, const struct timeline_window *w,

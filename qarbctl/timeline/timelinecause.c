@@ -156,8 +156,7 @@ static const struct timeline_entry *cause_find_token(const struct timeline *t,
 	return NULL;
 }
 
-/* returns: when the token came for the last time, as far as the logs tell. */
-static uint64_t cause_silence_ms(const struct timeline *t, const struct timeline_entry *loss)
+uint64_t timelinecause_silence_ms(const struct timeline *t, const struct timeline_entry *loss)
 {
 	const struct timeline_entry *token = cause_find_token(t, loss);
 
@@ -190,7 +189,7 @@ static const struct timeline_entry *cause_of_silence(const struct timeline *t, u
 {
 	const struct timeline_entry *token = cause_find_token(t, loss);
 	const struct timeline_entry *best = token != NULL ? token : cause_find_no_leave(t, loss);
-	uint64_t silence_ms = cause_silence_ms(t, loss);
+	uint64_t silence_ms = timelinecause_silence_ms(t, loss);
 
 	for (const struct timeline_entry *e =
 		     cause_seek(t, cause_earlier(silence_ms, TIMELINE_SKEW_MS));
@@ -251,7 +250,7 @@ static bool cause_began_before(const struct timeline *t, const struct timeline_e
 static const struct timeline_entry *cause_fencing_before(const struct timeline *t, uint32_t node_id,
 							 const struct timeline_entry *loss)
 {
-	uint64_t from_ms = cause_earlier(cause_silence_ms(t, loss), TIMELINE_SKEW_MS);
+	uint64_t from_ms = cause_earlier(timelinecause_silence_ms(t, loss), TIMELINE_SKEW_MS);
 
 	for (const struct timeline_entry *e = cause_seek(t, from_ms);
 	     cause_is_in(t, e, loss->at_ms + TIMELINE_CAUSE_MS); e++) {

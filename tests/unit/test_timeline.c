@@ -302,6 +302,34 @@ static void the_wait_for_the_token_belongs_to_the_failover(void **state)
 	expect("\nnew ring: 448 ms\n");
 }
 
+static void an_outage_that_the_token_survived_is_no_part_of_the_failover(void **state)
+{
+	static const char *const earlier[] = {
+		"[KNET  ] link: host: 2 link: 1 is down",
+		"[KNET  ] host: host: 2 has no active links",
+		"[TOTEM ] Token has not been received in 750 ms",
+		"[MAIN  ] Corosync main process was not scheduled (@1766000005000) for 900.0000 ms "
+		"(threshold is 800.0000 ms). Consider token timeout increase.",
+	};
+	static const char failover[] =
+		"1766000019.500 one corosync[77]: [KNET  ] link: host: 2 link: 0 is down\n"
+		"1766000020.000 one corosync[77]: [TOTEM ] A processor failed, forming new "
+		"configuration: token timed out (1000ms), waiting 1200ms for consensus.\n"
+		"1766000021.200 one corosync[77]: [TOTEM ] A new membership (1.d) was formed. "
+		"Members left: 2\n";
+
+	(void)state;
+	fixture_path("trace-0.txt", other);
+	assert_int_equal(unlink(other), 0);
+	for (size_t i = 0; i < ARRAY_SIZE(earlier); i++) {
+		put("other",
+		    status_text("1766000005.000 one corosync[77]: %s\n%s", earlier[i], failover),
+		    other);
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
+		expect("\nnew ring: 1700 ms\n");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -319,6 +347,7 @@ int main(void)
 		TEST(what_is_no_record_is_refused),
 		TEST(a_second_failover_does_not_count_from_the_first),
 		TEST(the_wait_for_the_token_belongs_to_the_failover),
+		TEST(an_outage_that_the_token_survived_is_no_part_of_the_failover),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
