@@ -7,11 +7,12 @@
 #include "fixture_scheduler.h"
 #include "qarbctl/health/health.h"
 
+/* Without on_node, Pacemaker 3 takes the failure to be older than the last start. */
 #define FAILED_START(node, rsc)                                                                    \
 	ON(node, "fail-count-" rsc "#start_0", "INFINITY"),                                        \
 		"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                       \
-		"<lrm_rsc_op id='" rsc                                                             \
-		"_last_failure_0' operation='start' call-id='90' op-status='0' interval='0' "      \
+		"<lrm_rsc_op id='" rsc "_last_failure_0' on_node='node" node                       \
+		"' operation='start' call-id='90' op-status='0' interval='0' "                     \
 		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 #define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
 #define SECOND_DEVICE RESOURCES("<primitive id='pdu' class='stonith' type='fence_apc'/>")
