@@ -308,8 +308,8 @@ static void an_outage_that_the_token_survived_is_no_part_of_the_failover(void **
 		"[KNET  ] link: host: 2 link: 1 is down",
 		"[KNET  ] host: host: 2 has no active links",
 		"[TOTEM ] Token has not been received in 750 ms",
-		"[MAIN  ] Corosync main process was not scheduled (@1766000005000) for 900.0000 ms "
-		"(threshold is 800.0000 ms). Consider token timeout increase.",
+		("[MAIN  ] Corosync main process was not scheduled (@1766000005000) for 900.0000 "
+		 "ms (threshold is 800.0000 ms). Consider token timeout increase."),
 	};
 	static const char failover[] =
 		"1766000019.500 one corosync[77]: [KNET  ] link: host: 2 link: 0 is down\n"
