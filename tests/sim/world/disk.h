@@ -126,6 +126,7 @@ struct worker {
 	enum path path;
 	bool lost; /* the path is lost permanently */
 	uint64_t stall_until;
+	uint64_t peak_until; /* one answer is late by more than an interval */
 	uint64_t read_only_until;
 	uint32_t slow_us; /* of every answer */
 	enum write_fault next_write;
@@ -203,7 +204,7 @@ bool worker_runs(const struct worker *k);
 void worker_event(struct world *w, const struct ev *e);
 
 /* latency.c */
-uint64_t latency_io(struct world *w, const struct worker *k); /* of one transfer, µs */
+uint64_t latency_io(struct world *w, struct worker *k); /* of one transfer, µs */
 
 /* read.c */
 void read_submit(struct world *w, struct node *n, const struct action *a);

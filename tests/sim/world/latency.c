@@ -14,7 +14,17 @@ static uint64_t peak(struct world *w, uint64_t us)
 	return us / 2;
 }
 
-uint64_t latency_io(struct world *w, const struct worker *k)
+/* One answer is late by up to 1.2 short leases. The judges must know if that delays a decision. */
+static uint64_t long_peak(struct world *w, struct worker *k)
+{
+	uint64_t us = rng_below(&w->rng, (uint64_t)w->policy.hold_ms * 1200);
+
+	if (us > w->policy.interval_ms * MS)
+		k->peak_until = w->now + us;
+	return us;
+}
+
+uint64_t latency_io(struct world *w, struct worker *k)
 {
 	static const uint32_t typical[] = { 150, 800, 4000 };
 	const struct sim_arbiter *s = &w->arbiter[k->arbiter];
@@ -29,7 +39,7 @@ uint64_t latency_io(struct world *w, const struct worker *k)
 	if (!w->plan.calm && r < 8)
 		us += peak(w, rng_below(&w->rng, (uint64_t)w->policy.interval_ms * 1000));
 	else if (!w->plan.calm && r < 10 && w->class != CLASS_GENTLE)
-		us += rng_below(&w->rng, (uint64_t)w->policy.hold_ms * 1200);
+		us += long_peak(w, k);
 	if (until > w->now)
 		us += until - w->now;
 	return us;
