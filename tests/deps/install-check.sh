@@ -30,7 +30,12 @@ unmount() {
 	done
 	umount --lazy "$work/net"
 }
-trap 'unmount || true; fresh_cleanup' EXIT
+# A daemon that still runs would write into a tree while that is removed.
+end_daemons() {
+	jobs -p | xargs -r kill
+	wait
+}
+trap 'end_daemons || true; unmount || true; fresh_cleanup' EXIT
 
 # The nodes' network, which has no other hosts. apt-get uses this machine's.
 : >"$work/net"
@@ -217,4 +222,5 @@ step "a clone is built and installed" build_clone
 step "its node uses the witness" node_starts clone
 step "that node has the vote" until_true 30 node_votes clone
 step "and quorum by it" until_true 10 is_quorate clone
+step "that node ends" node_ends
 tap_end
