@@ -119,6 +119,8 @@ void failback_name_leftovers(const struct failback *b);
 
 /* ---- failback_check.c; shown is the output of crm_mon ---- */
 
+/* A CIB that is changed without quorum can replace the cluster's when the node returns. */
+bool failback_has_quorum(xmlNode *shown);
 /* returns: the reason why nothing can start on the target, or NULL. */
 const char *failback_obstacle(const struct failback *b, xmlNode *shown);
 /* Add the errors and warnings that need no simulation. */
