@@ -131,8 +131,6 @@ static void sync_of_the_bridge(void **state)
 			       .failed_count = 1,
 			       .failed = { { 2, 14 } } },
 		.hangs = { 1, { { .node_id = 2, .lasts = true, .since_ms = 15, .due_ms = 16 } } },
-		.has_serving = true, .can_follow = true, .examines = true,
-		.has_passive = true, .has_hangs = true,
 	};
 
 	(void)state;
@@ -154,7 +152,6 @@ static void answer_to_the_bridge(void **state)
 		.node = { { .node_id = 1, .name = "one", .member = true, .votes = 4 },
 			  { .node_id = 2, .name = "two", .gone = true, .candidate = true } },
 		.orders = { 1, { { 11, 12, 13, 2, FENCE_REBOOT, EVICT_ADMIN, true } } },
-		.has_follow = true, .has_suspects = true, .has_members = true,
 	};
 
 	(void)state;
