@@ -14,6 +14,9 @@ struct gain_failover {
 
 struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook);
 
+/* How long a node that serves alone keeps quorum without its arbiter. sbd can shorten that. */
+uint32_t gain_outage_ms(const struct policy *p);
+
 /* Both print only what the job brings that is new, such as qarb, a witness or evictions. */
 /* Print what every plan has: the costs that call for an action. */
 void gain_print_advice(const struct job *job);

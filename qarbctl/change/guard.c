@@ -3,8 +3,10 @@
 
 #include <string.h>
 
+#include "config/sbdcover.h"
 #include "model/config_key.h"
 #include "qarbctl/health/accept.h"
+#include "rules/timing.h"
 
 /* returns: the sentence that ends a refusal. It is empty if `set` cannot be used yet. */
 static const char *guard_way_ahead(const struct job *job, const char *accepted, const char *code)
@@ -39,6 +41,49 @@ int guard_settings(const struct job *job, const struct config_items *items)
 					      guard_way_ahead(job, accepted, code));
 	}
 	return COMMAND_GO_ON;
+}
+
+static bool guard_accepts(const struct config_items *items, enum problem_id id)
+{
+	return accept_list_has(config_find(items, config_keys[KEY_accept].name),
+			       problem_types[id].code);
+}
+
+static const char *guard_short_sbd(const struct policy *p)
+{
+	const struct sbd_times sbd = sbdfile_times(NULL);
+	const struct cibfence cib = cibfence_decide(CIBFENCE_SAVED);
+	char cure[SBDCOVER_CURE_SIZE];
+
+	if (!sbdcover_is_lacking(&sbd, &cib, p, cure))
+		return NULL;
+	return status_text(
+		"with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
+		"and be reset: first %s; or take a witness with 'qarbctl setup "
+		"witness:HOST' (qnetd.md#with-sbd)",
+		(uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
+}
+
+const char *guard_takeover(const struct config_items *items, const struct config *config)
+{
+	if (policy_has_slots(&config->policy))
+		return NULL;
+	return guard_accepts(items, PROBLEM_QNETD_WAIT) ? NULL : guard_short_sbd(&config->policy);
+}
+
+void guard_require_takeover(const struct job *job)
+{
+	static struct conf f;
+	const char *why;
+
+	if (job->before.device == NODE_QARB || job->after.device != NODE_QARB)
+		return;
+	if (job->flags.back || job->flags.reverts || job->flags.resumed)
+		return;
+	conf_begin(&f, job->after.text);
+	why = guard_takeover(&f.items, &job->after.config);
+	if (why != NULL)
+		COMMAND_FAIL(COMMAND_UNSAFE, "%s", why);
 }
 
 /* Without a device, a node waits for a majority, or with two_node for its peer. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cib/cibfence.h"
+#include "qarbctl/change/guard.h"
 #include "qarbctl/change/pending.h"
 #include "qarbctl/change/probe.h"
 #include "qarbctl/change/survey.h"
@@ -133,6 +134,8 @@ static void rehearse_qarbd(const struct job *job)
 
 bool task_rehearse(const struct job *job)
 {
+	/* A takeover by the package has no other check. */
+	guard_require_takeover(job);
 	unitcheck_require(job);
 	if (!job_leaves(job))
 		rehearse_qarbd(job);

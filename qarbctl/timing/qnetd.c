@@ -50,10 +50,13 @@ void timing_qnetd_print(const struct timing_view *v)
 	print_time("takeover (X)", v->advance.takeover_ms,
 		   "1.5 times the heartbeat that qarbd has asked for: the qnetd has dropped a "
 		   "silent node");
-	(void)printf("if Pacemaker fences first\n");
+	(void)printf("if Pacemaker fences first, or sbd covers the pair\n");
 	print_cutoff(p);
 	print_time("head start", QNETD_HEAD_START_MS,
 		   "a node that boots or reconnects alone waits for the other to connect");
+	print_time("sbd's cover", (uint64_t)timing_qnetd_sbd_cover_s(p) * 1000,
+		   "Pacemaker must wait so much longer than sbd's watchdog; the lease is then at "
+		   "most 11.5 s");
 	(void)printf("otherwise\n");
 	print_time("lone start", timing_qnetd_wait_ms(p),
 		   "that node waits out the other's outage_ms and timeout");

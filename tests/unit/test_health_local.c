@@ -202,7 +202,13 @@ static void sbd_with_a_qnetd_gets_the_advice_to_take_a_witness(void **state)
 	assert_int_equal(h->verdict, HEALTH_HEALTHY);
 	assert_int_equal(h->problems[0]->id, PROBLEM_QNETD_WAIT);
 	assert_non_null(strstr(h->problems[0]->text, "can wait 41 s"));
-	s->fencing_leaves_running = false;
+	(void)snprintf(s->sbd_cure, sizeof(s->sbd_cure), "raise it to 40s");
+	assert_non_null(
+		strstr(health_judge(&shown)->problems[0]->remedy.text, "raise it to 40s; or"));
+	s->sbd_cure[0] = 0;
+	s->arb.sbd_covers = true;
+	assert_false(health_has(health_judge(&shown), PROBLEM_QNETD_WAIT));
+	s->fencing_leaves_running = s->arb.sbd_covers = false;
 	assert_false(health_has(health_judge(&shown), PROBLEM_QNETD_WAIT));
 }
 

@@ -189,6 +189,65 @@ static void sync_timeout_is_limited_by_the_header_of_a_disk(void **state)
 	assert_int_equal(unlink(disk), 0);
 }
 
+static struct sbd_times times_of(const char *text)
+{
+	assert_true(fixture_file("disk", 0, path));
+	assert_true(fixture_put(path, text, strlen(text), 0));
+	return sbdfile_times(path);
+}
+
+static void the_times_count_only_if_sbd_watches_the_quorum(void **state)
+{
+	static const struct {
+		const char *text;
+		uint32_t watchdog_s;
+		const char *cure; /* a part of it, if the timeout is not known */
+	} table[] = {
+		{ "SBD_WATCHDOG_TIMEOUT=35\n", 35, "" },
+		{ "SBD_WATCHDOG_TIMEOUT=35\nSBD_OPTS='-1 60'\n", 60, "" },
+		{ "SBD_WATCHDOG_TIMEOUT=9\nSBD_PACEMAKER=True\n", 9, "" },
+		{ "SBD_WATCHDOG_TIMEOUT=9\nSBD_PACEMAKER=no\nSBD_OPTS=-P\n", 9, "" },
+		{ "SBD_PACEMAKER=no\n", 0, "SBD_PACEMAKER=yes" },
+		{ "SBD_OPTS='-P -P'\n", 0, "SBD_PACEMAKER=yes" },
+		{ "SBD_OPTS=-PP\n", 0, "SBD_PACEMAKER=yes" },
+		{ "SBD_WATCHDOG_TIMEOUT=${X}\n", 0, "whole number" },
+		{ "SBD_OPTS='-d /dev/x'\n", 0, "in SBD_DEVICE" },
+		{ "SBD_DEVICE=/nonexistent\nSBD_WATCHDOG_TIMEOUT=5\n", 0, "disk readable" },
+	};
+
+	(void)state;
+	assert_false(times_of("").in_use);
+	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
+		struct sbd_times t = times_of(table[i].text);
+
+		if (!t.in_use || t.watchdog_s != table[i].watchdog_s ||
+		    strstr(t.cure, table[i].cure) == NULL)
+			fail_msg("'%s': %u s, '%s'", table[i].text, t.watchdog_s, t.cure);
+	}
+}
+
+static void of_several_disks_the_worst_times_count(void **state)
+{
+	uint8_t first[32] = "SBD_SBD_", second[32] = "SBD_SBD_";
+	char disk[2][BLKDEV_PATH_SIZE], text[3 * BLKDEV_PATH_SIZE];
+	struct sbd_times t;
+
+	(void)state;
+	first[19] = 20;
+	first[31] = 90;
+	second[19] = 15;
+	second[31] = 50;
+	assert_true(fixture_file("sbd", 4096, disk[0]) && fixture_file("sbd2", 4096, disk[1]));
+	assert_true(fixture_put(disk[0], first, sizeof(first), 0));
+	assert_true(fixture_put(disk[1], second, sizeof(second), 0));
+	(void)snprintf(text, sizeof(text), "SBD_DEVICE='%s;/nonexistent;%s'\n", disk[0], disk[1]);
+	t = times_of(text);
+	assert_true(t.has_disk);
+	assert_int_equal(t.watchdog_s, 20);
+	assert_int_equal(t.msgwait_s, 50);
+	assert_true(unlink(disk[0]) == 0 && unlink(disk[1]) == 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -200,6 +259,8 @@ int main(void)
 		cmocka_unit_test(a_given_file_that_is_not_there_is_reported),
 		cmocka_unit_test(sync_timeout_is_limited_by_the_watchdog),
 		cmocka_unit_test(sync_timeout_is_limited_by_the_header_of_a_disk),
+		cmocka_unit_test(the_times_count_only_if_sbd_watches_the_quorum),
+		cmocka_unit_test(of_several_disks_the_worst_times_count),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

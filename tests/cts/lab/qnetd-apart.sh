@@ -63,6 +63,15 @@ apart_begin()
 	scene_note "$1"
 }
 
+apart_is_covered() { lab_in "$1" "$LAB_QARBCTL" status --output-as=json | jq -e .sbd_covers >/dev/null; }
+
+apart_begin_covered()
+{
+	apart_begin "$1"
+	lab_demand 20 covered "sbd covers node1" apart_is_covered node1
+	lab_demand 20 covered "sbd covers node2" apart_is_covered node2
+}
+
 apart_find_holder()
 {
 	if lab_has_quorum_alone node1; then

@@ -50,7 +50,7 @@ lab_sbd_properties()
 {
 	if [[ $LAB_SBD == yes ]]; then
 		echo '<nvpair id="lab-watchdog" name="have-watchdog" value="true"/>'
-		echo "<nvpair id=\"lab-sbd\" name=\"stonith-watchdog-timeout\" value=\"$((2 * LAB_SBD_SECONDS))\"/>"
+		echo "<nvpair id=\"lab-sbd\" name=\"stonith-watchdog-timeout\" value=\"${LAB_SBD_WAIT:-$((2 * LAB_SBD_SECONDS))}\"/>"
 	else
 		echo '<nvpair id="lab-watchdog" name="have-watchdog" value="false"/>'
 	fi

@@ -54,6 +54,7 @@ SBD_SYNC_RESOURCE_STARTUP=yes
 """
 SBD_DISK_WATCHDOG_SECONDS = 15
 SBD_MSGWAIT_SECONDS = 2 * SBD_DISK_WATCHDOG_SECONDS
+SBD_COVER_SECONDS = 35  # with a qnetd, msgwait must exceed the watchdog timeout by so much
 
 
 def watchdog_seconds(c: Cluster) -> int:
@@ -66,7 +67,9 @@ def watchdog_seconds(c: Cluster) -> int:
 
 
 def fencing_delay(c: Cluster) -> int:
-    return SBD_MSGWAIT_SECONDS if c.story.sbd_disk else c.story.slow_fencing
+    if not c.story.sbd_disk:
+        return c.story.slow_fencing
+    return SBD_DISK_WATCHDOG_SECONDS + SBD_COVER_SECONDS if c.story.qnetd else SBD_MSGWAIT_SECONDS
 
 
 def postgres_programs() -> Path:
@@ -200,7 +203,7 @@ def add_fence_device(c: Cluster, resources: ET.Element) -> None:
     agent, parameters = "fence_ipmitool", {"pcmk_host_list": " ".join(f"node{n}" for n in c.story.nodes)}
     if c.sbd_disk:
         agent = "fence_sbd"
-        parameters.update(devices=c.device_of(c.sbd_disk), power_timeout=str(2 * SBD_MSGWAIT_SECONDS))
+        parameters.update(devices=c.device_of(c.sbd_disk), power_timeout=str(2 * fencing_delay(c)))
     power = ET.SubElement(resources, "primitive", {"class": "stonith"}, id="power", type=agent)
     add_pairs(power, "instance_attributes", "power", parameters)
 
@@ -272,7 +275,7 @@ def prepare_fencing(c: Cluster) -> None:
         (c.dir / f"node{story.wrong_plug}.wrong-plug").touch()
     if story.sbd_disk:
         sbd = ("sbd", "-d", c.device_of(c.sbd_disk))
-        c.must(1, *sbd, "-1", str(SBD_DISK_WATCHDOG_SECONDS), "-4", str(SBD_MSGWAIT_SECONDS), "create")
+        c.must(1, *sbd, "-1", str(SBD_DISK_WATCHDOG_SECONDS), "-4", str(fencing_delay(c)), "create")
         for node in story.nodes:
             c.must(1, *sbd, "allocate", f"node{node}")
 

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="With sbd and no disk, a lone holder loses the qnetd: for 25 s, for good, and while the qnetd restarts. The two nodes never both have quorum"
+SCENARIO_TEXT="With an sbd whose times do not cover the pair, a lone holder loses the qnetd: for 25 s, for good, and while the qnetd restarts. The two nodes never both have quorum"
 SCENARIO_SECONDS=900
 lab_qnetd_pair
 lab_sbd_only
+LAB_SBD_WAIT=69
 # shellcheck source=tests/cts/lab/qnetd-apart.sh
 . "$LAB_HOME/qnetd-apart.sh"
 

@@ -17,17 +17,17 @@ restart
 step "the cluster has corosync-qdevice" add_qdevice
 step "Pacemaker waits 70 s" pacemaker_waits 70
 step "it has no fence device" on node1 crm_resource --delete --resource fence --resource-type primitive
-step "the plan names the gain" prints 'watchdog of only 5 s (now 35 s)' change setup --verbose
+step "the witness gets its command" add_witness arbiter
+step "the plan names the gain" prints 'watchdog of only 5 s (now 35 s)' change setup --verbose witness:arbiter.example.org
 cp "$lab/printed" "$lab/plan"
 step "it leaves sbd enough time for a reset" grep 'set the cluster property .* to 15$' "$lab/plan"
 
-step "corosync.conf gets its line" add_to 'model: net' "$(planned "write '\([^']*\)")"
 step "sbd gets its timeout" both on sed -i "s/^SBD_WATCHDOG_TIMEOUT.*/$(planned 'set \(SBD_[^ ]*\)')/" /etc/default/sbd
 step "node1 restarts its cluster" restart_node node1
 step "node2 restarts its cluster" restart_node node2
 step "Pacemaker gets its wait" pacemaker_waits "$(planned 'set the cluster property .* to \([0-9]*\)')"
 step "corosync reloads" on node1 corosync-cfgtool -R
-step "remove refuses" refuses 'first restore the longer times' remove
+step "remove refuses" refuses 'sbd' remove
 step "no node was reset" throughout 7 not eval 'new_events | grep -v " app "'
 
 lost=$(serving)
