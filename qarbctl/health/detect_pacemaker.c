@@ -26,11 +26,14 @@ static bool blocks_recovery(const struct health *h, uint32_t i, const struct fai
 
 static void check_fencing(struct health *h, const struct failed_fencing *f)
 {
+	/* A cluster that switches fenced nodes off must not get one back by our advice. */
+	const char *option = h->s->arb.policy.evict_action == FENCE_OFF ? "--fence" : "--reboot";
+
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
 		if (h->node[i].node_id != f->node_id)
 			continue;
 		if (blocks_recovery(h, i, f))
-			PROBLEM_RAISE(h, FENCING_FAILS, .node = &h->node[i]);
+			PROBLEM_RAISE(h, FENCING_FAILS, .node = &h->node[i], .value = option);
 		else
 			PROBLEM_RAISE(h, FENCING_FAILED, .node = &h->node[i]);
 		/* The next fencing may fail too, so nothing is promised that needs it. */

@@ -119,6 +119,10 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 				 ->problems[0]
 				 ->remedy.argc,
 			 0);
+	/* After ten attempts Pacemaker does not try again, even if the device is repaired. */
+	assert_first("fencing-fails", "run 'stonith_admin --reboot node2'; or ");
+	shown.status.arb.policy.evict_action = FENCE_OFF;
+	assert_first("fencing-fails", "run 'stonith_admin --fence node2'; or ");
 	fencing_failed(l, 1000, false);
 	assert_non_null(find(assert_first("node-down", "boot"), "fencing-failed"));
 	fencing_failed(l, 16000, true);

@@ -20,6 +20,7 @@ PATIENCE_SECONDS = 30  # for an advice to change, after it was followed
 START_SECONDS = 15  # for a node that was started to be noticed
 LASTING_SECONDS = 10  # what "if this lasts" means
 COPY_SECONDS = 60  # for a standby to start, catch up and get its score
+FENCING_SECONDS = 30  # for the next attempt of a Pacemaker that has not given up
 MOST_STEPS = 7
 PREPARE = r"^if a primary was replaced, first prepare that node as databases.md says, .*?; then "
 RAISE_VERSION = ("cibadmin", "--modify", "--xml-text", '<cib admin_epoch="admin_epoch++"/>')
@@ -335,11 +336,13 @@ class Admin:
             repaired = self.repair("cable")
         if "run '" not in health.advice:
             return repaired
-        if repaired and "; or " in health.advice:
-            return True
-        if "is powered off" in health.advice:
-            self.world.power_off(self.named_nodes(health.advice))
-        return self.type_commands(health)
+        first, _, instead = health.advice.partition("; or ")
+        if not instead:
+            return self.type_commands(health)
+        if repaired:
+            return self.changes_within(FENCING_SECONDS, health) or self.type_commands(Health(f"do: {first}"))
+        self.world.power_off(self.named_nodes(instead))
+        return self.type_commands(Health(f"do: {instead}"))
 
     def start(self, health: Health) -> bool:
         here = [self.desk] if "this node" in health.advice else []
