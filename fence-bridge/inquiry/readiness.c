@@ -41,16 +41,14 @@ static void readiness_ask_qarbctl(FILE *out)
 	free(lines);
 }
 
-static void readiness_check(const xmlNode *cib, uint32_t own_node_id, FILE *out)
+static void readiness_check(const xmlNode *cib, FILE *out)
 {
 	struct cibusage_cluster c;
 
 	readiness_ask_qarbctl(out);
 	/* These lines come last, because a message that is too long is cut off. */
 	cibusage_open(&c, cib);
-	for (CIBXML_EACH(state, c.status, "node_state"))
-		if (cibactive_node_id(state) == own_node_id)
-			software_report(&c, state, out);
+	software_report(&c, out);
 	cibusage_close(&c);
 }
 
@@ -71,7 +69,7 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 	else if (!readiness_has_fencer())
 		(void)fputs("unchecked its fencer does not answer\n", out);
 	else
-		readiness_check(cib, own_node_id, out);
+		readiness_check(cib, out);
 	if (fclose(out) != 0)
 		abort();
 	cibxml_free(cib);

@@ -25,34 +25,7 @@ static bool software_lacks_agent(const xmlNode *agent)
 	return access(path, X_OK) != 0;
 }
 
-static bool software_mounts_filesystem(const xmlNode *resources)
-{
-	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
-		if (cibxml_has(n, "type", "Filesystem") || cibxml_has(n, "type", "ZFS"))
-			return true;
-	return false;
-}
-
-/* Since Pacemaker 2.1.3 the scheduler takes two results of a probe for "stopped", because a
- * filesystem may bring the software along.  returns: the first word of a line, or NULL. */
-static const char *software_probe_fault(const xmlNode *history)
-{
-	const char *fault = NULL;
-
-	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
-		if (!cibxml_has(op, "operation", "monitor"))
-			return NULL;
-		if (cibxml_has(op, "rc-code", "5")) /* not installed */
-			fault = "lacks";
-		else if (cibxml_has(op, "rc-code", "2")) /* invalid parameter */
-			fault = "rejects";
-		else
-			return NULL;
-	}
-	return fault;
-}
-
-/* returns: as software_probe_fault(). */
+/* returns: the first word of a line, or NULL. */
 static const char *software_unit_fault(const char *unit)
 {
 	const char *const argv[] = { "systemctl", "show", "--property=LoadState", "--value", "--",
@@ -85,15 +58,11 @@ static void software_print(const char *fault, const xmlNode *rsc, FILE *out)
 		(void)fprintf(out, "%s %s\n", fault, cibxml_id(rsc));
 }
 
-void software_report(const struct cibusage_cluster *c, const xmlNode *state, FILE *out)
+void software_report(const struct cibusage_cluster *c, FILE *out)
 {
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
 		if (cibxml_is(n, "primitive") && !cibxml_is(n->parent, "bundle"))
 			software_print(software_agent_fault(cibxml_agent(c->ids, n)), n, out);
-	if (software_mounts_filesystem(resources))
-		return;
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
-		software_print(software_probe_fault(history), history, out);
 }

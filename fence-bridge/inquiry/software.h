@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reports the services whose agent, unit or probe shows that they cannot start on this node. The
+/* Reports the services whose agent or unit shows that they cannot start on this node. The
  * scheduler would learn that only from a failed start. No agent is run. */
 #ifndef QARB_FENCE_BRIDGE_INQUIRY_SOFTWARE_H
 #define QARB_FENCE_BRIDGE_INQUIRY_SOFTWARE_H
@@ -8,7 +8,7 @@
 
 #include "cib/cibusage.h"
 
-/* Print lines of client/inquiry.h.  in: state, the node_state of this node. */
-void software_report(const struct cibusage_cluster *c, const xmlNode *state, FILE *out);
+/* Print lines of client/inquiry.h. */
+void software_report(const struct cibusage_cluster *c, FILE *out);
 
 #endif

@@ -137,6 +137,50 @@ static bool remove_failure(const struct cibusage_cluster *c, xmlNode *n, struct 
 	return true;
 }
 
+/* returns: Pacemaker's words for the result of a probe that bans its node, or NULL. */
+static const char *cibobstacle_probe_fault(const xmlNode *op)
+{
+	static const struct {
+		const char *code, *words;
+	} faults[] = {
+		{ "2", "invalid parameter" },
+		{ "4", "insufficient privileges" },
+		{ "5", "not installed" },
+		{ "6", "not configured" },
+	};
+
+	if (!cibxml_has(op, "operation", "monitor") || !cibxml_has(op, "interval", "0"))
+		return NULL;
+	for (size_t i = 0; i < ARRAY_SIZE(faults); i++)
+		if (cibxml_has(op, "rc-code", faults[i].code))
+			return faults[i].words;
+	return NULL;
+}
+
+/* A failed probe has no fail count. It bans the node for as long as it is in the history. */
+static bool remove_probe(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+{
+	const char *result = NULL;
+
+	(void)c;
+	if (!cibxml_is(n, "lrm_resource"))
+		return false;
+	for (CIBXML_EACH(op, n, "lrm_rsc_op")) {
+		if (cibobstacle_probe_fault(op) == NULL)
+			continue;
+		result = cibobstacle_probe_fault(op);
+		cibxml_set(op, "rc-code", "7"); /* not running */
+		cibxml_set(op, "op-status", "0");
+	}
+	if (result == NULL)
+		return false;
+	cibobstacle_describe(o, OBSTACLE_PROBE, cibxml_id(n),
+			     cibxml_attribute(n->parent->parent->parent, "uname"));
+	o->name[strcspn(o->name, ":")] = 0;
+	o->result = result;
+	return true;
+}
+
 static bool cibobstacle_same_value(const char *a, const char *b)
 {
 	return cibvalue_truth(b) < 0 ? cibvalue_is(a, b) : cibvalue_truth(a) == cibvalue_truth(b);
@@ -182,9 +226,9 @@ static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, stru
 	return true;
 }
 
-static remover *const removers[] = { remove_drbd_ban,  remove_score, remove_failure,
-				     remove_reported,  remove_ban,   remove_setting,
-				     remove_constraint };
+static remover *const removers[] = { remove_drbd_ban, remove_score,	remove_failure,
+				     remove_reported, remove_probe,	remove_ban,
+				     remove_setting,  remove_constraint };
 
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)
 {

@@ -17,6 +17,7 @@ enum cibobstacle_kind {
 	OBSTACLE_CONSTRAINT, /* `name` is its id */
 	OBSTACLE_MASKED,     /* its unit is masked on `owner` */
 	OBSTACLE_UNREADY,    /* its unit or a parameter is invalid on `owner` */
+	OBSTACLE_PROBE,	     /* its probe on `owner` has failed with `result` */
 	OBSTACLE_CAPACITY,   /* the utilization of the nodes */
 };
 
@@ -26,6 +27,7 @@ struct cibobstacle {
 	enum cibobstacle_kind kind;
 	char name[CIBUSAGE_ID_SIZE]; /* a resource, unless noted above */
 	char owner[CIBUSAGE_ID_SIZE];
+	const char *result; /* a constant text */
 };
 
 /* Some of the obstacles of a CIB. They are numbered from 0, faults before deliberate limits. */

@@ -9,7 +9,7 @@
  *   answer TAG ID          of one node, followed by lines:
  *     lacks RESOURCE         its agent or its software is not installed
  *     masks RESOURCE         its unit is masked
- *     rejects RESOURCE       its unit cannot be loaded, or its probe found an invalid parameter
+ *     rejects RESOURCE       its unit cannot be loaded
  *     problem CODE TEXT      see `qarbctl own-problems`
  *     unchecked REASON       the answer is incomplete
  *

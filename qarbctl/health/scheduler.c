@@ -23,6 +23,9 @@ const char *scheduler_obstacle_text(const struct cibobstacle *o)
 	case OBSTACLE_UNREADY:
 		return status_text("the unit or a parameter of %s is invalid on %s", o->name,
 				   o->owner);
+	case OBSTACLE_PROBE:
+		return status_text("the probe of %s has failed on %s (%s)", o->name, o->owner,
+				   o->result);
 	case OBSTACLE_SETTING:
 		if (o->owner[0] == 0)
 			return status_text("the cause is the setting %s", o->name);

@@ -4,10 +4,8 @@
 #include "fixture_scheduler.h"
 
 #define UNIT "<primitive id='web' class='systemd' type='web'/>"
-#define MOUNT "<primitive id='fs' type='Filesystem'/>"
-#define RESULT(operation, rc) "<lrm_rsc_op operation='" operation "' rc-code='" rc "'/>"
 
-static const char *report(const char *resources, const char *history)
+static const char *report(const char *resources)
 {
 	static char text[1024];
 	struct cibusage_cluster c;
@@ -15,42 +13,36 @@ static const char *report(const char *resources, const char *history)
 	FILE *out;
 
 	(void)snprintf(text, sizeof(text),
-		       "<cib><configuration><resources>%s</resources></configuration><status>"
-		       "<node_state id='1'><lrm><lrm_resources><lrm_resource id='web'>%s"
-		       "</lrm_resource></lrm_resources></lrm></node_state></status></cib>",
-		       resources, history);
+		       "<cib><configuration><resources>%s</resources></configuration></cib>",
+		       resources);
 	cib = cibxml_parse(text);
 	cibusage_open(&c, cib);
 	text[0] = 0;
 	out = fmemopen(text, sizeof(text), "w");
-	software_report(&c, cibxml_child(c.status, "node_state"), out);
+	software_report(&c, out);
 	assert_int_equal(fclose(out), 0);
 	cibusage_close(&c);
 	cibxml_free(cib);
 	return text;
 }
 
-static void the_states_of_units_and_probes_are_passed_on(void **state)
+static void the_states_of_units_are_passed_on(void **state)
 {
 	static const struct {
-		const char *resources, *systemctl, *history, *expected;
+		const char *resources, *systemctl, *expected;
 	} rows[] = {
-		{ UNIT, "exit 1", "", "" },
-		{ UNIT, "echo loaded", RESULT("monitor", "7"), "" },
-		{ UNIT, "echo not-found", "", "lacks web\n" },
-		{ UNIT, "echo masked", "", "masks web\n" },
-		{ UNIT, "echo bad-setting", "", "rejects web\n" },
-		{ "<primitive id='web' class='lsb' type='qarb-none'/>", "", "", "lacks web\n" },
-		{ UNIT, "", RESULT("monitor", "5"), "lacks web\n" },
-		{ UNIT, "", RESULT("monitor", "2"), "rejects web\n" },
-		{ UNIT, "", RESULT("monitor", "5") RESULT("stop", "0"), "" },
-		{ MOUNT UNIT, "", RESULT("monitor", "5"), "" },
+		{ UNIT, "exit 1", "" },
+		{ UNIT, "echo loaded", "" },
+		{ UNIT, "echo not-found", "lacks web\n" },
+		{ UNIT, "echo masked", "masks web\n" },
+		{ UNIT, "echo bad-setting", "rejects web\n" },
+		{ "<primitive id='web' class='lsb' type='qarb-none'/>", "", "lacks web\n" },
 	};
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		program_replace("systemctl", rows[i].systemctl);
-		assert_string_equal(report(rows[i].resources, rows[i].history), rows[i].expected);
+		assert_string_equal(report(rows[i].resources), rows[i].expected);
 		program_replace("systemctl", NULL);
 	}
 }
@@ -58,7 +50,7 @@ static void the_states_of_units_and_probes_are_passed_on(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_states_of_units_and_probes_are_passed_on),
+		cmocka_unit_test(the_states_of_units_are_passed_on),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
