@@ -204,6 +204,7 @@ static const struct health *sample_health(const struct ipc_response *r)
 {
 	static const char *const down[] = { "" };
 	static struct health h;
+	static const struct health_service running = { "", "", &h.node[0] };
 
 	h = *health_judge(r);
 	h.verdict = HEALTH_UNPROTECTED;
@@ -212,6 +213,8 @@ static const struct health *sample_health(const struct ipc_response *r)
 	h.unchecked_nodes = 2;
 	h.down = down;
 	h.down_count = ARRAY_SIZE(down);
+	h.running = &running;
+	h.running_count = 1;
 	h.fatal_nodes = h.fatal_arbiters = h.lost = 0;
 	return &h;
 }

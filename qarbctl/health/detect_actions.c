@@ -3,7 +3,7 @@
  * fencing that is under way, and lets every action succeed. So these facts outrank it. */
 #include <string.h>
 
-#include "qarbctl/health/crmstate.h"
+#include "qarbctl/health/services.h"
 
 /* Unfencing has the action "on". */
 #define PENDING_FENCINGS "//fence_event[@status='pending'][@action!='on'][@target=$node]"
@@ -111,6 +111,7 @@ void detect_actions(struct health *h)
 
 	if (x == NULL)
 		return;
+	services_list(h, x);
 	check_fencings(h, x);
 	check_missing(h, x);
 	for (size_t i = 0; i < ARRAY_SIZE(actions); i++)

@@ -387,6 +387,55 @@ static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void
 	free(l);
 }
 
+#define IN_ROLE(id, role, node) RESOURCE(id, "ocf:a:b", "managed='true' role='" role "'", node)
+
+static int show_examined(int argc, char **argv)
+{
+	(void)argc;
+	(void)argv;
+	health_print(health_examine(&shown), NODES_MAX);
+	return 0;
+}
+
+static void assert_table(const char *resources, const char *table)
+{
+	crm_mon = status_text(STATE("", "%s"), resources);
+	assert_int_equal(call(show_examined, "health", NULL), 0);
+	assert_printed(status_text("NODE   MEMBER  VOTE  w1             RUNS\n%s", table));
+}
+
+static void the_table_shows_what_runs_on_each_member(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	const char *many = "";
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	assert_table(IN_ROLE("vip", "Started", "1") IN_ROLE("pg", "Master", "1")
+			     IN_ROLE("pg", "Unpromoted", "2") IN_ROLE("far", "Started", "remote"),
+		     "node1  yes     yes   ok             pg (promoted), vip\n"
+		     "node2  yes     yes   ok             pg (unpromoted)\n");
+	assert_table(RESOURCE("web", "ocf:a:b", "role='Started' failed='true'", "1")
+			     RESOURCE("power", "stonith:a", "role='Started'", "2"),
+		     "node1  yes     yes   ok             web (failed)\n"
+		     "node2  yes     yes   ok             -\n");
+	for (int i = 0; i < 20; i++)
+		many = status_text("%s" IN_ROLE("service%d", "Started", "1"), many, i);
+	assert_table(status_text("%s" IN_ROLE("pg", "Promoted", "1"), many),
+		     "node1  yes     yes   ok             pg (promoted), service0, service1, "
+		     "service2 and 17 more\n");
+	/* Until a lost node is fenced, crm_mon shows what it ran. */
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	cluster_ask(l, 0, 0);
+	assert_table(IN_ROLE("vip", "Started", "2"), "");
+	assert_printed("  ?     is down or cut off\n");
+	assert_int_equal(health_examine(&shown)->running_count, 0);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -399,6 +448,7 @@ int main(void)
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
 		cmocka_unit_test(no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
+		cmocka_unit_test(the_table_shows_what_runs_on_each_member),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);

@@ -10,7 +10,7 @@ scenario()
 	lab_qnetd_restart TERM 1
 	sleep 2
 	scene_both_vote
-	scene_health ': HEALTHY.*node1 wins.* node1 yes yes ok node2 yes yes ok' node1
+	scene_health ': HEALTHY.*node1 wins.* node1 yes yes ok.* node2 yes yes ok' node1
 	lab_expect service
 	scene_qnetd_split node1 node2
 }

@@ -12,7 +12,7 @@ scenario()
 	lab_qnetd_restart TERM 1
 	sleep 2
 	scene_both_vote
-	scene_health ': HEALTHY.*node1 wins.* node1 yes yes ok node2 yes yes ok' node2
+	scene_health ': HEALTHY.*node1 wins.* node1 yes yes ok.* node2 yes yes ok' node2
 	lab_expect service
 	scene_qnetd_split node1 node2
 	lab_require 20 "node2 has booted" lab_booted node2
