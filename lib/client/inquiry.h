@@ -11,6 +11,7 @@
  *     masks RESOURCE         its unit is masked
  *     rejects RESOURCE       its unit cannot be loaded
  *     problem CODE TEXT      see `qarbctl own-problems`
+ *     paused TEXT            how long and when its corosync was paused; from the same command
  *     unchecked REASON       the answer is incomplete
  *
  * Nodes may run different releases, so unknown messages and lines are ignored, and so is the rest

@@ -15,6 +15,7 @@ static struct {
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
+void __wrap_detect_pauses(struct health *h) __attribute__((alias("__wrap_detect_links")));
 void __wrap_detect_resources(struct health *h);
 void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_resources")));
 

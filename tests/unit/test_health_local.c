@@ -44,6 +44,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 }
 
 void __wrap_detect_links(struct health *h);
+void __wrap_detect_pauses(struct health *h) __attribute__((alias("__wrap_detect_links")));
 
 void __wrap_detect_links(struct health *h)
 {
