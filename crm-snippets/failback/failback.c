@@ -121,9 +121,9 @@ static int follow_earlier(struct failback *b, bool dry_run)
 	return failback_follow(b);
 }
 
-static int stay(const struct failback *b, xmlNode *shown, bool dry_run)
+static int stay(const struct failback *b, bool dry_run)
 {
-	if (!dry_run && failback_has_quorum(shown) && failback_has_idle_leftovers(b) &&
+	if (!dry_run && failback_has_idle_leftovers(b) &&
 	    failback_remove_leftovers(b) == COMMAND_DONE)
 		(void)printf("removed the constraints of an earlier failback\n");
 	(void)printf("%s is already on %s: nothing to do\n", b->rsc, b->to);
@@ -148,7 +148,7 @@ static int decide(struct failback *b, xmlNode *shown, bool dry_run)
 			"node",
 			b->rsc);
 	if (p.there && b->earlier == NULL)
-		return stay(b, shown, dry_run);
+		return stay(b, dry_run);
 	failback_check(b, shown);
 	failback_plan(b);
 	(void)fflush(stdout);
@@ -175,7 +175,6 @@ static xmlNode *read_status(struct failback *b)
 static int clear(struct failback *b, const char *config)
 {
 	xmlNode *shown;
-	bool has_quorum;
 	int code;
 
 	b->cfg = crm_open(NULL, config, false);
@@ -188,12 +187,6 @@ static int clear(struct failback *b, const char *config)
 	/* Meanwhile, another tool may have replaced our preference by its own. */
 	b->cfg = crm_open(NULL, config, false);
 	find_resource(b);
-	shown = read_status(b);
-	has_quorum = failback_has_quorum(shown);
-	cibxml_free(shown);
-	if (!has_quorum)
-		return command_refuse(COMMAND_UNSAFE,
-				      "refused: this partition has no quorum; nothing was removed");
 	if (!failback_has_leftovers(b)) {
 		(void)printf("no failback has left constraints for %s\n", b->rsc);
 		return COMMAND_DONE;

@@ -4,16 +4,11 @@
 
 #include "crm-snippets/failback/failback.h"
 
-bool failback_has_quorum(xmlNode *shown)
-{
-	return cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true");
-}
-
 const char *failback_obstacle(const struct failback *b, xmlNode *shown)
 {
 	const xmlNode *x = cluster_node_element(dom_find(shown, "nodes"), "name", b->to);
 
-	if (!failback_has_quorum(shown))
+	if (!cibxml_has(dom_find(shown, "current_dc"), "with_quorum", "true"))
 		return "this partition has no quorum";
 	if (cibxml_has(dom_find(shown, "cluster_options"), "maintenance-mode", "true"))
 		return "the cluster is in maintenance";

@@ -237,34 +237,52 @@ void failback_end_in(const struct failback *b, xmlNode *cib)
 
 #define CONSTRAINTS_PATH "/cib/configuration/constraints"
 
-/* returns: the exit code of cibadmin. What is already gone counts as removed. */
-static int change_cib(const char *const command[])
+/* A CIB that is changed without quorum can replace the cluster's when the node returns. Ask the
+ * controller, because the CIB can show the loss of a peer before that of quorum.
+ * returns: an exit code. */
+static int require_quorum(void)
+{
+	static const char *const command[] = { "crm_node", "--quorum", NULL };
+	const char *output;
+	int rc = runner_run(NULL, command, RUNNER_QUICK | RUNNER_CHANGES, &output);
+
+	if (text_starts_with(output, "1"))
+		return COMMAND_DONE;
+	if (text_starts_with(output, "0"))
+		return command_refuse(COMMAND_UNSAFE,
+				      "refused to change the CIB: this partition has no quorum");
+	crm_message("the CIB is not changed, because the quorum is unknown: crm_node %s",
+		    runner_text(rc));
+	return runner_exit(rc);
+}
+
+/* All changes pass through here. What is already gone counts as removed.
+ * returns: an exit code, or if_invalid if the CIB manager rejects the new configuration. */
+static int change_cib(const char *const command[], int if_invalid)
 {
 	const char *output;
-	int rc = runner_run(NULL, command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
+	int rc, code = require_quorum();
 
+	if (code != COMMAND_DONE)
+		return code;
+	rc = runner_run(NULL, command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
 	if (rc == CRM_EX_OK || rc == CRM_EX_NOSUCH)
-		return CRM_EX_OK;
+		return COMMAND_DONE;
 	if (rc > 0)
 		runner_complain(output);
 	crm_message("%s %s", command[0], runner_text(rc));
-	return rc;
-}
-
-static int exit_code_of(int rc)
-{
-	return rc == CRM_EX_OK ? COMMAND_DONE : runner_exit(rc);
+	return rc == CRM_EX_CONFIG ? if_invalid : runner_exit(rc);
 }
 
 /* Make one atomic change. The patch has no version, because each result of a monitor changes the
  * version of the CIB. in: removed, an array; added, their parent, or NULL.
- * returns: as change_cib(). */
+ * returns: an exit code, or FAILBACK_REJECTED if the added constraints were rejected. */
 static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode *added)
 {
 	xmlNode *patch = cibxml_parse("<diff format='2'/>");
 	unsigned long position = xmlChildElementCount(b->cfg->constraints) - array_count(removed);
 	const char *command[] = { "cibadmin", "--patch", "--xml-file", NULL, NULL };
-	int rc;
+	int code;
 
 	for (size_t i = 0; i < array_count(removed); i++)
 		dom_add(patch, "change", "operation", "delete", "path",
@@ -279,10 +297,10 @@ static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode
 		(void)xmlAddChild(change, xmlDocCopyNode(x, patch->doc, 1));
 	}
 	command[3] = scratch_save(patch);
-	rc = change_cib(command);
+	code = change_cib(command, added != NULL ? FAILBACK_REJECTED : COMMAND_FAILED);
 	scratch_free(command[3]);
 	cibxml_free(patch);
-	return rc;
+	return code;
 }
 
 int failback_begin(const struct failback *b)
@@ -292,7 +310,7 @@ int failback_begin(const struct failback *b)
 	time_t now = time(NULL), end = now + (time_t)MAX(b->timeout_s, FAILBACK_TIMEOUT_S);
 	struct draft d = { b, b->cfg->cib, cibxml_parse("<constraints/>"), end };
 	xmlNode **replaced = NULL;
-	int rc;
+	int code;
 
 	/* The guards must outlast operations that begin at the very end. */
 	for (ARRAY_EACH(op, b->operation))
@@ -306,9 +324,9 @@ int failback_begin(const struct failback *b)
 	for (CIBXML_EACH(x, b->cfg->constraints, "rsc_location"))
 		if (failback_replaces(b, x))
 			*ARRAY_APPEND(replaced) = x;
-	rc = patch_live(b, replaced, d.constraints);
+	code = patch_live(b, replaced, d.constraints);
 	cibxml_free(d.constraints);
-	return rc == CRM_EX_CONFIG ? FAILBACK_REJECTED : exit_code_of(rc);
+	return code;
 }
 
 /* returns: an XPath for the constraints whose first expression has an id with this beginning. */
@@ -324,12 +342,12 @@ int failback_remove(const struct failback *b, enum failback_part part)
 		"cibadmin", "--delete-all", "--force", "--xpath", path, NULL
 	};
 
-	return exit_code_of(change_cib(command));
+	return change_cib(command, COMMAND_FAILED);
 }
 
 int failback_remove_leftovers(const struct failback *b)
 {
-	return exit_code_of(patch_live(b, find_leftovers(b, b->cfg->constraints), NULL));
+	return patch_live(b, find_leftovers(b, b->cfg->constraints), NULL);
 }
 
 bool failback_has_leftovers(const struct failback *b)
