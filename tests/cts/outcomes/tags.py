@@ -37,14 +37,14 @@ def paused_beyond(story: Story, seconds: float) -> set[int]:
     return {e.nodes[0] for e in story.events if e.kind == "pause" and not 0 < e.seconds <= seconds}
 
 
-def lasts_until_eviction(story: Story, event: Event) -> bool:
-    return not event.seconds or event.seconds > (7 if story.profile == "fast" else 22)
+def lasts_until_eviction(event: Event) -> bool:
+    return not event.seconds or event.seconds > 58
 
 
 def loses_quorum_disk(story: Story, node: int) -> bool:
     """The node loses its path to a disk, and with it most of the arbiters."""
     arbiters = arbiters_in_faults(story)
-    lasting = [e for e in story.faults() if lasts_until_eviction(story, e)]
+    lasting = [e for e in story.faults() if lasts_until_eviction(e)]
     paths = {e.arbiter for e in lasting if e.kind == "arbiter-path" and e.nodes == [node]}
     lost = paths | {e.arbiter for e in lasting if e.kind == "arbiter-off"}
     return any(arbiters[k] == "disk" for k in paths) and 2 * len(lost) > len(arbiters)

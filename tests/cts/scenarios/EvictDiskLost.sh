@@ -3,6 +3,7 @@
 SCENARIO_TEXT="The disk path of one node fails while the ring is healthy: it is evicted once, at evict_after, and the other serves. A later short failure does nothing, and a long one is evicted again"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
+LAB_EVICT_AFTER=22500
 LAB_DISK=faulty
 
 scenario()

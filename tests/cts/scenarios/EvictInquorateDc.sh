@@ -3,6 +3,7 @@
 SCENARIO_TEXT="Two of three nodes are up, and qarbd hangs on the DC, which loses quorum and stops the service: it is evicted"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
+LAB_EVICT_AFTER=22500
 LAB_NODES=3
 LAB_DC=node1
 

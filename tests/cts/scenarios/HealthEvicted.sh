@@ -3,6 +3,7 @@
 SCENARIO_TEXT="The serving node loses its disk while evictions are on: health moves the service first, then the node is evicted, and the service does not notice"
 LAB_DEVICE=qarb
 LAB_BRIDGE=yes
+LAB_EVICT_AFTER=22500
 LAB_DISK=faulty
 LAB_HEALTH=migrate-on-red
 

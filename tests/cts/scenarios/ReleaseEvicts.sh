@@ -16,7 +16,7 @@ scenario()
 	lab_pacemaker_signal node2 STOP
 	sleep 30
 	lab_pacemaker_signal node2 CONT
-	scene_nobody_evicted "$LAB_HANG_SECONDS"
+	scene_nobody_evicted 50
 	scene_health ': HEALTHY' node1 node2
 	scene_hung_replaced lab_pacemaker_signal node1 STOP
 	lab_require 60 "node1 has power again" lab_has_power node1

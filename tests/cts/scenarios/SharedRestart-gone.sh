@@ -4,6 +4,7 @@ SCENARIO_TEXT="One of two survivors restarts qarbd, and the new one cannot start
 LAB_DEVICE=qarb
 LAB_NODES=3
 LAB_BRIDGE=yes
+LAB_EVICT_AFTER=22500
 LAB_DC=node1
 
 scenario()

@@ -5,7 +5,7 @@
 use_disk
 from=$(serving) to=$(idle)
 step "$from loses both paths" cables down "$from" 1 2
-step "it is spared for as long as a path failover takes" throughout 20 happened
+step "it is spared for as long as a path failover takes" throughout 50 happened
 step "$to does not poll for a ring that is not coming" not logged "$to" qarbd polled-ahead
 step "$to takes over" within 90 serves "$to"
 step "it has ordered the eviction" logged "$to" qarbd eviction-ordered
