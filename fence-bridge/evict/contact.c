@@ -9,7 +9,12 @@ void contact_watch(struct contact *c, uint32_t node_id, uint64_t now_ms)
 		*c = (struct contact){ .node_id = node_id, .due_ms = now_ms };
 }
 
-enum contact_step contact_take_step(struct contact *c, uint64_t now_ms)
+bool contact_awaits_disk(const struct contact *c, uint64_t disk_ms)
+{
+	return c->phase == CONTACT_ASKED && c->arrived && disk_ms < c->asked_ms;
+}
+
+enum contact_step contact_take_step(struct contact *c, uint64_t now_ms, uint64_t disk_ms)
 {
 	if (c->node_id == 0)
 		return CONTACT_WAIT;
@@ -20,7 +25,8 @@ enum contact_step contact_take_step(struct contact *c, uint64_t now_ms)
 		c->arrived = false;
 		return CONTACT_ASK;
 	}
-	if (c->phase == CONTACT_ASKED && now_ms >= c->echo_due_ms) {
+	if (c->phase == CONTACT_ASKED && now_ms >= c->echo_due_ms &&
+	    !contact_awaits_disk(c, disk_ms)) {
 		c->phase = CONTACT_ECHOING;
 		return CONTACT_ECHO;
 	}

@@ -9,6 +9,9 @@
  *
  * A broken ring holds back the question and its echo, and then delivers both at once. So the first
  * echo only shows that the question has arrived. The time to answer ends with a second one.
+ *
+ * Storage that stalls under both nodes may block only one controller, because the log of the other
+ * goes to the page cache. So the second echo also waits for a write to this node's system disk.
  */
 #ifndef QARB_FENCE_BRIDGE_EVICT_CONTACT_H
 #define QARB_FENCE_BRIDGE_EVICT_CONTACT_H
@@ -40,8 +43,10 @@ struct contact {
 
 /* in: node_id, 0 to end the watch. */
 void contact_watch(struct contact *c, uint32_t node_id, uint64_t now_ms);
+/* in: disk_ms, when a write to the system disk last ended. */
+bool contact_awaits_disk(const struct contact *c, uint64_t disk_ms);
 /* returns: what the caller must send now. */
-enum contact_step contact_take_step(struct contact *c, uint64_t now_ms);
+enum contact_step contact_take_step(struct contact *c, uint64_t now_ms, uint64_t disk_ms);
 void contact_answered(struct contact *c);
 void contact_echoed(struct contact *c, uint64_t now_ms);
 /* returns: for how long the controller has missed the questions that count. */

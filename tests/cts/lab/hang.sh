@@ -15,6 +15,7 @@ lab_evicting_pair()
 }
 
 # For scenario_boot: Pacemaker's logs and CIB get a filesystem of their own. It ends with the node.
+# lab_system_disk NODE [DIRECTORY]
 lab_system_disk()
 {
 	local image=$LAB_RAM/$1/system.img loop
@@ -24,10 +25,10 @@ lab_system_disk()
 	# shellcheck disable=SC2016
 	lab_in "$1" sh -e -c 'mknod /dev/system b $1
 		mount /dev/system /mnt
-		for d in /var/log/pacemaker /var/lib/pacemaker; do
+		for d in $2; do
 			cp -a --parents $d /mnt
 			mount --bind /mnt$d $d
-		done' sh "$(stat -c '%Hr %Lr' "$loop")" || :
+		done' sh "$(stat -c '%Hr %Lr' "$loop")" "${2:-/var/log/pacemaker /var/lib/pacemaker}" || :
 	losetup --detach "$loop"
 	lab_in "$1" mountpoint -q /var/lib/pacemaker || lab_fail "$1 has got no system disk"
 }
