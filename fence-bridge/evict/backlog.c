@@ -17,11 +17,19 @@ static bool backlog_pacemaker_stops(void)
 	return stops;
 }
 
-void backlog_fetch(struct bridge *b)
+bool backlog_refresh(void)
 {
 	const char *const refresh[] = { "attrd_updater", "--refresh", NULL };
+	char *text = cibsim_output_of(refresh, BACKLOG_WAIT_MS);
+	bool done = text != NULL;
 
-	free(cibsim_output_of(refresh, BACKLOG_WAIT_MS));
+	free(text);
+	return done;
+}
+
+void backlog_fetch(struct bridge *b)
+{
+	(void)backlog_refresh();
 	if (backlog_pacemaker_stops())
 		b->pacemaker_stops = true;
 }

@@ -9,7 +9,10 @@
 
 #include "fence-bridge/evict/bridge.h"
 
-/* Have the attributes written, and set b->pacemaker_stops. This waits for two local daemons. */
+/* Have the attributes written. This waits for the local attribute manager, and asks no other
+ * daemon. returns: whether it has taken the request. */
+bool backlog_refresh(void);
+/* Do that, and set b->pacemaker_stops. This waits for two local daemons. */
 void backlog_fetch(struct bridge *b);
 
 #endif
