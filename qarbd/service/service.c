@@ -113,11 +113,12 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 }
 
 /* A node that has not had the vote yet loses nothing by a revocation, or by a "no" while the first
- * decision is pending. Every start has such events, so they are only of use for debugging. */
+ * decision is pending. Every start has such events, so they are only of use for debugging. If an
+ * arbiter really fails, its worker logs that. */
 static bool service_is_routine(struct shm_logged *logged, const struct log_event *e)
 {
 	bool pending = e->b == REASON_STARTING || e->b == REASON_SYNC_TIMEOUT ||
-		       e->b == REASON_REVOKED;
+		       e->b == REASON_REVOKED || e->b == REASON_NO_ARBITER;
 
 	if (e->id == LOG_VOTE_YES || e->id == LOG_LEASE_CARRIED || e->id == LOG_COROSYNC_GONE)
 		logged->has_voted = e->id != LOG_COROSYNC_GONE;

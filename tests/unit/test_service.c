@@ -243,7 +243,7 @@ static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
 
 	(void)state;
 	atomic_store(&m->ending, 1);
-	decider_logs(LOG_VOTE_NO, REASON_NO_ARBITER);
+	decider_logs(LOG_VOTE_NO, REASON_NOT_GRANTED);
 	run_service();
 	assert_int_equal(count_of("N vote-no"), 1);
 	for (size_t i = 0; i < ARRAY_SIZE(steps); i++) {
@@ -251,9 +251,10 @@ static void only_a_node_that_had_the_vote_logs_a_revocation(void **state)
 		decider_logs(steps[i].before, 0);
 		decider_logs(LOG_REVOKED, 0);
 		decider_logs(LOG_VOTE_NO, REASON_SYNC_TIMEOUT);
+		decider_logs(LOG_VOTE_NO, REASON_NO_ARBITER);
 		run_service();
 		assert_int_equal(count_of(steps[i].lines[0]), 1);
-		assert_int_equal(count_of(steps[i].lines[1]), 1);
+		assert_int_equal(count_of(steps[i].lines[1]), 2);
 	}
 }
 
