@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* cold_start, as status and the log show it. The stories cold-... have the decisions. */
 #include "fixture_evict.h"
+#include "model/weight.h"
 
 static enum vote_reason reason_of(const struct lab *l, uint32_t i)
 {
@@ -58,11 +59,49 @@ static void a_reload_with_any_ends_the_wait(void **state)
 	free(l);
 }
 
+/* Both nodes lose power, and node 2 boots alone.  returns: the primary that it reports. */
+static uint32_t boot_second_node(struct lab *l, uint64_t host_life, uint64_t ring)
+{
+	static const uint32_t second[] = { 2 };
+	static struct arb_status s;
+
+	l->node[0].up = false;
+	lab_start(l, 1, host_life);
+	lab_view(l, 1, ring, second, 1);
+	for (int i = 0; i < 600 && (i < 10 || l->node[1].last_poll != ANSWER_YES); i++) {
+		lab_run(l, 100);
+		arb_report(&l->node[1].arb, l->now_ms, &s);
+		if (s.adopt_at_ms != 0)
+			assert_int_not_equal(s.reason, REASON_NO_ARBITER);
+	}
+	assert_int_equal(l->node[1].last_poll, ANSWER_YES);
+	lab_run(l, 10000);
+	return s.last_primary;
+}
+
+static void a_boot_finds_the_primary_of_the_last_grant(void **state)
+{
+	(void)state;
+	for (uint32_t promoted = 0; promoted <= 1; promoted++) {
+		struct lab *l = lab_of(2);
+		struct event e = { .type = EVENT_WEIGHT,
+				   .u.weight = WEIGHT_PROMOTED - 1 + promoted };
+
+		send_event(l, 0, &e);
+		lab_run(l, 2000);
+		assert_int_equal(boot_second_node(l, 202, 13), promoted);
+		/* Its slot still has that weight, but node 2 has gone on without it. */
+		assert_int_equal(boot_second_node(l, 203, 17), 0);
+		free(l);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_waits_reports_why),
 		cmocka_unit_test(a_reload_with_any_ends_the_wait),
+		cmocka_unit_test(a_boot_finds_the_primary_of_the_last_grant),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Without quorum, Pacemaker can only stop what it finds. A database that has crashed fails that
+ * stop, so its node would fence itself at each boot. And after a power cut, a standby that lagged
+ * must not be promoted only because it boots faster than the primary.
+ *
+ * Only the first seconds of the wait block Pacemaker's start job. Then systemd skips that job, so
+ * that the boot or `pcs cluster start` can end, and this process starts Pacemaker later.
+ */
+#include "qarbctl/node/startwait.h"
+
+#include <corosync/cpg.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cib/cibfence.h"
+#include "cib/cibproperty.h"
+#include "qarbctl/node/unit.h"
+#include "qarbctl/status/statustext.h"
+#include "sys/clock.h"
+#include "sys/notify.h"
+#include "sys/smallfile.h"
+
+/* pacemaker.service has the condition that this file does not exist. */
+#define STARTWAIT_REASON "/run/qarb-wait/reason"
+/* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote. */
+#define STARTWAIT_PRIMARY STATE_DIR "/awaited-primary"
+/* A node that boots later than that learns of the wait from this process group of corosync. */
+#define STARTWAIT_GROUP "qarb-wait"
+
+enum {
+	STARTWAIT_BLOCK_MS = 10000,
+	STARTWAIT_PRIMARY_MS = 300000,
+	STARTWAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
+	STARTWAIT_POLL_MS = 500,
+};
+
+enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY };
+
+struct startwait {
+	uint64_t begin_ms;
+	uint64_t answered_ms; /* the last status of qarbd */
+	uint32_t primary_id;  /* 0: none */
+	const char *primary_name;
+	enum awaited announced;
+};
+
+static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
+{
+	const xmlNode *resources = cibxml_child(configuration, "resources");
+
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		if (cibxml_is(n, "master") ||
+		    cibvalue_number(cibxml_attribute(n, "promoted-max"), 0) > 0)
+			return true;
+		if (cibxml_is(n, "clone") &&
+		    cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable", NULL)) == 1)
+			return true;
+	}
+	return false;
+}
+
+static bool cib_needs_the_wait(void)
+{
+	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	const xmlNode *configuration = cibxml_child(cib, "configuration");
+	xmlHashTable *ids = cibxml_index(configuration);
+	const char *policy = cibproperty_get(ids, configuration, "no-quorum-policy").value;
+	bool needed = cib_has_roles(ids, configuration) && !cibvalue_is(policy, "ignore");
+
+	xmlHashFree(ids, NULL);
+	cibxml_free(cib);
+	return needed;
+}
+
+/* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
+static bool startwait_applies(void)
+{
+	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
+	       unit_has("pacemaker", "ExecMainStartTimestampMonotonic", "0");
+}
+
+/* Whether a process on any member has joined this group. */
+static bool group_exists(const char *name)
+{
+	const char *line = CHANGE_ASK("corosync-cpgtool") ? strstr(change_output, name) : NULL;
+
+	return line != NULL && line > change_output && line[-1] == '\n';
+}
+
+/* The membership ends with this process. Without it, other nodes only wait less. */
+static void group_join(void)
+{
+	static const struct cpg_name group = { sizeof(STARTWAIT_GROUP) - 1, STARTWAIT_GROUP };
+	static cpg_callbacks_t none;
+	static cpg_handle_t handle;
+	static bool connected, joined;
+
+	connected = connected || cpg_initialize(&handle, &none) == CS_OK;
+	joined = joined || (connected && cpg_join(handle, &group) == CS_OK);
+}
+
+static void note_primary(struct startwait *w, const struct ipc_status *s)
+{
+	if (w->primary_id == 0 && s->arb.last_primary != 0) {
+		w->primary_id = s->arb.last_primary;
+		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", w->primary_id), 0644);
+	}
+	if (w->primary_id == 0)
+		return;
+	if (w->primary_name == NULL)
+		w->primary_name = status_text("%s", status_node_called(s, w->primary_id));
+	group_join();
+}
+
+static bool awaits_primary(const struct startwait *w, const struct ipc_status *s)
+{
+	uint64_t waited_ms = clock_now_ms() - w->begin_ms;
+
+	if (s->arb.policy.cold_start == COLD_START_ANY || s->arb.alone ||
+	    s->arb.view.members.count >= s->node_count || waited_ms >= STARTWAIT_PRIMARY_MS)
+		return false;
+	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
+	if (group_exists("crmd"))
+		return false;
+	if (w->primary_id != 0)
+		return !members_contain(&s->arb.view.members, w->primary_id);
+	/* Two of three nodes have quorum before they have read the arbiter. */
+	if (s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS)
+		return true;
+	return group_exists(STARTWAIT_GROUP);
+}
+
+static enum awaited startwait_look(struct startwait *w)
+{
+	const struct ipc_status *s = change_ask_qarbd();
+
+	if (s == NULL)
+		return clock_now_ms() < w->answered_ms + STARTWAIT_SILENCE_MS ? AWAITS_QUORUM
+									      : AWAITS_NOTHING;
+	w->answered_ms = clock_now_ms();
+	note_primary(w, s);
+	if (!s->arb.quorate)
+		return AWAITS_QUORUM;
+	return awaits_primary(w, s) ? AWAITS_PRIMARY : AWAITS_NOTHING;
+}
+
+static const char *startwait_sentence(const struct startwait *w, enum awaited awaited)
+{
+	uint64_t left_ms = w->begin_ms + STARTWAIT_PRIMARY_MS - clock_now_ms();
+	time_t end = time(NULL) + (time_t)(left_ms / 1000);
+	char until[16] = "";
+	struct tm local;
+
+	if (awaited == AWAITS_QUORUM)
+		return "Pacemaker starts when this node has quorum, which the recovery of a "
+		       "database needs";
+	if (localtime_r(&end, &local) != NULL)
+		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
+	return status_text(
+		"Pacemaker waits until %s for the former primary, which may have newer data: %s",
+		until, w->primary_name != NULL ? w->primary_name : "a missing node");
+}
+
+static bool startwait_announce(struct startwait *w, enum awaited awaited)
+{
+	const char *sentence = startwait_sentence(w, awaited);
+
+	(void)printf("%s: see 'qarbctl health'. If the missing nodes are off and stay off, "
+		     "'qarbctl alone --others-are-off' ends the wait\n",
+		     sentence);
+	(void)fflush(stdout);
+	w->announced = awaited;
+	return change_write(STARTWAIT_REASON, status_text("%s\n", sentence), 0644);
+}
+
+static void startwait_release_job(void)
+{
+	while (!notify_ready())
+		clock_sleep_ms(STARTWAIT_POLL_MS);
+}
+
+static void startwait_wait(void)
+{
+	struct startwait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
+	char *recorded = node_load(STARTWAIT_PRIMARY);
+	enum awaited awaited;
+
+	w.primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
+	free(recorded);
+	while ((awaited = startwait_look(&w)) != AWAITS_NOTHING) {
+		/* Somebody has called startwait_end(). */
+		if (w.announced != AWAITS_NOTHING && access(STARTWAIT_REASON, F_OK) != 0)
+			return;
+		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + STARTWAIT_BLOCK_MS) {
+			if (!startwait_announce(&w, awaited))
+				return;
+			startwait_release_job();
+		}
+		clock_sleep_ms(STARTWAIT_POLL_MS);
+	}
+}
+
+bool startwait_run(void)
+{
+	bool good = true;
+
+	if (startwait_applies()) {
+		startwait_wait();
+		/* That mode lets a stop win which has just been ordered. */
+		good = startwait_end() && CHANGE_RUN("systemctl", "--no-block", "--job-mode=fail",
+						     "start", "pacemaker");
+	}
+	(void)node_mark(STARTWAIT_PRIMARY, false);
+	startwait_release_job();
+	return good;
+}
+
+const char *startwait_reason(void)
+{
+	static char line[256];
+
+	return smallfile_read_line(STARTWAIT_REASON, line, sizeof(line)) ? line : NULL;
+}
+
+bool startwait_end(void)
+{
+	return node_mark(STARTWAIT_REASON, false);
+}

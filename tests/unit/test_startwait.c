@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When qarb-wait.service starts Pacemaker, with a mock qarbd, systemd, corosync and clock. */
+#include <corosync/cpg.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "cib/cibxml.h"
+#include "qarbctl/node/node.h"
+#include "qarbctl/node/startwait.h"
+
+#define CIB(properties, resources)                                                                 \
+	"<cib><configuration><crm_config><cluster_property_set id='p'>" properties                 \
+	"</cluster_property_set></crm_config><resources>" resources                                \
+	"</resources></configuration></cib>"
+#define CLONE(promotable)                                                                          \
+	"<clone id='c'><meta_attributes id='m'><nvpair id='n' name='promotable' "                  \
+	"value='" promotable "'/></meta_attributes></clone>"
+
+enum { NEVER = 100000, UNTOUCHED = -1 };
+
+/* This is node 2 of three. Times are in seconds since the start of the wait. */
+static const struct boot {
+	const char *cib; /* NULL: it has a promotable clone */
+	bool pacemaker_ran, no_qarbd, any;
+	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s;
+	const char *recorded, *group;
+	int start_s; /* the expected start of Pacemaker */
+} * boot;
+static uint64_t now_ms, ready_ms;
+static int started_s;
+static bool has_reason, has_record, joined;
+
+uint64_t __wrap_clock_now_ms(void);
+void __wrap_clock_sleep_ms(uint64_t ms);
+bool __wrap_notify_ready(void);
+xmlNode *__wrap_cibxml_read(const char *path);
+const struct ipc_status *__wrap_change_ask_qarbd(void);
+bool __wrap_change_run(const char *const argv[], bool report);
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
+bool __wrap_node_mark(const char *path, bool present);
+char *__wrap_node_load(const char *path);
+int __wrap_access(const char *path, int mode);
+cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks);
+cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group);
+
+static bool has_passed(uint32_t s)
+{
+	return s != 0 && now_ms >= s * UINT64_C(1000);
+}
+
+uint64_t __wrap_clock_now_ms(void)
+{
+	return now_ms;
+}
+
+void __wrap_clock_sleep_ms(uint64_t ms)
+{
+	now_ms += ms;
+	assert_false(has_passed(NEVER));
+}
+
+bool __wrap_notify_ready(void)
+{
+	ready_ms = min_u64(ready_ms, now_ms);
+	return true;
+}
+
+xmlNode *__wrap_cibxml_read(const char *path)
+{
+	(void)path;
+	return cibxml_parse(boot->cib != NULL ? boot->cib : CIB("", CLONE("true")));
+}
+
+const struct ipc_status *__wrap_change_ask_qarbd(void)
+{
+	static struct ipc_status s = { .node_count = 3, .arb.adopt_at_ms = 1 };
+
+	s.arb.policy.cold_start = boot->any ? COLD_START_ANY : COLD_START_LAST;
+	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
+	s.arb.last_primary = boot->primary;
+	s.arb.view.members = (struct members){ 0 };
+	(void)members_add(&s.arb.view.members, 2);
+	if (has_passed(boot->primary_back_s))
+		(void)members_add(&s.arb.view.members, 1);
+	return has_passed(boot->silent_s) ? NULL : &s;
+}
+
+bool __wrap_change_run(const char *const argv[], bool report)
+{
+	const char *answer = "";
+
+	(void)report;
+	if (strcmp(argv[0], "corosync-cpgtool") == 0) {
+		answer = boot->group != NULL ? boot->group : "Group Name\nqarb";
+	} else if (strcmp(argv[1], "show") != 0) {
+		assert_string_equal(argv[4], "pacemaker");
+		assert_false(has_reason);
+		started_s = (int)(now_ms / 1000);
+	} else if (strcmp(argv[5], "qarbd") == 0) {
+		answer = boot->no_qarbd ? "inactive" : "active";
+	} else {
+		answer = boot->pacemaker_ran ? "8123456" : "0";
+	}
+	change_output = status_text("%s", answer);
+	return true;
+}
+
+bool __wrap_node_mark(const char *path, bool present)
+{
+	*(strstr(path, "reason") != NULL ? &has_reason : &has_record) = present;
+	return true;
+}
+
+bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
+{
+	(void)mode;
+	if (strstr(path, "reason") == NULL)
+		assert_string_equal(text, "1\n");
+	return __wrap_node_mark(path, true);
+}
+
+char *__wrap_node_load(const char *path)
+{
+	(void)path;
+	return boot->recorded != NULL ? strdup(boot->recorded) : NULL;
+}
+
+int __wrap_access(const char *path, int mode)
+{
+	(void)path, (void)mode;
+	return has_reason && !has_passed(boot->ended_s) ? 0 : -1;
+}
+
+cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks)
+{
+	(void)callbacks;
+	*handle = 1;
+	return CS_OK;
+}
+
+cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
+{
+	(void)handle;
+	assert_string_equal(group->value, "qarb-wait");
+	joined = true;
+	return CS_OK;
+}
+
+static void play(const struct boot *cases, size_t count)
+{
+	for (boot = cases; boot < cases + count; boot++) {
+		now_ms = 0;
+		ready_ms = UINT64_MAX;
+		started_s = UNTOUCHED;
+		assert_true(startwait_run());
+		assert_int_equal(started_s, boot->start_s);
+		assert_true(ready_ms <= 10000);
+		assert_false(has_record);
+	}
+}
+
+static void other_clusters_and_later_starts_do_not_wait(void **state)
+{
+	static const struct boot cases[] = {
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = "no XML" },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = CIB("", CLONE("false")) },
+		{ .quorum_s = NEVER,
+		  .start_s = UNTOUCHED,
+		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
+			     CLONE("true")) },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_ran = true },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+}
+
+static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **state)
+{
+	static const struct boot cases[] = {
+		{ .start_s = 0 },
+		{ .quorum_s = 57, .start_s = 57, .any = true },
+		{ .quorum_s = 57, .start_s = 57, .cib = CIB("", "<master id='m'/>") },
+		{ .quorum_s = 57,
+		  .start_s = 57,
+		  .cib = CIB("", "<bundle id='b'><podman promoted-max='1'/></bundle>") },
+		{ .quorum_s = 3600, .start_s = 3600, .group = "Group Name\ncrmd" },
+		{ .quorum_s = NEVER, .ended_s = 40, .start_s = 40 },
+		{ .quorum_s = NEVER, .silent_s = 40, .start_s = 69 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+}
+
+static void the_former_primary_is_awaited_for_five_minutes(void **state)
+{
+	static const struct boot cases[] = {
+		{ .primary = 1, .quorum_s = 35, .start_s = 300 },
+		{ .primary = 1, .primary_back_s = 60, .start_s = 60 },
+		{ .primary = 1, .ended_s = 40, .start_s = 40 },
+		{ .primary = 1, .any = true, .start_s = 0 },
+		{ .primary = 1, .group = "Group Name\ncrmd", .start_s = 0 },
+		{ .recorded = "1\n", .start_s = 300 },
+		{ .group = "Group Name\nqarb-wait", .start_s = 300 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+	assert_true(joined);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(other_clusters_and_later_starts_do_not_wait),
+		cmocka_unit_test(
+			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
+		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
