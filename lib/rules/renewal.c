@@ -3,12 +3,18 @@
 
 #include <string.h>
 
+#include "base/bytes.h"
 #include "base/mutant.h"
 #include "base/util.h"
 
 bool renewal_same_disk(const struct disk_id *a, const struct disk_id *b)
 {
 	return a->generation == b->generation && memcmp(a->uuid, b->uuid, UUID_SIZE) == 0;
+}
+
+uint64_t renewal_short_uuid(const uint8_t uuid[UUID_SIZE])
+{
+	return bytes_load_u64(uuid) | 1;
 }
 
 /* Two copies of a witness may have got different disks of one generation. Disks of generation 0

@@ -23,6 +23,8 @@ enum renewal_verdict {
 };
 
 bool renewal_same_disk(const struct disk_id *a, const struct disk_id *b);
+/* returns: a number that stands for the UUID, and is never 0. */
+uint64_t renewal_short_uuid(const uint8_t uuid[UUID_SIZE]);
 /* in: recorded, the newest disk that this node has recorded; found, the disk of the witness. */
 enum renewal_verdict renewal_judge(const struct disk_id *recorded, const struct disk_id *found);
 
