@@ -11,7 +11,6 @@
 #include "sys/clock.h"
 #include "qarbd/service/ipc_server.h"
 #include "qarbd/service/log_sink.h"
-#include "qarbd/service/machine.h"
 #include "qarbd/service/qdevice_socket.h"
 #include "qarbd/service/throttle.h"
 #include "client/qdevice.h"
@@ -131,7 +130,6 @@ static void service_note_use(struct service *s, uint32_t arbiter)
 {
 	struct shm_disk disk;
 
-	machine_remember();
 	if (LATEST_GET(&s->m->diskio[arbiter].disk, &disk) != 0)
 		(void)!blkdev_note_use(arbiter, s->config.cluster_name, disk.facts.uuid);
 }
