@@ -6,6 +6,7 @@
 #include "config/sbdcover.h"
 #include "model/config_key.h"
 #include "qarbctl/health/accept.h"
+#include "qarbctl/shared/quorumstate.h"
 #include "rules/timing.h"
 
 /* returns: the sentence that ends a refusal. It is empty if `set` cannot be used yet. */
@@ -64,11 +65,34 @@ static const char *guard_short_sbd(const struct policy *p)
 		(uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
 }
 
+static const char *guard_waiting_last_node(const struct harm_facts *facts)
+{
+	struct quorumstate state;
+	struct harm harm;
+
+	if (harm_find(HARM_LAST_NODE_WAITS, facts, &harm))
+		return status_text("%s; %s", harm.text, harm.cure);
+	if (facts->config->policy.algorithm != ALGORITHM_LMS)
+		return NULL;
+	state = quorumstate_ask();
+	if (!state.wait_for_all || state.two_node)
+		return NULL;
+	return "corosync keeps wait_for_all until it restarts, so with lms a last node could lose "
+	       "quorum for good: first stop and start the cluster on one node after the other";
+}
+
 const char *guard_takeover(const struct config_items *items, const struct config *config)
 {
+	const char *why = NULL;
+
 	if (policy_has_slots(&config->policy))
 		return NULL;
-	return guard_accepts(items, PROBLEM_QNETD_WAIT) ? NULL : guard_short_sbd(&config->policy);
+	if (!guard_accepts(items, PROBLEM_LAST_NODE_WAITS))
+		why = guard_waiting_last_node(
+			&(struct harm_facts){ .items = items, .config = config });
+	if (why == NULL && !guard_accepts(items, PROBLEM_QNETD_WAIT))
+		why = guard_short_sbd(&config->policy);
+	return why;
 }
 
 void guard_require_takeover(const struct job *job)
