@@ -71,6 +71,9 @@ static void refuse_wrong_certificates(const struct job *job, const struct conf *
 	    (config_parse(&f->items, &c, &ignored) != RC_OK && c.net.host[0] == 0))
 		return;
 	trial = qnetd_try(&c);
+	/* Unlike qarbd, corosync-qdevice then does without TLS. */
+	if (trial.failure == FAILURE_TLS_DIFFERS && c.net.tls == NET_TLS_ON)
+		return;
 	if (leave_blames_certificates(trial.failure))
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qdevice could not use the qnetd: %s",
 			     trial.why);

@@ -8,6 +8,7 @@
 #include <poll.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -291,6 +292,28 @@ enum rc qnetd_ask(struct qnetd *q, const struct qnet_request *request, struct qn
 	return rc;
 }
 
+/* Anyone on the path can say that the server has no TLS. So a node that could check the server must
+ * not believe that. It counts as such a node unless its database is certainly missing. */
+static bool qnetd_has_certificates(struct qnetd *q)
+{
+	static const char *const files[] = { "cert9.db", "cert8.db" };
+	char why[NET_WHY_SIZE], path[QDEVICE_OPTION_SIZE + sizeof("/cert9.db")];
+	const char *dir = q->options.nssdb_dir;
+	struct stat st;
+
+	if (!qdevice_options_load(&q->options, why, sizeof(why)))
+		return true;
+	/* NSS allows the format of the database before its directory. */
+	if (strncmp(dir, "sql:", 4) == 0 || strncmp(dir, "dbm:", 4) == 0)
+		dir += 4;
+	for (size_t i = 0; i < ARRAY_SIZE(files); i++) {
+		(void)snprintf(path, sizeof(path), "%s/%s", dir, files[i]);
+		if (stat(path, &st) == 0 || errno != ENOENT)
+			return true;
+	}
+	return false;
+}
+
 static enum rc qnetd_greet(struct qnetd *q)
 {
 	enum net_tls own = q->config->net.tls;
@@ -308,6 +331,11 @@ static enum rc qnetd_greet(struct qnetd *q)
 				  "the answer is not that of a corosync-qnetd");
 	if (reply.tls == QNET_TLS_OFF && own == NET_TLS_REQUIRED)
 		return qnetd_fail(q, FAILURE_TLS_DIFFERS, "it has no TLS, but net.tls is required");
+	if (reply.tls == QNET_TLS_OFF && own == NET_TLS_ON && qnetd_has_certificates(q))
+		return qnetd_fail(
+			q, FAILURE_TLS_DIFFERS,
+			"it has no TLS, but this node has certificates: start it with TLS, "
+			"or set net.tls to off");
 	if (reply.tls == QNET_TLS_REQUIRED && own == NET_TLS_OFF)
 		return qnetd_fail(q, FAILURE_TLS_DIFFERS, "it requires TLS, but net.tls is off");
 	if (reply.tls == QNET_TLS_OFF || own == NET_TLS_OFF)
