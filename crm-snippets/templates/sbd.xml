@@ -3,6 +3,7 @@
   or sbd resets nodes that are still waiting for the vote. With a disk, the timeout is in the disk's header
   (sbd -d DISK -1 S -4 M create; dump shows it). stonith-timeout must be longer than msgwait, M.
   Without a disk, stonith-watchdog-timeout must be twice the watchdog timeout, and at least 15 s.
+  With a qnetd, that property or msgwait must also be 35 s longer than the watchdog timeout.
   Pacemaker 3.0.2 and later call these properties fencing-timeout and fencing-watchdog-timeout.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
