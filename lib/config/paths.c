@@ -7,7 +7,7 @@
 
 #include <dirent.h>
 #include <fnmatch.h>
-#include <ifaddrs.h>
+#include <linux/if.h>
 #include <linux/rtnetlink.h>
 #include <netdb.h>
 #include <netinet/in.h>
@@ -80,6 +80,59 @@ static size_t paths_address(const void *address, uint8_t bytes[sizeof(struct in6
 	return 0;
 }
 
+bool paths_same_network(const void *a, const void *b, const void *mask)
+{
+	uint8_t x[sizeof(struct in6_addr)], y[sizeof(x)], bits[sizeof(x)];
+	size_t size = paths_address(a, x);
+
+	if (size == 0 || paths_address(b, y) != size)
+		return false;
+	memset(bits, 0xff, sizeof(bits));
+	(void)paths_address(mask, bits);
+	for (size_t i = 0; i < size; i++)
+		if (((x[i] ^ y[i]) & bits[i]) != 0)
+			return false;
+	return true;
+}
+
+bool paths_same_interface(const char *a, const char *b)
+{
+	size_t size = strcspn(a, ":");
+
+	return size == strcspn(b, ":") && strncmp(a, b, size) == 0;
+}
+
+static bool paths_has_carrier(const struct ifaddrs *all, const char *interface)
+{
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next)
+		if (paths_same_interface(i->ifa_name, interface))
+			return (i->ifa_flags & IFF_LOWER_UP) != 0;
+	return false;
+}
+
+/* The ports of its guests keep up the carrier of a bridge. Unlike a card, they have no device. */
+bool paths_has_cable(const struct ifaddrs *all, const char *interface)
+{
+	struct interfaces stack = { 0 };
+	bool has_card = false;
+
+	if (!paths_has_carrier(all, interface))
+		return false;
+	interfaces_add(&stack, interface);
+	interfaces_add_lower(&stack);
+	for (uint32_t i = 0; i < stack.count; i++) {
+		char path[sizeof("/sys/class/net//device") + IF_NAMESIZE];
+
+		(void)snprintf(path, sizeof(path), "/sys/class/net/%s/device", stack.name[i]);
+		if (access(path, F_OK) != 0)
+			continue;
+		if (paths_has_carrier(all, stack.name[i]))
+			return true;
+		has_card = true;
+	}
+	return !has_card;
+}
+
 /* returns: the index of the interface in the kernel's answer, or 0 if it has no route. */
 static uint32_t paths_read_route(const uint8_t *answer, size_t size)
 {
@@ -143,11 +196,8 @@ static struct addrinfo *paths_resolve(const char *host)
 static void paths_add_holders(const struct ifaddrs *all, const struct sockaddr *address,
 			      struct interfaces *set)
 {
-	uint8_t wanted[sizeof(struct in6_addr)], found[sizeof(struct in6_addr)];
-	size_t size = paths_address(address, wanted);
-
-	for (const struct ifaddrs *i = all; size != 0 && i != NULL; i = i->ifa_next)
-		if (paths_address(i->ifa_addr, found) == size && memcmp(wanted, found, size) == 0)
+	for (const struct ifaddrs *i = all; i != NULL; i = i->ifa_next)
+		if (paths_same_network(i->ifa_addr, address, NULL))
 			interfaces_add(set, i->ifa_name);
 }
 

@@ -3,6 +3,7 @@
 #ifndef QARB_CONFIG_PATHS_H
 #define QARB_CONFIG_PATHS_H
 
+#include <ifaddrs.h>
 #include <net/if.h>
 
 #include "config/config.h"
@@ -22,5 +23,13 @@ struct paths {
 
 /* This looks up names, but sends nothing to a node or a witness. in: c, parsed from items. */
 struct paths paths_compare(const struct config_items *items, const struct config *c);
+
+/* Are these addresses the same within the mask? in: mask, NULL for all bits; a and b may be NULL.
+ */
+bool paths_same_network(const void *a, const void *b, const void *mask);
+/* Do these names differ at most by a label, such as that of eth0:1? */
+bool paths_same_interface(const char *a, const char *b);
+/* Has this interface a carrier, and if it is stacked on network cards, one of these too? */
+bool paths_has_cable(const struct ifaddrs *all, const char *interface);
 
 #endif

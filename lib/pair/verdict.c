@@ -42,6 +42,12 @@ static bool winner_is_heavier(const struct pair *p)
 	       p->verdict.won == (stance_weight(p) > its->weight);
 }
 
+/* Then the peer has become unfit or was unplugged after its last hello. */
+static bool lighter_node_has_won(const struct pair *p)
+{
+	return p->verdict.won && p->policy.workload && stance_weight(p) < p->peer.hello.weight;
+}
+
 static bool only_winner_has_enough_votes(const struct pair *p)
 {
 	return stance_votes_suffice(p, p->node_id) == p->verdict.won &&
@@ -65,6 +71,8 @@ static enum rank_step deciding_step(const struct pair *p)
 		return RANK_ABLE;
 	if (winner_is_heavier(p))
 		return RANK_WORKLOAD;
+	if (lighter_node_has_won(p))
+		return RANK_FITNESS;
 	if (v->won == stance_wins_ties(p))
 		return RANK_TIE_BREAKER;
 	/* The peer has changed since its last hello, or has never sent one. */

@@ -49,6 +49,7 @@ void fitness_compute(const struct heuristics *h, const struct check_states *s, s
 	f->count = h->count;
 	f->min_score = h->min_score;
 	f->known = true;
+	f->holder_stays = h->holder_stays;
 	f->run_ms = fitness_run_ms(h);
 	for (uint32_t i = 0; i < h->count && i < s->count; i++) {
 		const struct check_config *c = &h->check[i];

@@ -49,6 +49,8 @@ bool fitness_ring_yields(struct arb *a, const struct choice *c, const struct con
 {
 	bool less_fit = false;
 
+	if (a->checks.fitness.holder_stays && RULE(a_gateway_only_ranks))
+		return false;
 	for (uint32_t i = 0; i < c->count && own->fit_votes == 0; i++) {
 		const struct contender *o = &c->contender[i];
 

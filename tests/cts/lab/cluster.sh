@@ -94,7 +94,7 @@ lab_device_conf()
 			$LAB_DEVICE_LINES
 			$([[ -z $LAB_NET_QARBD || -z $LAB_QARB ]] || printf '        qarb {\n%s\n        }' "$LAB_QARB")
 			        net {
-			            host: $(lab_addr qnetd)
+			            host: $LAB_QNETD_HOST
 			            algorithm: $LAB_NET_ALGORITHM
 			            tls: $LAB_NET_TLS
 			            tie_breaker: $LAB_TIE

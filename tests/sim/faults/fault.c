@@ -385,6 +385,9 @@ void fault_do(struct world *w, enum op op, struct node *n, uint32_t param, uint3
 	case OP_BRIDGE_GONE:
 		fencing_bridge_gone(w, n);
 		break;
+	case OP_CABLES:
+		checks_set_cables(w, n, (enum cables)param);
+		break;
 	case OP_UNFIT:
 		unfit(w, n, param);
 		break;

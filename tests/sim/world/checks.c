@@ -28,12 +28,25 @@ void checks_start(struct world *w, struct node *n)
 		queue_push(w, w->now + MS, EV_CHECKS_STEP, n->index, n->vq.epoch, 0);
 }
 
+const char *const cables_name[CABLES_COUNT] = { "plugged", "links-down", "unplugged" };
+
+void checks_set_cables(struct world *w, struct node *n, enum cables cables)
+{
+	TRACE(w, "node %u: its cables are %s", n->id, cables_name[cables]);
+	n->checks.cables = cables;
+	n->decider.fitness_changed = true;
+	decider_wake(w, n);
+}
+
 struct fitness checks_fitness(const struct world *w, const struct node *n)
 {
 	struct fitness f = { .known = true, .fit = !n->unfit, .score = !n->unfit, .score_max = 1 };
 
 	if (n->old)
 		return f;
+	f.links_down = n->checks.cables != CABLES_PLUGGED;
+	f.clients_down = n->checks.cables == CABLES_UNPLUGGED;
+	f.holder_stays = w->gateway;
 	f.run_ms = w->check_ms;
 	f.answered_ms = n->checks.answered_ms;
 	f.reversed = f.fit && n->checks.failed;

@@ -9,7 +9,11 @@ struct ev;
 struct node;
 struct world;
 
+enum cables { CABLES_PLUGGED, CABLES_LINKS_DOWN, CABLES_UNPLUGGED, CABLES_COUNT };
+extern const char *const cables_name[CABLES_COUNT];
+
 struct node_checks {
+	enum cables cables;
 	bool clientless; /* a run fails if it begins while the network is split */
 	bool hang;	 /* no run ends */
 	bool gathers;	 /* the service has reported a lost token */
@@ -22,6 +26,7 @@ struct node_checks {
 void checks_draw(struct world *w);
 void checks_start(struct world *w, struct node *n); /* corosync has started */
 void checks_step(struct world *w, struct node *n, const struct ev *e);
+void checks_set_cables(struct world *w, struct node *n, enum cables cables);
 struct fitness checks_fitness(const struct world *w, const struct node *n);
 
 #endif
