@@ -38,8 +38,6 @@
 	  "location constraints left behind by a move") \
 	X(workload_colocation_check, "workload-colocation", SEVERITY_ERROR, \
 	  "a workload agent is not bound to its service correctly") \
-	X(workload_heuristics_check, "workload-heuristics", SEVERITY_INFO, \
-	  "weights decide a split, but no heuristic checks the network") \
 	X(health_agent_check, "health-agent", SEVERITY_WARNING, \
 	  "the health agent cannot stay on an unhealthy node") \
 	X(fencing_delay_check, "fencing-delay", SEVERITY_WARNING, \

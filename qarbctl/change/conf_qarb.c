@@ -25,7 +25,7 @@ void conf_note_tie_breaker(struct conf *f)
 {
 	config_problem(&f->notes,
 		       "tie_breaker decides a split, as with corosync-qdevice. To let the node\n  "
-		       "that serves win, run afterwards: qarbctl set workload=auto gateway=auto");
+		       "that serves win, run afterwards: qarbctl set workload=auto");
 }
 
 /* Replace the other device, or its absence. */

@@ -22,9 +22,6 @@ struct change_options {
 	const char *edited_goal;
 	/* The plan shows the errors and warnings that `qarb-crm check` finds. */
 	bool survey_pacemaker;
-	/* If set, files ended by NULL. While the gateway of the new file fails on some node, the
-	 * next one replaces it. */
-	const struct conf *const *other_gateways;
 };
 
 /* Whether one of the following options was given. */

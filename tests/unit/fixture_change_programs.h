@@ -138,7 +138,6 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 		{ "corosync -t", true, "" },
 		{ "cibadmin", mock->agents, "" },
 		{ "corosync-quorumtool -l", true, mock->vote_list != NULL ? mock->vote_list : "" },
-		{ "qarb-check gateway link:", mock->node[mock_here].has_carrier, "no carrier\n" },
 		{ "qarb-check gateway", mock->node[mock_here].router_answers, "0 of 1 answer\n" },
 		{ "systemctl is-active", mock->node[mock_here].qarbd, "" },
 		{ "systemctl is-failed", mock->node[mock_here].failed, "" },

@@ -55,7 +55,7 @@ struct mock_node {
 	const char *fails;	/* each command that begins so */
 	const char *revives_at; /* before such a command, something starts corosync-qdevice */
 	uint32_t logins;	/* at any witness */
-	bool router_answers, has_carrier;
+	bool router_answers;
 	bool keeps_cold_start;		 /* its qarbd does not take that key from a reload */
 	uint64_t line_us;		 /* how long an arbiter takes to answer */
 	struct quorumstate started_with; /* the options that a reload does not change */

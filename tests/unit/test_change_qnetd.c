@@ -61,7 +61,7 @@ static void setup_and_remove_leave_the_file_alone(void **state)
 	(void)state;
 	mock_reset(pair);
 	demand(run(setup, "--yes") == 0 && program_is(true));
-	demand(said("can win a split. To prevent") && said("set gateway=auto"));
+	demand(!said("gateway"));
 	demand(run(setup, "--yes") == 0 && said("Nothing to do"));
 	demand(run(remove, "--yes") == 0 && program_is(false) && !said("cost:"));
 	demand(strstr(mock->log, "node2: corosync-cmapctl -d quorum.device.timeout") != NULL);

@@ -163,9 +163,6 @@ static void a_qnetd_without_pacemaker_needs_neither_bridge_nor_heuristics(void *
 	shown.status.arb.policy.qnetd = true;
 	shown.status.arb.policy.workload = shown.status.arb.policy.workload_auto = true;
 	assert_false(health_has(health_examine(&shown), PROBLEM_NO_BRIDGE));
-	assert_false(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
-	shown.status.arb.disk[0].peer[1].weight = 1;
-	assert_true(health_has(health_examine(&shown), PROBLEM_NO_HEURISTICS));
 }
 
 static void a_qnetd_gets_advice_on_evictions_until_the_owner_has_chosen(void **state)
