@@ -328,6 +328,12 @@ def keep_awake(c: Cluster) -> None:
         c.must(c.story.desk, "qarbctl", "set", "--yes", "rest_ms=0")
 
 
+def choose_gateway(c: Cluster) -> None:
+    """The cuts of a story leave the carrier up, as in a virtual machine. So only a ping shows them."""
+    if c.story.router and not c.story.heuristic and not c.qnetd:
+        c.must(c.story.desk, "qarbctl", "set", "--yes", "gateway=auto")
+
+
 def replace_qdevice(c: Cluster) -> None:
     """qarbd takes the place of corosync-qdevice in a cluster that serves."""
     story = c.story
@@ -441,6 +447,7 @@ def install(c: Cluster, users: Users) -> str:
     profile = story.profile if c.qnetd else run_setup(c)
     if not c.control:
         keep_awake(c)
+        choose_gateway(c)
     await_ready(c, users)
     if story.qnetd and not c.control:
         replace_qdevice(c)
