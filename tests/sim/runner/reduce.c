@@ -111,8 +111,6 @@ static void print_nodes(FILE *out, const struct world *w)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		if (w->node[i].standby)
 			fprintf(out, "standby %u\n", i + 1);
-		if (w->node[i].old)
-			fprintf(out, "old %u\n", i + 1);
 		if (w->node[i].absent)
 			fprintf(out, "absent %u\n", i + 1);
 		if (w->node[i].device.unregistered)

@@ -1,11 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/sim/world/world.h"
 
-bool alone_is_known(const struct node *n)
-{
-	return !n->old;
-}
-
 /* Only in a story may the declaration be false. */
 void alone_declare(struct world *w, struct node *n)
 {
@@ -13,7 +8,7 @@ void alone_declare(struct world *w, struct node *n)
 		if (i != n->index && w->node[i].power)
 			return;
 	}
-	if (!proc_runs(n, PROC_DECIDER) || !alone_is_known(n))
+	if (!proc_runs(n, PROC_DECIDER))
 		return;
 	TRACE(w, "node %u: qarbctl alone", n->id);
 	w->cover[COVER_DECLARED]++;

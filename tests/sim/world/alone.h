@@ -23,7 +23,5 @@ void alone_recall(struct world *w, struct node *n);
 bool alone_remember(struct world *w, struct node *n);
 /* Does the node vote by decree, or may it begin or go on to? */
 bool alone_may_vote(const struct world *w, const struct node *n);
-/* Does the node's release have decrees? */
-bool alone_is_known(const struct node *n);
 
 #endif

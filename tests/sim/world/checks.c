@@ -42,7 +42,7 @@ struct fitness checks_fitness(const struct world *w, const struct node *n)
 {
 	struct fitness f = { .known = true, .fit = !n->unfit, .score = !n->unfit, .score_max = 1 };
 
-	if (n->old)
+	if (n->checks.none)
 		return f;
 	f.links_down = n->checks.cables != CABLES_PLUGGED;
 	f.clients_down = n->checks.cables == CABLES_UNPLUGGED;

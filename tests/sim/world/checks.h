@@ -16,6 +16,7 @@ struct node_checks {
 	enum cables cables;
 	bool clientless; /* a run fails if it begins while the network is split */
 	bool hang;	 /* no run ends */
+	bool none;	 /* the node's corosync.conf has no checks yet */
 	bool gathers;	 /* the service has reported a lost token */
 	bool will_fail, failed;
 	uint64_t asked_ms, answered_ms;

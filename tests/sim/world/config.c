@@ -112,10 +112,6 @@ struct policy config_policy(const struct world *w, const struct node *n)
 	p.dead_ms = c->dead_ms;
 	p.settle_ms = c->settle_ms;
 	policy_set_extras(&p, c->extras);
-	if (n->old) {
-		p.witnesses = p.rest_ms = p.rare_hello_ms = p.slow_max_ms = p.stretch_max_ms = 0;
-		p.grace_max_ms = p.wait_max_ms = 0;
-	}
 	p.hash = 1u + (c->timeout_ms != w->policy.timeout_ms ? 1 : 0) +
 		 (c->hold_ms != w->policy.hold_ms ? 2 : 0) +
 		 (c->interval_ms != w->policy.interval_ms ? 4 : 0);

@@ -201,7 +201,6 @@ void proc_start_daemon(struct world *w, struct node *n)
 		link_daemon(k);
 	}
 	renewal_daemon(n);
-	witness_upgrade(w, n);
 	upgrade_at_restart(w, n);
 	n->shuts_down = false;
 	n->decider.kept_count = 0;

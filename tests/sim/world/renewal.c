@@ -11,11 +11,6 @@ enum { STEP_MS = 250 };
 /* The `epoch` of an EV_RENEWAL. */
 enum { STEP_WORKER, STEP_SERVICE, STEP_MESSAGE };
 
-static bool knows_renewals(const struct node *n)
-{
-	return !is_previous(n->release) && !n->old;
-}
-
 static void step_later(struct world *w, const struct node *n, uint32_t step)
 {
 	uint64_t us = w->story ? STEP_MS * MS : rng_range(&w->renewals.rng, MS, STEP_MS * MS * 2);
@@ -93,15 +88,13 @@ static void use_disk(struct world *w, struct node *n)
 		decider_post(w, n, &e, CHANNEL_WRITE);
 }
 
-/* As renew_admit(). An earlier release refuses every renewed disk. */
+/* As renew_admit(). */
 static enum renewal_stance admit(struct world *w, struct node *n, const struct disk_id *found)
 {
 	struct node_renewal *r = &n->renewal;
 	bool is_other = r->life != 0 && r->life != w->arbiter[0].life;
 	enum renewal_verdict verdict = renewal_judge(&r->recorded, found);
 
-	if (found->generation != 0 && !knows_renewals(n))
-		return RENEWAL_ABSENT;
 	if (verdict == DISK_WAS_GIVEN_UP) {
 		w->cover[COVER_DISK_GIVEN_UP] += r->sight.stance != RENEWAL_WANTS;
 		return RENEWAL_WANTS;
@@ -214,7 +207,7 @@ static void record(struct world *w, struct node *n)
 void renewal_event(struct world *w, const struct ev *e)
 {
 	struct node *n = &w->node[e->node];
-	bool serves = n->power && proc_runs(n, PROC_SERVICE) && knows_renewals(n);
+	bool serves = n->power && proc_runs(n, PROC_SERVICE);
 
 	if (e->epoch == STEP_MESSAGE) {
 		if (serves)
@@ -246,7 +239,7 @@ bool renewal_is_blocked(const struct world *w)
 	for (uint32_t i = 0; i < w->nodes; i++) {
 		const struct node *n = &w->node[i];
 
-		is_possible &= winner_can_cast(w, n) && knows_renewals(n);
+		is_possible &= winner_can_cast(w, n);
 		has_watchdog |= n->dog.held;
 		was_given_up |= renewal_judge(&n->renewal.recorded, &d->id) == DISK_WAS_GIVEN_UP;
 	}

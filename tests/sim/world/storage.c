@@ -75,8 +75,7 @@ void storage_write(struct world *w, struct sim_arbiter *s, struct blob *b, bool 
 	set(w, place, blob_get(b));
 	times = times_of(s, b->slot_index);
 	r->settle_ms = times.settle_ms;
-	r->state = times.may_rest && !s->witness->old ? SAVED_RESTING : SAVED_EXACT;
-	w->cover[COVER_OLD_NODE] += !times.may_rest;
+	r->state = times.may_rest ? SAVED_RESTING : SAVED_EXACT;
 }
 
 /* A2: a crash may only cost heartbeats. */
@@ -110,14 +109,6 @@ void storage_stop(struct world *w, struct sim_arbiter *s, bool clean)
 		r->state = SAVED_LOST;
 		r->wait_ms = times_of(s, i).wait_ms;
 	}
-}
-
-bool storage_exact(const struct world *w, const struct witness *x)
-{
-	for (uint32_t i = 0; i < w->nodes; i++)
-		if (x->rest[i].state != SAVED_EXACT)
-			return false;
-	return true;
 }
 
 static void raise_slot(struct world *w, struct sim_arbiter *s, uint32_t i)
