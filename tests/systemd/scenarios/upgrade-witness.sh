@@ -8,6 +8,8 @@ release=1.0.0
 . "${here:?}/lab/upgrade.sh"
 
 make_old_witness_cluster
-upgrade_cluster witness:arbiter.example.org
+uuid=$(uuid_of "witness:${third:?}")
+step "the disk has a UUID" test -n "$uuid"
+upgrade_cluster "witness:$third"
+step "the disk is the one that $release has made" test "$uuid" = "$(uuid_of "witness:$third")"
 step "pcs shows the device" eval "told pcs quorum device status | grep '^State:\s*Connected'"
-fails_over
