@@ -220,8 +220,7 @@ static void print_text(const struct status *s)
 	else if (state == SERVICE_SILENT)
 		(void)puts("error: the service hangs, or was stopped by a signal");
 	else if (state != SERVICE_STOPPED)
-		(void)puts("info: no details: the service is from an earlier release and needs a "
-			   "restart, or it could not create " SERVICE_SOCKET);
+		(void)puts("info: no details: the service could not create " SERVICE_SOCKET);
 	if (s->service.warning[0] != 0)
 		(void)printf("warning: %s\n", s->service.warning);
 	if (s->service.error[0] != 0)

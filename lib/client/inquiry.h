@@ -3,8 +3,7 @@
  * How `qarbctl health` asks all nodes whether they could take over. It talks to this node's fence
  * bridge, which passes questions and answers on through corosync. Each message is a text:
  *
- *   ask TAG AGE_MS         only release 0.5.0 reads the age. It runs resource agents, unless it has
- *                          results of at most that age
+ *   ask TAG                to all nodes
  *   members [ID ]...       only these nodes can answer
  *   answer TAG ID          of one node, followed by lines:
  *     lacks RESOURCE         its agent or its software is not installed

@@ -57,7 +57,7 @@ static void send_question(const struct health *h)
 
 	(void)snprintf(question.tag, sizeof(question.tag), "%u.%d.%u", h->s->arb.node_id,
 		       (int)getpid(), ++count);
-	text = status_text("ask %s %u", question.tag, UINT32_MAX);
+	text = status_text("ask %s", question.tag);
 	question.pending = true;
 	question.deadline_ms = clock_now_ms() + INQUIRY_WAIT_MS;
 	question.fd = connect_to_bridge();

@@ -27,19 +27,7 @@ static const char arbiter_help[] =
 
 static const struct ipc_request request = { .type = IPC_STATUS };
 
-/* A node that is left out may have an older release, which would refuse rest_ms. An unfinished
- * change keeps its choice. */
-static bool arbiter_may_change_rest(const struct change_options *o, const struct conf *f)
-{
-	const char *goal = change_unfinished_goal();
-
-	if (goal != NULL)
-		return !node_same(f->text, goal);
-	return !o->others_are_off && !declare_is_in_force();
-}
-
-/* Does this node's qarbd use the arbiter, and could it after a restart, even as an earlier release?
- */
+/* Does this node's qarbd use the arbiter, and could it after a restart? */
 static bool arbiter_is_sound(uint32_t index)
 {
 	static struct ipc_response r;
@@ -91,8 +79,7 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 		return command_refuse(COMMAND_UNSAFE,
 				      "no arbiter would be left: replace it instead");
 	conf_set_arbiters(&f, list, count);
-	if (arbiter_may_change_rest(o, &f))
-		rest_follow_arbiters(&f);
+	rest_follow_arbiters(&f);
 	store_fit(&f, o, STORE_NEW_BUCKETS);
 	return change_apply(o, &f);
 }

@@ -36,15 +36,6 @@ static void blocks_are_written_and_read(void **state)
 	assert_true(atomic_load(&p->write_failed_ms) == 0);
 }
 
-static int witness_error; /* of each reply; 0: as the witness has sent it */
-
-int __real_nbd_get_errno(void);
-int __wrap_nbd_get_errno(void);
-int __wrap_nbd_get_errno(void)
-{
-	return witness_error != 0 ? witness_error : __real_nbd_get_errno();
-}
-
 static enum storage_state storage_in_status(void)
 {
 	struct shm_trouble trouble = { .storage = STORAGE_WORKS };
@@ -64,7 +55,6 @@ static void read_header(void)
 static void fail_to_store_a_block(struct shm_disk *disk, char journal[BLKDEV_PATH_SIZE])
 {
 	start_with_disk(disk);
-	witness_error = 0; /* the worker has its own copy */
 	fixture_path("state/journal.0", journal);
 	assert_int_equal(mkdir(journal, 0700), 0);
 	submit_block(disk, 1);
@@ -88,19 +78,6 @@ static void the_state_of_the_storage_reaches_the_status(void **state)
 	read_header();
 	assert_int_equal(storage_in_status(), STORAGE_WORKS);
 	expect_logged("the storage of the witness works again");
-}
-
-/* A witness of release 0.3.0 sends EROFS as EPERM. */
-static void read_only_storage_of_an_earlier_witness_is_named(void **state)
-{
-	struct shm_disk disk = { .open = false };
-	char journal[BLKDEV_PATH_SIZE];
-
-	(void)state;
-	witness_error = EPERM;
-	fail_to_store_a_block(&disk, journal);
-	expect_logged("write failed: the storage of the witness is read-only");
-	assert_int_equal(storage_in_status(), STORAGE_READ_ONLY);
 }
 
 /* The worker finds both requests when it wakes up. */
@@ -150,7 +127,7 @@ static void the_read_does_not_wait_for_the_reply_to_the_write(void **state)
 	assert_in_range(round_without_waiting(), 1, SLOTWIRE_SIZE / 2);
 }
 
-static void a_witness_without_a_window_gets_plain_blocks(void **state)
+static void a_server_without_a_window_gets_plain_blocks(void **state)
 {
 	(void)state;
 	spy->no_window = true;
@@ -378,9 +355,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		with_witness(blocks_are_written_and_read),
 		with_witness(the_state_of_the_storage_reaches_the_status),
-		with_witness(read_only_storage_of_an_earlier_witness_is_named),
 		with_witness(the_read_does_not_wait_for_the_reply_to_the_write),
-		with_witness(a_witness_without_a_window_gets_plain_blocks),
+		with_witness(a_server_without_a_window_gets_plain_blocks),
 		with_witness(a_slow_witness_keeps_its_connection),
 		with_witness(a_refused_block_costs_no_connection),
 		with_witness(a_witness_that_ends_every_connection_is_not_flooded),

@@ -163,8 +163,7 @@ static enum rc explain_storage(struct witness *w, enum storage_state state, cons
 	return explain_with(w, RC_IO, FAILURE_WITNESS_STORAGE, why);
 }
 
-/* A witness of release 0.3.0 or earlier also sends EPERM if its storage is read-only.
- * in: error, the errno in the witness's reply. */
+/* in: error, the errno in the witness's reply. */
 static enum rc explain_refusal(struct witness *w, int error)
 {
 	if (error == ESHUTDOWN)
@@ -175,13 +174,9 @@ static enum rc explain_refusal(struct witness *w, int error)
 	if (error == EINVAL)
 		return explain_with(w, RC_REFUSED, FAILURE_REFUSED,
 				    "the witness refuses the block: see its log");
-	if (error == EPERM && w->role == EXPORT_NODE)
-		return explain_storage(w, STORAGE_READ_ONLY,
-				       "the storage of the witness is read-only: see its log");
 	if (error == EPERM)
 		return explain_with(w, RC_REFUSED, FAILURE_REFUSED,
-				    "the witness refuses the write: its log says whether a disk is "
-				    "in the way or its storage is read-only");
+				    "the witness refuses the write: see its log");
 	if (error == ENOSPC)
 		return explain_storage(w, STORAGE_FULL,
 				       "no space left on the witness: see its log");
@@ -206,7 +201,7 @@ static void take_storage_state(struct witness *w, struct transfer sent)
 		if (w->is_saved)
 			state = storage_state_of_number(reply[sent.size - 1]);
 	}
-	/* An earlier witness never reports a failure here, not even after a write that failed. */
+	/* A write of this exchange that has failed says more than the state in the reply. */
 	if (state != STORAGE_WORKS || w->exchange->error == 0)
 		w->storage = state;
 }
