@@ -43,7 +43,7 @@ server() { [[ $LAB_DEVICE == qarb ]] && echo witness || echo qnetd; }
 counters()
 {
 	local pid flushes=0 written=0
-	pid=$(bench_processes "$(server)" | awk '$2 ~ /^(qarb-witness|nbdkit|corosync-qnetd)$/ { print $1 }')
+	pid=$(bench_processes "$(server)" | awk '$2 ~ /^(qarb-witness|corosync-qnetd)$/ { print $1 }')
 	[[ -n $pid ]] || lab_fail "the $(server) has ended"
 	[[ $LAB_DEVICE != qarb ]] || read -r flushes written < <(awk '{ printf "%.0f %.0f\n", $16, $7 * 512 }' \
 		"/sys/class/block/$(basename "$(<"$LAB_DIR/disk/witness.dev")")/stat")

@@ -72,25 +72,10 @@ function quorum_kept(row) { return has(row, "kept") && v[row, "kept"] == v[row, 
 # Without retransmissions the line cannot have lost anything.
 function line_holds(row) { return is_zero(row, "votes_lost") && v[row, "retransmitted"] > 0 && quorum_kept(row) }
 
-# A witness that serves fewer rounds would look cheap, so both must serve all nodes.
-function compare(row, other,   cpu_ratio, memory_ratio) {
-	if (!has(row, "chosen"))
-		return
-	if (has(row, "rss_kib") && has(other, "rss_kib")) {
-		cpu_ratio = per_second(row, "cpu_ns") / per_second(other, "cpu_ns")
-		memory_ratio = v[row, "rss_kib"] / v[other, "rss_kib"]
-	}
-	target(other, all_served(row) && all_served(other) && cpu_ratio > 0 && cpu_ratio <= 1 && memory_ratio <= 1, \
-		sprintf("200 pairs need no more than on nbdkit: %.2f times the CPU time, %.2f times the memory", \
-			cpu_ratio, memory_ratio))
-}
-
 END {
 	cost("cost-qarb", "qarb, one pair")
 	cost("cost-100", "qarb, 100 pairs")
 	cost("cost-200", "qarb, 200 pairs")
-	cost("cost-200-nbdkit", "qarb on nbdkit (879f95e6), 200 pairs")
-	cost("cost-0.2.0", "qarb 0.2.0, one pair")
 	cost("cost-qnetd", "corosync-qnetd without TLS, one pair")
 	scale("scale-few", "idle")
 	scale("scale-idle", "idle")
@@ -126,7 +111,7 @@ END {
 	target("cost-qarb", has("cost-qarb", "wire") && gb_a_month("cost-qarb") <= 20, \
 		"an idle pair causes at most 20 GB of traffic in 30 days")
 	target("cost-100", leases_kept("cost-100"), "all 100 pairs were served while their cost was measured")
-	compare("cost-200", "cost-200-nbdkit")
+	target("cost-200", all_served("cost-200"), "all 200 pairs were served while their cost was measured")
 	target("scale", has("scale", "write_us") && v["scale", "write_us"] >= 10000, \
 		"the storage does at most 100 synchronous writes a second")
 	target("scale", leases_kept("scale-idle") && leases_kept("scale-start") && leases_kept("scale-changes"), \

@@ -403,8 +403,6 @@ lab_start_below_pacemaker()
 	for n in "$@"; do
 		{
 			lab_corosync_start "$n"
-			# Releases up to 0.2.0 can abort a peer's corosync if they register while the nodes join.
-			[[ -z $LAB_EARLIER ]] || lab_corosync_await "$n" "Members\[[$#-9]\]" 0
 			[[ -n $LAB_DC ]] || ! lab_has_device "$n" || lab_device_start "$n"
 		} &
 		pids+=($!)

@@ -156,14 +156,7 @@ lab_service_runs()
 
 lab_status()
 {
-	local qarbctl
-	qarbctl=$(lab_program "$1" qarbctl)
-	# An earlier release lacks the option, and never asks Pacemaker.
-	if [[ -z $LAB_EARLIER || $(lab_in "$1" "$qarbctl" status --help) == *--quick* ]]; then
-		lab_in "$1" "$qarbctl" status --quick --output-as=json
-	else
-		lab_in "$1" "$qarbctl" status --output-as=json
-	fi
+	lab_in "$1" "$(lab_program "$1" qarbctl)" status --quick --output-as=json
 }
 
 # The node was fenced this many times since the scenario, or its newest round, began. labaudit counts in the

@@ -75,11 +75,9 @@ scene_witness_explains() { lab_demand 10 reported "the witness logs '$1'" lab_wi
 # No command of node3 gets at the disk of the first cluster: scene_disk_is_closed REASON
 scene_disk_is_closed()
 {
-	local command reason=$1 disk=$LAB_DISK_NODE/lab probe="probe --write --seconds 1"
-	# An earlier release cannot show the reason, and its probe takes a disk that it cannot read for an empty one.
-	[[ $LAB_EARLIER_NODES != *node3* ]] || reason="its log" probe=''
+	local command reason=$1 disk=$LAB_DISK_NODE/lab
 	for command in list dump "repair --header" "repair --clear-slot 1 --confirm --all-nodes-stopped" \
-		${probe:+"$probe"} "init --force --while-running --label mine --cluster lab"; do
+		"probe --write --seconds 1" "init --force --while-running --label mine --cluster lab"; do
 		# shellcheck disable=SC2086
 		lab_answers node3 1 "$reason" "$(lab_program node3 qarbctl)" disk $command "$disk"
 	done

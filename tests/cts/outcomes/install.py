@@ -318,7 +318,6 @@ def run_setup(c: Cluster) -> str:
 
 
 def rest_state(c: Cluster, node: int) -> str:
-    """A release without rest has no such field."""
     found = re.search(r'"rest": *"([a-z-]+)"', c.run(node, "qarbctl", "status", "--quick", "--output-as=json")[1])
     return found[1] if found else "off"
 
