@@ -81,7 +81,7 @@ static void write_key(const char *file, const char *cluster)
 	uint32_t id = 0;
 
 	need(getentropy(key.secret, key.size) == 0 && getentropy(&id, sizeof(id)) == 0, file);
-	/* Nodes of release 0.2.0 accept names of up to 63 characters. */
+	/* The name stays below 64 characters. */
 	if (cluster != NULL)
 		(void)snprintf(key.name, sizeof(key.name), "%.54s@%08x", cluster, id);
 	keyfile_format(&key, line);

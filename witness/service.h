@@ -52,7 +52,7 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 enum service_state {
 	SERVICE_STOPPED = 0,
 	SERVICE_SILENT,	   /* it runs, but does not answer */
-	SERVICE_NO_SOCKET, /* it runs and cannot be asked, like release 0.2.0 */
+	SERVICE_NO_SOCKET, /* it runs and could not create its socket */
 	SERVICE_ANSWERS,
 };
 
@@ -62,7 +62,7 @@ struct service_connection {
 	int64_t since_s;		      /* since 1970 */
 	uint64_t idle_ms;		      /* since the last request */
 	char key_name[SESSION_KEY_NAME_SIZE]; /* empty without a pre-shared key */
-	bool vote_known; /* not for qarbctl, or from a service of release 0.3.0 */
+	bool vote_known;		      /* not for qarbctl */
 	bool has_vote;
 	bool in_memory;
 };

@@ -71,8 +71,7 @@ int statedir_install(int dir, const char *cluster, int fd);
 
 int statedir_remove(int dir, const char *cluster);
 
-/* Instead of a sequence: the slot's newest block is only in the journal. Release 0.2.0 does not
- * read the journal, and takes this for a rollback. */
+/* Instead of a sequence: the slot's newest block is only in the journal. */
 #define PROGRESS_IN_JOURNAL UINT64_MAX
 
 /* Record only sequences that are durable. The record itself need not be durable. If writing it

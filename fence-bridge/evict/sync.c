@@ -85,7 +85,7 @@ static void bridge_report_facts(const struct bridge *b, struct bridge_facts *out
 		o->known = f != NULL && f->node_id == n->node_id;
 		if (!o->known)
 			continue;
-		/* An older qarbd would evict a lost node even if fencing leaves it running. */
+		/* Fencing that leaves the node running would not end its silence. */
 		o->lost = n->silent && n->node_id == b->cib.inquorate_dc_id &&
 			  !b->cib.leaves_running;
 		o->maintenance = f->maintenance;

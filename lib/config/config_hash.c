@@ -41,7 +41,7 @@ static void hash_key(uint64_t *hash, const struct config_key *k, const struct co
 
 uint64_t config_hash(const struct config *c)
 {
-	/* Release 0.1.0 hashes these values. KEY_COUNT stands for the number of nodes. */
+	/* These values are always hashed. KEY_COUNT stands for the number of nodes. */
 	static const enum config_key_id always[] = {
 		KEY_algorithm,	KEY_tie_breaker,     KEY_tie_node_id,  KEY_workload,
 		KEY_timeout_ms, KEY_sync_timeout_ms, KEY_dead_ms,      KEY_interval_ms,

@@ -34,8 +34,8 @@ void idle_round(struct arb *a)
 		a->idle.server_id = a->peer[i].slot.node_id;
 }
 
-/* An older bridge does not report all services. They come here if the serving node cannot keep
- * them. */
+/* Without the bridge's report, this node may run services. They also come here if the serving node
+ * cannot keep them. */
 static bool is_in_doubt(const struct arb *a)
 {
 	uint8_t i;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The ID of a corosync instance (host_life). Its upper bits are a tag of the machine's boot, and
- * the others are random. Earlier releases draw all bits, so each of their instances looks like
- * another boot.
+ * the others are random.
  */
 #ifndef QARB_MODEL_HOSTLIFE_H
 #define QARB_MODEL_HOSTLIFE_H

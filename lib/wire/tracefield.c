@@ -61,7 +61,7 @@ static void trace_member(struct line_codec *l, const struct config_key *k, struc
 	config_key_set(k, p, value);
 }
 
-/* A member that was added after the first release is omitted while it is 0, so that old traces stay
+/* Such a member is omitted while it is 0, so that traces that were saved without it stay
  * valid. A bool that is true is written as its name alone. */
 static void trace_later_member(struct line_codec *l, const struct config_key *k, struct policy *p)
 {

@@ -3,8 +3,7 @@
  * The window of a witness: offsets beyond the disk, at which requests carry only deltas
  * (witness/README.md). Both ends of a connection keep a mirror of the disk, which begins as zeros.
  * The data of a request or reply is a length (u32), a delta against the mirror, and padding.
- * The last byte of a reply's padding is an enum storage_state, or WINDOWWIRE_IN_MEMORY. Release
- * 0.3.0 sends 0 and ignores it.
+ * The last byte of a reply's padding is an enum storage_state, or WINDOWWIRE_IN_MEMORY.
  */
 #ifndef QARB_WIRE_WINDOWWIRE_H
 #define QARB_WIRE_WINDOWWIRE_H

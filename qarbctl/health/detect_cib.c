@@ -17,7 +17,7 @@ static const struct {
 	enum problem_id problem;
 } rules[] = {
 	{ "stonith-disabled", PROBLEM_NO_FENCING },
-	{ "no-quorum-ignore", PROBLEM_QUORUM_IGNORED }, /* an earlier bridge does not report it */
+	{ "no-quorum-ignore", PROBLEM_QUORUM_IGNORED }, /* also without the bridge */
 	{ "node-unfenced", PROBLEM_CIB_UNSAFE },
 	{ "sbd-timeout", PROBLEM_CIB_UNSAFE },
 	{ "end-consensus", PROBLEM_CIB_UNSAFE },

@@ -25,8 +25,8 @@ static bool same_key(const struct credentials *a, const struct credentials *b)
 
 /* ---- the thread ---- */
 
-/* Check the disk on a connection that only reads: a witness of release 0.2.0 would end the worker's
- * session at the first request in the node's name.  returns: whether t->w can be used. */
+/* Check the disk on a connection that only reads, so that the worker's session stays if this is
+ * another disk.  returns: whether t->w can be used. */
 static bool try_key(const struct witness_link *r, struct rekey_trial *t,
 		    const struct credentials *c)
 {

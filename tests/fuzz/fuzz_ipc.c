@@ -22,7 +22,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct message_format format = { "QIPC", IPCWIRE_VERSION, 0, IPCWIRE_RESPONSE_SIZE, check };
 
-	/* Messages of earlier releases stay theirs. */
+	/* Messages of the previous release stay theirs. */
 	if (size > 4 && data[4] >= IPCWIRE_OLDEST && data[4] < IPCWIRE_VERSION)
 		format.version = data[4];
 	message_try(&format, data, size);

@@ -73,7 +73,7 @@ static struct mock {
 	bool no_qnetd, no_certificate, qnetd_refuses;
 	bool one_path, no_force_gather; /* of node2 */
 	const char *cib;		/* the configuration, or NULL */
-	bool older_release;		/* node2 has 0.3.0 */
+	bool older_release;		/* node2 has another release */
 	uint32_t digest;		/* of the last command without ssh */
 	const char *vote_list;		/* the members with their votes, or NULL */
 	uint32_t retired;		/* a bit for the number of each witness */

@@ -51,7 +51,7 @@ static struct {
 	atomic_uint connections;
 	atomic_uint reads;
 	atomic_uint read_size;
-	bool no_window;	 /* like a witness of release 0.2.0 */
+	bool no_window;	 /* like a plain NBD server */
 	bool wrong_step; /* the witness then ends each connection at its first write */
 	bool patient;	 /* no handshake times out */
 	atomic_uint probes;

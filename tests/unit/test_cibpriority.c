@@ -135,7 +135,7 @@ static void priorities_decide_between_promoted_roles(void **state)
 		  PROMOTED + 1 + 1,
 		  2 * (PROMOTED + 1),
 		  { CACHES, SET("service", "priority", "1") } },
-		{ "lesser roles weigh as in release 0.4.0",
+		{ "lesser roles weigh only their priority",
 		  PROMOTED + 10,
 		  2,
 		  { CACHES, SET("db-clone", "priority", "10"), SET("caches", "priority", "1") } },

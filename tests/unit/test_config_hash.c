@@ -95,7 +95,7 @@ static void every_key_is_hashed_or_listed_as_local(void **state)
 	}
 }
 
-/* Otherwise the nodes report each other during an upgrade. The numbers are those of 0.2.0. */
+/* Otherwise the nodes report each other during an upgrade. 1.0.0 has the same numbers. */
 static void at_the_defaults_the_hash_is_that_of_earlier_releases(void **state)
 {
 	(void)state;
@@ -136,7 +136,7 @@ static void with_other_values_the_hash_is_that_of_earlier_releases(void **state)
 	set(QARB "evict_in_maintenance", "on");
 	accepted();
 	assert_int_equal(config.policy.hash, 0x140e237496c7962cU);
-	/* Release 0.2.0 does not hash the following keys. */
+	/* The following keys are hashed only if they are not at their default. */
 	set(QARB "workload", "auto");
 	set(QARB "cold_start", "last");
 	set(QARB "evict_cut_off", "off");

@@ -174,8 +174,8 @@ static void a_qnetd_has_sentences_of_its_own(void **state)
 	config.policy.qnetd = false;
 }
 
-/* The phrases by which `qarbctl timeline` of release 0.2.0 sorts qarbd's lines. */
-static size_t old_timeline_kind(const char *text)
+/* The phrases by which `qarbctl timeline` sorts qarbd's lines. */
+static size_t timeline_kind(const char *text)
 {
 	static const char *const phrases[] = { "vote-", "grant", "peer-", "disk-", "eviction-" };
 	size_t i = 0;
@@ -185,7 +185,7 @@ static size_t old_timeline_kind(const char *text)
 	return i;
 }
 
-static void a_sentence_does_not_change_how_an_older_timeline_reads_the_line(void **state)
+static void a_sentence_does_not_change_how_the_timeline_reads_the_line(void **state)
 {
 	(void)state;
 	for (int id = 0; id < LOG_EVENT_COUNT; id++) {
@@ -194,9 +194,9 @@ static void a_sentence_does_not_change_how_an_older_timeline_reads_the_line(void
 
 			(void)render_event((struct log_event){ (enum log_event_id)id, value, value,
 							       value, value });
-			kind = old_timeline_kind(line);
+			kind = timeline_kind(line);
 			line[strstr(line, SENTENCE_KEY) - line] = 0;
-			assert_int_equal(kind, old_timeline_kind(line));
+			assert_int_equal(kind, timeline_kind(line));
 		}
 	}
 }
@@ -243,9 +243,8 @@ int main(void)
 		cmocka_unit_test_setup(sentences_name_nodes_and_print_rings_as_corosync_does,
 				       make_cluster),
 		cmocka_unit_test_setup(a_qnetd_has_sentences_of_its_own, make_cluster),
-		cmocka_unit_test_setup(
-			a_sentence_does_not_change_how_an_older_timeline_reads_the_line,
-			make_cluster),
+		cmocka_unit_test_setup(a_sentence_does_not_change_how_the_timeline_reads_the_line,
+				       make_cluster),
 		cmocka_unit_test_setup(
 			long_names_with_quotes_cost_no_key_and_do_not_end_the_sentence,
 			make_cluster),

@@ -272,9 +272,9 @@ static void an_unusable_certificate_is_named(void **state)
 	}
 }
 
-/* Release 0.2.0 keeps libnbd's defaults: it asks for structured replies, and for no description.
+/* A client with libnbd's defaults asks for structured replies, and for no description.
  * It lets libnbd check the certificate, and reads and writes whole blocks. */
-static void a_node_of_the_first_release_is_served(void **state)
+static void a_plain_nbd_client_is_served(void **state)
 {
 	static uint8_t written[HEADWIRE_DISK_SIZE], got[HEADWIRE_DISK_SIZE];
 
@@ -569,7 +569,7 @@ int main(void)
 		NBD_TEST(a_node_logs_in_with_a_certificate_or_learns_why_not),
 		NBD_TEST(a_revoked_certificate_is_refused),
 		NBD_TEST(an_unusable_certificate_is_named),
-		NBD_TEST(a_node_of_the_first_release_is_served),
+		NBD_TEST(a_plain_nbd_client_is_served),
 		NBD_TEST(nothing_is_served_before_the_login),
 		NBD_TEST(nbdinfo_talks_to_the_server),
 		NBD_TEST(clients_that_are_silent_or_slow_are_closed),

@@ -291,7 +291,6 @@ static void a_grace_is_not_taken_for_the_configured_timeout(void **state)
 	assert_int_equal(timeout_ms, TIMEOUT_MS);
 }
 
-/* An earlier release takes all of the recorded stretch back. */
 static void the_long_wait_is_recorded_as_a_share_of_the_stretch(void **state)
 {
 	(void)state;

@@ -147,8 +147,7 @@ static void half_an_answer_is_none(void **state)
 	assert_int_equal(witness("remove --force demo"), 0);
 }
 
-/* Release 0.2.0 has the lock, but no socket. */
-static void a_service_of_release_0_2_0_is_recognised(void **state)
+static void a_service_without_a_socket_is_recognised(void **state)
 {
 	(void)state;
 	assert_int_equal(flock(dir, LOCK_EX), 0);
@@ -420,7 +419,7 @@ int main(void)
 		TEST(the_path_of_the_directory_may_be_long),
 		TEST(a_stopped_process_does_not_answer),
 		TEST(half_an_answer_is_none),
-		TEST(a_service_of_release_0_2_0_is_recognised),
+		TEST(a_service_without_a_socket_is_recognised),
 		TEST(status_is_not_mistaken_for_a_service),
 		TEST(a_user_without_access_gets_no_verdict),
 		TEST(storage_that_fails_or_hangs_is_an_error),

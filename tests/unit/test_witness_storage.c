@@ -62,7 +62,7 @@ static void assert_no_disk(void)
 	unchanged();
 }
 
-/* returns: the entry of node 1 in the progress file, which is all that release 0.2.0 knows. */
+/* returns: the entry of node 1 in the progress file. */
 static uint64_t progress(void)
 {
 	uint64_t sequence[NODES_MAX];
@@ -202,7 +202,7 @@ static void the_last_heartbeat_of_a_silent_node_is_saved(void **state)
 	assert_int_equal(shown_to(NODE2).sequence, sequence_ceiling(s.sequence));
 }
 
-/* Release 0.2.0 has served the directory in between, and has left the journal as it was. */
+/* The journal is put back from an older copy. */
 static void a_newer_file_counts_before_the_journal(void **state)
 {
 	struct slot s = node_block(1, SLOW_MS, 0);

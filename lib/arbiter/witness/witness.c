@@ -236,8 +236,8 @@ static void begin_attempt(struct dial *d, uint32_t i)
 	freeaddrinfo(to);
 }
 
-/* The certificate must name one of the configured hosts or, which is all that release 0.2.0
- * accepts, the address that we connect to. No certificate has the zone of an address. */
+/* The certificate must name one of the configured hosts, or the address that we connect to.
+ * No certificate has the zone of an address. */
 static void set_names(const struct witness_address *a, const char *address,
 		      struct certificate_check *check)
 {
