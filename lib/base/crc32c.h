@@ -6,9 +6,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Uses the CRC instruction on x86-64 processors that have it. */
 uint32_t crc32c_sum(const void *data, size_t size);
-/* The fallback for other processors. It is exported so that it is tested everywhere. */
-uint32_t crc32c_sum_portable(const void *data, size_t size);
 
 #endif
