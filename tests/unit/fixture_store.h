@@ -42,6 +42,9 @@ static struct mock_store {
 	atomic_int errors;
 	int status;
 	const char *code;
+	/* So do the requests with these numbers, from 1. A PUT among them may be carried out. */
+	uint32_t failing[2];
+	bool failed_put_lands;
 	atomic_bool holds_put;	  /* the next PUT is kept, and not answered */
 	atomic_bool lands_put;	  /* that PUT is carried out now */
 	atomic_bool loses_answer; /* the next PUT is carried out, and the connection closed */
@@ -145,6 +148,7 @@ static inline bool mock_answer(int fd, const struct mock_request *r)
 {
 	const struct mock_object *o = mock_find(r->object.name);
 	bool put = r->head[0] == 'P';
+	uint32_t number = mock->puts + mock->gets + 1;
 
 	(void)usleep(mock->delay_us);
 	mock->last = *r;
@@ -153,6 +157,10 @@ static inline bool mock_answer(int fd, const struct mock_request *r)
 	atomic_fetch_add(put ? &mock->puts : &mock->gets, 1);
 	if (mock->errors > 0) {
 		mock->errors--;
+		mock_send(fd, mock->status, mock->code, NULL, false);
+	} else if (number == mock->failing[0] || number == mock->failing[1]) {
+		if (put && mock->failed_put_lands)
+			(void)mock_put(r);
 		mock_send(fd, mock->status, mock->code, NULL, false);
 	} else if (mock->key_id != NULL && strstr(r->head, mock->key_id) == NULL) {
 		mock_send(fd, 403, "InvalidAccessKeyId", NULL, false);

@@ -55,6 +55,43 @@ static void the_trial_names_the_fault_of_a_store(void **state)
 	assert_non_null(strstr(out, "20 rounds of a write and two reads: best "));
 }
 
+/* Requests 1 to 5 test the access, and 6 is the first overwrite. Then the second error of each
+ * case hits the rounds, at a write or a read. */
+static void the_trial_repeats_an_error_that_passes(void **state)
+{
+	static const struct {
+		int status;
+		const char *code;
+		uint32_t failing[2];
+		bool lands;
+	} cases[] = {
+		{ 500, "InternalError", { 6, 80 }, true },
+		{ 503, "SlowDown", { 1, 80 }, false },
+		{ 409, "ConditionalRequestConflict", { 6, 82 }, false },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		mock_fail(0, cases[i].status, cases[i].code);
+		memcpy(mock->failing, cases[i].failing, sizeof(mock->failing));
+		mock->failed_put_lands = cases[i].lands;
+		if (call(disk_main, "disk", "test", target, NULL) != 0)
+			fail_msg("%d: %s", cases[i].status, err);
+		(void)end(state);
+		(void)begin(state);
+	}
+	mock_fail(100, 503, "SlowDown");
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
+	assert_non_null(strstr(err, "503 SlowDown"));
+	assert_int_equal(mock->gets, 3);
+	/* The repeated step still finds the fault. */
+	mock_fail(0, 500, "InternalError");
+	mock->puts = mock->gets = 0;
+	mock->failing[0] = 10;
+	mock->ignores_conditions = true;
+	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_UNSAFE);
+	assert_non_null(strstr(err, "ignores If-Match"));
+}
+
 static void the_header_records_that_etags_must_be_bare(void **state)
 {
 	(void)state;
@@ -451,6 +488,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		with_store(init_makes_all_objects_and_the_header_last),
 		with_store(the_trial_names_the_fault_of_a_store),
+		with_store(the_trial_repeats_an_error_that_passes),
 		with_store(the_header_records_that_etags_must_be_bare),
 		with_store(repair_makes_a_lost_slot_again),
 		with_store(a_thread_that_could_not_start_is_tried_again),

@@ -7,9 +7,8 @@
 
 #include "arbiter/bucket/bucket.h"
 #include "arbiter/bucket/trial.h"
-#include "sys/clock.h"
 
-enum { ATTEMPTS = 3, PAUSE_MS = 200, OVERWRITES = 20 };
+enum { OVERWRITES = 20 };
 
 static const char *const endings[] = {
 	[ACCESS_KEY] = STOREKEY_CREDENTIALS, [ACCESS_CA] = STOREKEY_CA
@@ -19,18 +18,10 @@ static struct bucket bucket;
 static bool in_use, overwrites;
 static uint32_t failures; /* in the present transfer, or for one object of a write */
 
-/* Even a healthy store fails a request now and then. A refusal would only be repeated. */
 static bool may_try_again(void *context)
 {
-	enum arbiter_failure f = bucket.store.failure;
-
 	(void)context;
-	if (++failures >= ATTEMPTS ||
-	    (f != FAILURE_OTHER && f != FAILURE_NO_ANSWER && f != FAILURE_WRONG_CLOCK &&
-	     f != FAILURE_THROTTLED && f != FAILURE_STORE_UNAVAILABLE))
-		return false;
-	clock_sleep_ms((uint64_t)PAUSE_MS * (failures - 1));
-	return true;
+	return store_may_try_again(&bucket.store, ++failures);
 }
 
 static enum rc conclude(bool good)

@@ -15,6 +15,8 @@
 enum {
 	STORE_TIMEOUT_MS = 5000,
 	STORE_POLL_MS = 20,
+	STORE_ATTEMPTS = 3,
+	STORE_PAUSE_MS = 200,
 	HEADERS_MAX = 10,
 	TEXT_SIZE = STOREKEY_TOKEN_SIZE + 2048, /* for all headers, or a URL */
 	PATH_SIZE = 320,
@@ -317,4 +319,17 @@ bool store_blame(struct store *s, const struct http_call *c)
 	return store_fail(s, failure, "%s answers %u%s%s%s%s%s", s->place.authority, a->status,
 			  a->code[0] != 0 ? " " : "", a->code, advice_for(s, failure),
 			  moved ? "; the bucket has region=" : "", moved ? a->region : "");
+}
+
+/* A refusal would only be repeated. */
+bool store_may_try_again(const struct store *s, uint32_t failures)
+{
+	enum arbiter_failure f = s->failure;
+
+	if (failures >= STORE_ATTEMPTS ||
+	    (f != FAILURE_OTHER && f != FAILURE_NO_ANSWER && f != FAILURE_WRONG_CLOCK &&
+	     f != FAILURE_THROTTLED && f != FAILURE_STORE_UNAVAILABLE))
+		return false;
+	clock_sleep_ms((uint64_t)STORE_PAUSE_MS * (failures - 1));
+	return true;
 }

@@ -68,6 +68,9 @@ struct http_call *store_begin(struct store *s, uint32_t index, const char *name,
 void store_finish(struct store *s, bool (*must_end)(void *context), void *context);
 /* Note why a call was no success.  returns: false. */
 bool store_blame(struct store *s, const struct http_call *c);
+/* Even a healthy store fails a request now and then. For tools: pause if the last failure may pass.
+ * in: failures, in a row, with that one.  returns: whether to try again. */
+bool store_may_try_again(const struct store *s, uint32_t failures);
 /* returns: false. */
 bool store_fail(struct store *s, enum arbiter_failure failure, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

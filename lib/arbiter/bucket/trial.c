@@ -84,25 +84,13 @@ static bool read_back(struct session *s, const uint8_t *body)
 	return true;
 }
 
-/* The first answer may only correct the date of the signature. */
-static const struct http_call *get_first(struct session *s)
-{
-	const struct http_call *c = NULL;
-
-	for (int i = 0; i < 2 && (i == 0 || storereply_failure(&c->answer) == FAILURE_WRONG_CLOCK);
-	     i++) {
-		c = store_begin(&s->store, 0, s->name, NULL);
-		store_finish(&s->store, NULL, NULL);
-	}
-	return c;
-}
-
 /* The daemons aim their own check at the object "scratch" (B9). */
 static bool try_access(struct session *s)
 {
 	const struct store_put scratch = { .body = s->body[0], .size = BODY_SIZE, .etag = "" };
-	const struct http_call *c = get_first(s);
+	const struct http_call *c = store_begin(&s->store, 0, s->name, NULL);
 
+	store_finish(&s->store, NULL, NULL);
 	if (storereply_is_missing(&c->answer))
 		c = put(s, "");
 	if (!take_success(s, c))
@@ -266,7 +254,8 @@ static void choose_name(struct session *s)
 		       crc32c_sum((const uint8_t *)host, strlen(host)));
 }
 
-bool trial_run(const char *address, const char *dir, struct trial *t)
+/* An error that may pass repeats the whole step, so that it cannot hide a fault. */
+static bool passes(struct session *s, enum trial_step step)
 {
 	static bool (*const steps[TRIAL_STEP_COUNT])(struct session * s) = {
 		[TRIAL_ACCESS] = try_access,
@@ -276,6 +265,22 @@ bool trial_run(const char *address, const char *dir, struct trial *t)
 		[TRIAL_RACE] = try_race,
 		[TRIAL_ROUNDS] = try_rounds,
 	};
+
+	if (steps[step](s))
+		return true;
+	for (uint32_t failures = 1;; failures++) {
+		/* Throttling is among the faults that the trial looks for. */
+		if (s->store.failure == FAILURE_THROTTLED ||
+		    !store_may_try_again(&s->store, failures))
+			return false;
+		/* A write may have been carried out in spite of its error, so read the ETag. */
+		if ((step == TRIAL_ACCESS || read_back(s, NULL)) && steps[step](s))
+			return true;
+	}
+}
+
+bool trial_run(const char *address, const char *dir, struct trial *t)
+{
 	static struct session session;
 	struct session *s = &session;
 
@@ -284,7 +289,7 @@ bool trial_run(const char *address, const char *dir, struct trial *t)
 	s->result = t;
 	choose_name(s);
 	if (store_open_here(&s->store, address, dir))
-		while (t->passed < TRIAL_STEP_COUNT && steps[t->passed](s))
+		while (t->passed < TRIAL_STEP_COUNT && passes(s, t->passed))
 			t->passed++;
 	(void)storekey_expiry_date(&s->store.key, t->expiry);
 	store_close(&s->store);
