@@ -380,6 +380,7 @@ static void clients_that_are_silent_or_slow_are_closed(void **state)
 	}
 	expect_end(in_option);
 	expect_end(silent);
+	EXPECT(in_tls, "\x15\3\3\0\2\2\x50"); /* the alert internal_error */
 	expect_end(in_tls);
 	expect_end(turned_away);
 	expect_end(in_write);
@@ -480,11 +481,17 @@ static void a_lack_of_threads_is_logged_and_harms_no_client(void **state)
 }
 
 static int error_without_memory; /* of each handshake, or 0 */
+/* If set, it stands in for the handshake of the server. */
+static void (*instead_of_handshake)(struct channel *c);
 
 int __real_gnutls_handshake(gnutls_session_t tls);
 int __wrap_gnutls_handshake(gnutls_session_t tls);
 int __wrap_gnutls_handshake(gnutls_session_t tls)
 {
+	if (instead_of_handshake != NULL) {
+		instead_of_handshake(gnutls_transport_get_ptr(tls));
+		return GNUTLS_E_PREMATURE_TERMINATION;
+	}
 	if (error_without_memory == 0)
 		return __real_gnutls_handshake(tls);
 	errno = ENOMEM;
@@ -502,6 +509,71 @@ static void a_lack_of_memory_is_no_wrong_key(void **state)
 		nbd_serve(BY_KEY);
 		error_without_memory = 0;
 		node_fails(FAILURE_REFUSED, "out of memory", "the witness is out of memory");
+	}
+}
+
+static void await_hello(const struct channel *c)
+{
+	(void)poll(&(struct pollfd){ .fd = c->fd, .events = POLLIN }, 1, NBD_WAIT_MS);
+}
+
+/* The next client finds no thread, so the server closes this connection to make room. */
+static void be_crowded_out(struct channel *c)
+{
+	struct sockaddr_in own;
+	socklen_t size = sizeof(own);
+	int next = socket(AF_INET, SOCK_STREAM, 0);
+	char hello[4096];
+
+	await_hello(c);
+	if (getsockname(c->fd, (struct sockaddr *)&own, &size) != 0 ||
+	    connect(next, (struct sockaddr *)&own, size) != 0)
+		abort();
+	while (recv(c->fd, hello, sizeof(hello), 0) > 0)
+		continue;
+	(void)close(next);
+}
+
+static void be_cut_after_the_hello(struct channel *c)
+{
+	uint8_t head[16], rest[256];
+
+	/* After a whole option, the node waits for the answer. */
+	c->secure = __real_gnutls_handshake(c->tls) == 0;
+	if (!channel_receive(c, head, sizeof(head)) || !channel_receive(c, rest, head[15]))
+		abort();
+	(void)channel_cut(c);
+}
+
+static void die_without_memory(struct channel *c)
+{
+	await_hello(c);
+	(void)raise(SIGKILL);
+}
+
+static void a_login_that_is_cut_short_is_no_wrong_key(void **state)
+{
+	static const struct {
+		void (*event)(struct channel *c);
+		enum arbiter_failure failure;
+		const char *cause, *logged;
+	} cases[] = {
+		{ be_crowded_out, FAILURE_REFUSED, "has given up the login",
+		  "too many connections" },
+		{ be_cut_after_the_hello, FAILURE_REFUSED, "has given up the login", "" },
+		{ die_without_memory, FAILURE_OTHER, "the handshake failed", "" },
+	};
+
+	(void)state;
+	save("node/keys.psk", KEY_A);
+	nbd_prepare = allow_one_thread;
+	for (size_t i = 0; i < 2 * ARRAY_SIZE(cases); i++) {
+		instead_of_handshake = cases[i / 2].event;
+		nbd_serve(BY_KEY);
+		instead_of_handshake = NULL;
+		node_fails(cases[i / 2].failure, cases[i / 2].cause, cases[i / 2].logged);
+		(void)kill(servers[--server_count], SIGKILL);
+		assert_true(waitpid(servers[server_count], NULL, 0) > 0);
 	}
 }
 
@@ -578,6 +650,7 @@ int main(void)
 		NBD_TEST(a_full_server_refuses_at_once_and_recovers),
 		NBD_TEST(a_lack_of_threads_is_logged_and_harms_no_client),
 		NBD_TEST(a_lack_of_memory_is_no_wrong_key),
+		NBD_TEST(a_login_that_is_cut_short_is_no_wrong_key),
 		NBD_TEST(a_client_that_has_given_up_gets_no_thread),
 		NBD_TEST(large_requests_share_a_limited_memory),
 	};

@@ -136,12 +136,24 @@ bool channel_send(struct channel *c, const void *data, size_t size)
 	return true;
 }
 
+/* To a node, a silent end of the login means that its key is wrong. This works without GnuTLS,
+ * which needs memory to send an alert, and belongs to the thread of the client. */
+static void give_up_login(const struct channel *c)
+{
+	/* A record of the type alert, with two bytes (RFC 8446, 5.1). */
+	static const uint8_t alert[] = { 21, 3, 3, 0, 2, GNUTLS_AL_FATAL, GNUTLS_A_INTERNAL_ERROR };
+
+	(void)send(c->fd, alert, sizeof(alert), MSG_NOSIGNAL | MSG_DONTWAIT);
+}
+
 bool channel_cut(const struct channel *c)
 {
+	if (c->logs_in)
+		give_up_login(c);
 	return shutdown(c->fd, SHUT_RDWR) == 0;
 }
 
-/* After a failed login no alert is sent, except by report_no_memory(). Nodes tell its cause from
+/* After a failed login no alert is sent, except by give_up_login(). Nodes tell its cause from
  * the step at which the witness hangs up (lib/arbiter/witness/diagnose_login.c). */
 void channel_finish(struct channel *c)
 {
@@ -218,16 +230,6 @@ static void explain_failure(struct channel *c, int error)
 	}
 }
 
-/* A silent end would look like a wrong key. GnuTLS itself needs memory to send an alert. */
-static void report_no_memory(struct channel *c)
-{
-	/* A record of the type alert, with two bytes (RFC 8446, 5.1). */
-	static const uint8_t alert[] = { 21, 3, 3, 0, 2, GNUTLS_AL_FATAL, GNUTLS_A_INTERNAL_ERROR };
-
-	SAY(c->why, "refused: the witness is out of memory");
-	(void)send(c->fd, alert, sizeof(alert), MSG_NOSIGNAL);
-}
-
 /* returns: 0, or an error of GnuTLS. */
 static int prepare_tls(struct channel *c)
 {
@@ -267,10 +269,13 @@ bool channel_start_tls(struct channel *c)
 	if (error == 0 && c->login->keys != NULL && !has_proved_key(c))
 		error = GNUTLS_E_INSUFFICIENT_CREDENTIALS;
 	/* GnuTLS turns some failed allocations into other errors. */
-	if (error == GNUTLS_E_MEMORY_ERROR || (error != 0 && errno == ENOMEM && c->why[0] == 0))
-		report_no_memory(c);
-	else if (error != 0)
+	if (error == GNUTLS_E_MEMORY_ERROR || (error != 0 && errno == ENOMEM && c->why[0] == 0)) {
+		SAY(c->why, "refused: the witness is out of memory");
+		give_up_login(c);
+	} else if (error != 0) {
 		explain_failure(c, error);
+	}
+	c->logs_in = false;
 	c->secure = error == 0;
 	return c->secure;
 }

@@ -6,6 +6,7 @@
 #ifndef QARB_WITNESS_NBD_CHANNEL_H
 #define QARB_WITNESS_NBD_CHANNEL_H
 
+#include <stdatomic.h>
 #include <stddef.h>
 
 #include "sys/keyfile.h"
@@ -35,6 +36,9 @@ struct channel {
 	bool secure;			   /* the client has logged in */
 	struct keyfile_key key;		   /* if secure: that it has proved; size 0 without keys */
 	char why[CHANNEL_WHY_SIZE]; /* why the login has failed, if that is worth a log line */
+	/* Set this before the client learns that it may start TLS. channel_start_tls() clears it.
+	 */
+	atomic_bool logs_in;
 	/* For channel.c. */
 	struct gnutls_session_int *tls;
 	size_t input_at, input_end;
@@ -53,7 +57,7 @@ bool channel_receive(struct channel *c, void *data, size_t size);
 bool channel_send(struct channel *c, const void *data, size_t size);
 bool channel_start_tls(struct channel *c);
 
-/* Make the calls above fail, even one that is waiting.
+/* Make the calls above fail, even one that is waiting. A client that logs in gets an alert.
  * returns: false if the client had already reset the connection. */
 bool channel_cut(const struct channel *c);
 

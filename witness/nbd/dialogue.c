@@ -73,6 +73,7 @@ static enum step start_tls(struct dialogue *d, struct handshake *h)
 	if (d->channel->login == NULL)
 		return answer(d, h, NBDWIRE_ERR_POLICY);
 	d->complaint = NULL;
+	d->channel->logs_in = true;
 	if (answer(d, h, NBDWIRE_ACK) == STEP_END)
 		return STEP_END;
 	if (channel_start_tls(d->channel))

@@ -8,6 +8,8 @@
 
 #include "base/util.h"
 
+#define GIVEN_UP "the witness has given up the login, and may be out of memory: see its log"
+
 enum login { ANY, KEY, CERTIFICATE };
 
 /* A witness sends a TLS alert only for a fault of its own. Other causes follow from the step at
@@ -29,13 +31,15 @@ static const struct {
 	{ "NBD_OPT_GO", ANY, FAILURE_REFUSED, "the witness refuses the export: see its log" },
 	{ "server disconnected", ANY, FAILURE_REFUSED,
 	  "the server closed the connection: see its log" },
-	{ "fatal alert", ANY, FAILURE_REFUSED,
-	  "the witness has given up the login, and may be out of memory: see its log" },
+	{ "fatal alert", ANY, FAILURE_REFUSED, GIVEN_UP },
+	/* That alert is never encrypted, even if it follows the server's hello. */
+	{ "gnutls_record_recv: Decryption has failed", ANY, FAILURE_REFUSED, GIVEN_UP },
 	{ "psk_set_client", KEY, FAILURE_BAD_KEY, "this node's key is shorter than 8 digits" },
 	{ "Insufficient credentials", KEY, FAILURE_BAD_KEY,
 	  "the witness uses certificates, but this node has a key" },
-	{ "(-1/1)", KEY, FAILURE_BAD_KEY,
-	  "the witness rejects this node's key as unknown or wrong" },
+	/* A reset or a timeout at this step says nothing about the key. */
+	{ "non-properly terminated. (-1/1)", KEY, FAILURE_BAD_KEY,
+	  "the witness rejects this node's key as unknown or wrong, or has just died" },
 	{ "x509_trust_file", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
 	  "this node's ca-cert.pem is invalid" },
 	{ "x509_crl_file", CERTIFICATE, FAILURE_BAD_CERTIFICATE,
