@@ -63,6 +63,8 @@ static inline void mock_program(const char *const argv[])
 		mock_put(mock_here, argv[2], mock_text(mock_here, argv[1]));
 	if (strcmp(argv[0], "timeout") == 0 && strcmp(argv[2], "pcs") == 0 && !mock->lost)
 		mock_put(1 - mock_here, CTL_CONFIG, mock_text(mock_here, CTL_CONFIG));
+	if (strcmp(argv[0], "corosync-cfgtool") == 0 && mock->reloads < 2)
+		mock->reloaded_ms[mock->reloads++] = mock->slept_ms;
 	for (int i = 0; i < (mock->lost ? 1 : 2) && strcmp(argv[0], "corosync-cfgtool") == 0; i++) {
 		memcpy(mock->node[i].knet, mock->node[i].loaded, MOCK_TEXT_SIZE);
 		memcpy(mock->node[i].loaded, mock_text(i, CTL_CONFIG), MOCK_TEXT_SIZE);

@@ -85,6 +85,8 @@ static struct mock {
 	bool no_quorum;
 	const char *cmap;  /* more lines of corosync-cmapctl, or NULL */
 	uint64_t slept_ms; /* by all processes together */
+	uint64_t reloaded_ms[2]; /* slept_ms at the first two reloads */
+	uint32_t reloads;
 	/* ssh to node2 and to the witnesses */
 	const char *ssh_config_user; /* NULL: root */
 	const char *ssh_user;	     /* the only one that can log in; NULL: root */

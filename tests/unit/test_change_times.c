@@ -46,6 +46,26 @@ static void a_profile_replaces_the_keys_of_the_one_before(void **state)
 	demand(!strstr(loaded, "consensus"));
 }
 
+static uint64_t ms_between_reloads(void)
+{
+	demand(mock->reloads == 2);
+	mock->reloads = 0;
+	return mock->reloaded_ms[1] - mock->reloaded_ms[0];
+}
+
+/* For a fifth of the old token, totem may discard the joins that a lost link calls for. */
+static void knet_gets_new_timers_only_after_totem_has_adapted(void **state)
+{
+	(void)state;
+	begin(one_witness);
+	for (int i = 0; i < 2; i++) {
+		mock->reloads = 0;
+		demand(apply("--token=30000") == 0 && ms_between_reloads() < 1000);
+		demand(apply("--token=1000") == 0 && ms_between_reloads() > 6000);
+		demand(strstr(mock->node[1].knet, "token: 1000\n") != NULL);
+	}
+}
+
 static void end_consensus_is_refused_if_a_timeout_stands_in_for_fencing(void **state)
 {
 	(void)state;
@@ -84,6 +104,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(new_times_need_only_a_reload),
 		cmocka_unit_test(a_profile_replaces_the_keys_of_the_one_before),
+		cmocka_unit_test(knet_gets_new_timers_only_after_totem_has_adapted),
 		cmocka_unit_test(end_consensus_is_refused_if_a_timeout_stands_in_for_fencing),
 		cmocka_unit_test(a_longer_timeout_of_the_watchdog_needs_a_restart),
 		cmocka_unit_test(the_undo_of_new_times_keeps_qarbd_running),
