@@ -2,7 +2,8 @@
 /*
  * `qarbctl report`: creates a tar archive (ustar) for a bug report. The archive is sent to
  * strangers, so it leaves out keys, passwords, program arguments and the comments of the
- * configuration, even where another output quotes them.
+ * configuration, even where another output quotes them. It has no line of a log and no output of an
+ * agent or a heuristic, because these can have any secret. So it has no timeline.
  */
 #include <ctype.h>
 #include <errno.h>
@@ -266,7 +267,6 @@ static void report_collect(struct report *r, bool given)
 		{ "pacemaker-version.txt", NULL, { "pacemakerd", "--version" } },
 		/* This makes the flight recorder write its files. */
 		{ "trace.txt", trace_main, { "trace" } },
-		{ "timeline.txt", timeline_main, { "timeline" } },
 	};
 	const char *version;
 	struct utsname u = { 0 };

@@ -183,6 +183,40 @@ static void no_spelling_lets_a_secret_out(void **state)
 	assert_int_equal(leaks, 0);
 }
 
+/* No filter knows the secrets of agents, which Pacemaker logs with the reason of a failure. */
+static void what_an_agent_has_logged_stays_here(void **state)
+{
+	static const char *const scripts[] = {
+		"#!/bin/sh\necho \"$(date +%s).000000 $(uname -n) pacemaker-schedulerd[7]:  "
+		"warning: "
+		"Unexpected result (error: dbctl --password=planted has failed) was recorded for "
+		"stop "
+		"of app on node2 at Jan  5 10:00:00 2027\"\n: >\"$0.called\"\n",
+		"#!/bin/sh\necho planted >&2\n: >\"$0.called\"\nexit 1\n",
+	};
+	char journalctl[BLKDEV_PATH_SIZE];
+	char *path = strdup(getenv("PATH"));
+
+	(void)state;
+	fixture_path("disk", archive);
+	write_conf(conf_text);
+	assert_int_equal(setenv("PATH", status_text("%s:%s", fixture_folder, path), 1), 0);
+	for (size_t i = 0; i < ARRAY_SIZE(scripts); i++) {
+		assert_true(fixture_file("journalctl", 0, journalctl) &&
+			    fixture_put(journalctl, scripts[i], strlen(scripts[i]), 0));
+		assert_int_equal(chmod(journalctl, 0700), 0);
+		assert_int_equal(call(report_main, "report", "--config", conf, archive, NULL),
+				 COMMAND_DONE);
+		tar("-xvO");
+		if (strstr(listing, "planted") != NULL || strstr(listing, "timeline.txt") != NULL)
+			fail_msg("a log is in:\n%s", listing);
+		assert_int_not_equal(unlink(status_text("%s.called", journalctl)), 0);
+		assert_int_equal(unlink(archive) | unlink(journalctl), 0);
+	}
+	assert_int_equal(setenv("PATH", path, 1), 0);
+	free(path);
+}
+
 static void what_exists_is_not_overwritten(void **state)
 {
 	(void)state;
@@ -202,6 +236,7 @@ int main(void)
 		cmocka_unit_test(secrets_stay_here),
 		cmocka_unit_test(a_secret_that_is_quoted_in_part_is_hidden),
 		cmocka_unit_test(no_spelling_lets_a_secret_out),
+		cmocka_unit_test(what_an_agent_has_logged_stays_here),
 		cmocka_unit_test(what_exists_is_not_overwritten),
 	};
 
