@@ -27,6 +27,9 @@ QARBCTL_NOT_PERMITTED=5
 : "${OCF_RESKEY_qarbctl:=$QARB_SBINDIR/qarbctl}"
 : "${OCF_RESKEY_CRM_meta_interval:=0}"
 
+# crm_resource --force-start passes on the variables of its shell, and these would hide the live CIB.
+unset CIB_shadow CIB_file CIB_port CIB_user
+
 agent_name=${0##*/}
 agent_state=$HA_RSCTMP/qarb-$agent_name-$OCF_RESOURCE_INSTANCE
 

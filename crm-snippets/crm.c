@@ -7,6 +7,7 @@
 
 #include <crm/common/results.h>
 
+#include "cib/cibenv.h"
 #include "config/confile.h"
 
 static xmlNode *read_live(void)
@@ -106,7 +107,14 @@ static void check_names(const struct cluster_config *cfg)
 struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
 {
 	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
+	const char *variable = cibenv_clear();
 
+	/* Whoever has set such a variable does not expect the live CIB to change. */
+	if (cib == NULL && variable != NULL)
+		crm_end(COMMAND_UNSAFE,
+			"%s is set, but this command would use the live CIB: unset that variable, "
+			"or give --cib FILE",
+			variable);
 	runner_catch();
 	cfg->corosync = read_config(config);
 	cfg->cib = read_cib(cib);

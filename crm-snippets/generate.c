@@ -110,8 +110,6 @@ static bool apply_plan(const char *path, xmlNode *old, xmlNode *next)
 		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
 	file = scratch_save(patch);
 	cibxml_free(patch);
-	/* This variable would override the file that a tool is given. */
-	(void)unsetenv("CIB_shadow");
 	try_on_copy(old, file);
 	if (!run_patch(path, file, RUNNER_CHANGES, "cannot apply the change to the CIB"))
 		return false;

@@ -2,6 +2,7 @@
 /* qarbctl: chooses the command. */
 #include <fcntl.h>
 
+#include "cib/cibenv.h"
 #include "qarbctl/shared/ctl.h"
 
 static const char main_help[] =
@@ -32,5 +33,6 @@ int main(int argc, char **argv)
 {
 	if (!command_fill_stdfds(O_RDONLY))
 		return COMMAND_FAILED;
+	(void)cibenv_clear();
 	return command_end(command_choose(main_commands, "", main_help, argc, argv));
 }

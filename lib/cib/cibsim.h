@@ -5,7 +5,7 @@
 
 #include "cib/cibxml.h"
 
-/* For child_options.prepare: let the child find Pacemaker's tools, and no shadow CIB. */
+/* For child_options.prepare: let the child find Pacemaker's tools. */
 void cibsim_prepare_child(void);
 /* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
 char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms);
