@@ -25,6 +25,18 @@ make_pcs_pair() {
 install_package() { told on "$1" sh -c 'cd ~/packages && dpkg --install ./qarb_*.deb ./qarb-qdevice_*.deb'; }
 remove_package() { told on "$1" dpkg --remove qarb-qdevice; }
 
+# restarts_with_pcs NODE: twice. The node must be idle.
+restarts_with_pcs() {
+	local try
+	for try in first second; do
+		step "pcs stops $1, the $try time" told on "$1" pcs cluster stop
+		step "qarbd has stopped" stopped "$1" qarbd
+		step "pcs starts it" told on "$1" pcs cluster start
+		step "qarbd votes there" within 60 qarbd_votes "$1"
+		step "Pacemaker runs there" within 120 nodes_are_online
+	done
+}
+
 # What must stay byte for byte, and the processes that must not restart. pcsd keeps a numbered copy of each file that it gets.
 untouched() {
 	local node
