@@ -219,14 +219,25 @@ static const struct health *sample_health(const struct ipc_response *r)
 	return &h;
 }
 
-static void sample_timeline(enum command_form form)
+/* One incident, and a later line that keeps its node from coming back. */
+static void sample_incident(void (*show)(const struct timeline *, const struct timeline_question *),
+			    enum command_form form)
 {
-	static struct timeline_entry line = { .phrase = &phrases[1], .message = "" };
-	static struct timeline t = { .count = 1, .entry = &line, .not_read = "" };
-	static struct timeline_window w = { .end = 1, .lost.count = 1, .cause_count = 1 };
+	static struct timeline_entry line[2];
+	static struct timeline_incident i = { .node_id = 1, .first = line, .exit = line };
+	static struct timeline t = {
+		.count = 2, .entry = line, .incident = &i, .incident_count = 1
+	};
+	const struct timeline_question q = { .until_ms = UINT64_MAX, .form = form };
 
-	w.cause[0].line = w.obstacle.line = &line;
-	timeline_emit(&t, &w, form);
+	line[0] = (struct timeline_entry){ .about = 1, .text = "" };
+	line[0].phrase = phrase_with_code("sbd-refused") + 1;
+	line[1] = line[0];
+	i.cause = (struct timeline_cause){ .group = line[0].phrase - 1, .line = &line[1] };
+	i.away = (struct timeline_away){ .part_count = 1, .part[0].text = "" };
+	t.node[t.node_count++].id = 1;
+	t.gap[t.gap_count++] = (struct timeline_gap){ "", "" };
+	show(&t, &q);
 }
 
 int main(int argc, char **argv)
@@ -264,7 +275,9 @@ int main(int argc, char **argv)
 	else if (strstr(file, "qarbctl-timing.") != NULL)
 		timing_emit(&timing, form);
 	else if (strstr(file, "qarbctl-timeline.") != NULL)
-		sample_timeline(form);
+		sample_incident(timelinetext_show, form);
+	else if (strstr(file, "qarbctl-history.") != NULL)
+		sample_incident(timelinehistory_show, form);
 	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
 		status_print_json(&witness);
 	else

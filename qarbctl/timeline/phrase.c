@@ -10,13 +10,15 @@
 #define DIGITS "0123456789"
 
 const struct phrase phrases[] = {
-#define CAUSE(word, text) { .code = (word), .meaning = (text) },
-#define SYMPTOM(word, text) { .code = (word), .meaning = (text), .symptom = true },
+#define CAUSE(word, few, text) { .code = (word), .brief = (few), .meaning = (text) },
+#define SYMPTOM(word, few, text)                                                                   \
+	{ .code = (word), .brief = (few), .meaning = (text), .symptom = true },
 #define EVENTS { .code = NULL },
-#define LINE(name, releases, event_kind, uses, ...)                                                \
+#define LINE(name, releases, event_kind, event_fact, uses, ...)                                    \
 	{ .program = (name),                                                                       \
 	  .versions = (releases),                                                                  \
 	  .kind = TIMELINE_##event_kind,                                                           \
+	  .fact = FACT_##event_fact,                                                               \
 	  .use = (uses),                                                                           \
 	  .pattern = __VA_ARGS__ },
 #include "qarbctl/timeline/phrases.def"
@@ -24,11 +26,12 @@ const struct phrase phrases[] = {
 const size_t phrase_count = ARRAY_SIZE(phrases);
 
 /* returns: the length of what was copied; 0 if it is too long to be a name. */
-static size_t phrase_copy(char to[NAME_SIZE], const char *text, size_t length)
+static size_t phrase_copy(char to[PHRASE_WORD_SIZE], const char *text, size_t length)
 {
-	if (length >= NAME_SIZE)
+	if (length >= PHRASE_WORD_SIZE)
 		return 0;
-	(void)snprintf(to, NAME_SIZE, "%.*s", (int)length, text);
+	memcpy(to, text, length);
+	to[length] = 0;
 	return length;
 }
 
@@ -36,7 +39,7 @@ static size_t phrase_copy(char to[NAME_SIZE], const char *text, size_t length)
 static size_t phrase_take_name(const char *text, struct phrase_values *values)
 {
 	size_t quotes = text[0] == '\'' ? 1 : 0;
-	size_t length = phrase_copy(values->name, text + quotes, strcspn(text + quotes, " ']"));
+	size_t length = phrase_copy(values->name, text + quotes, strcspn(text + quotes, " ']:"));
 
 	if (length == 0 || (quotes != 0 && text[1 + length] != '\''))
 		return 0;
@@ -54,16 +57,46 @@ static size_t phrase_take_address(const char *text, struct phrase_values *values
 	return length;
 }
 
+/* The key of an operation is RESOURCE_ACTION_INTERVAL. */
+static size_t phrase_take_key(const char *text, struct phrase_values *values)
+{
+	size_t length = strcspn(text, " ");
+	const char *end = memrchr(text, '_', length);
+
+	end = end != NULL ? memrchr(text, '_', (size_t)(end - text)) : NULL;
+	if (end == NULL || phrase_copy(values->resource, text, (size_t)(end - text)) == 0)
+		return 0;
+	return length;
+}
+
+static size_t phrase_take_choice(char placeholder, const char *text)
+{
+	static const struct {
+		char placeholder;
+		const char *word;
+	} choices[] = {
+		{ 'f', "reboot" },   { 'f', "off" },	{ 'd', "reboot" }, { 'd', "stop" },
+		{ 'd', "leave" },    { 'o', "ok" },	{ 'o', "OK" },	   { 'o', "0 (ok)" },
+		{ 'P', "Promoted" }, { 'P', "Master" },
+	};
+
+	for (size_t i = 0; i < ARRAY_SIZE(choices); i++)
+		if (choices[i].placeholder == placeholder &&
+		    strncmp(text, choices[i].word, strlen(choices[i].word)) == 0)
+			return strlen(choices[i].word);
+	return 0;
+}
+
 /* returns: how many characters of the text the placeholder stands for; 0: it does not match. */
 static size_t phrase_take(char placeholder, const char *text, struct phrase_values *values)
 {
 	switch (placeholder) {
 	case 'w':
 		return strcspn(text, " ");
-	case 'f':
-		if (strncmp(text, "reboot", strlen("reboot")) == 0)
-			return strlen("reboot");
-		return strncmp(text, "off", strlen("off")) == 0 ? strlen("off") : 0;
+	case 'r':
+		return phrase_copy(values->resource, text, strcspn(text, " '"));
+	case 'k':
+		return phrase_take_key(text, values);
 	case 'n':
 		return phrase_take_name(text, values);
 	case 'a':
@@ -78,11 +111,11 @@ static size_t phrase_take(char placeholder, const char *text, struct phrase_valu
 		values->ms = min_u64(strtoull(text, NULL, 10), UINT32_MAX);
 		return values->ms != 0 ? strspn(text, DIGITS ".") : 0;
 	default:
-		abort();
+		return phrase_take_choice(placeholder, text);
 	}
 }
 
-/* After a mismatch, the last * takes one more character, and the rest is tried again. */
+/* After a mismatch, the last * takes more characters, and the rest is tried again. */
 static bool phrase_matches(const char *pattern, const char *text, struct phrase_values *values)
 {
 	const char *after_star = NULL;
@@ -98,12 +131,16 @@ static bool phrase_matches(const char *pattern, const char *text, struct phrase_
 		}
 		if (*pattern == '%')
 			length = phrase_take(pattern[1], text, values);
+		else if (*pattern == ' ')
+			length = strspn(text, " ");
 		if (length != 0) {
 			pattern += *pattern == '%' ? 2 : 1;
 			text += length;
 		} else if (after_star != NULL && *star_end != 0) {
 			pattern = after_star;
-			text = ++star_end;
+			star_end = *pattern == '%' ? star_end + 1
+						   : strchrnul(star_end + 1, *pattern);
+			text = star_end;
 		} else {
 			return false;
 		}
@@ -115,9 +152,11 @@ const struct phrase *phrase_find(const char *program, const char *message,
 				 struct phrase_values *values)
 {
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
-		if (p->program == NULL || strcmp(p->program, program) != 0)
+		if (p->program == NULL || p->program[0] != program[0] ||
+		    strcmp(p->program, program) != 0)
 			continue;
-		*values = (struct phrase_values){ .ms = 0 };
+		values->name[0] = values->address[0] = values->resource[0] = 0;
+		values->ms = values->node_id = values->peer_id = 0;
 		if (phrase_matches(p->pattern, message, values))
 			return p;
 	}
@@ -129,4 +168,12 @@ const struct phrase *phrase_group(const struct phrase *line)
 	while (line->program != NULL)
 		line--;
 	return line;
+}
+
+const struct phrase *phrase_with_code(const char *code)
+{
+	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++)
+		if (p->code != NULL && strcmp(p->code, code) == 0)
+			return p;
+	abort();
 }

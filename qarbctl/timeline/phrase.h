@@ -10,8 +10,38 @@
 #include "model/limits.h"
 #include "model/log_event.h"
 
+/* What an event means for an incident. The comments name fields of struct timeline_entry. */
+enum timeline_fact {
+	FACT_NONE = 0,
+	FACT_BOOT,	/* the machine has booted */
+	FACT_START,	/* Corosync starts */
+	FACT_END,	/* Corosync or the machine ends; yes: cleanly */
+	FACT_PACEMAKER, /* Pacemaker runs on the node */
+	FACT_TOKEN,	/* the token is lost, after span_ms */
+	FACT_RING,	/* a new ring, with the nodes that it has joined and lost */
+	FACT_NO_LEAVE,	/* lost: the nodes that did not leave that ring cleanly */
+	FACT_VOTE,	/* yes: the ring has the vote */
+	FACT_QUORUM,	/* yes: the node has quorum */
+	FACT_DECISION,	/* the scheduler gives its reason for a fencing */
+	FACT_SCHEDULED, /* a run of the scheduler has ended */
+	FACT_REQUEST,	/* a fencing begins */
+	FACT_FENCED,	/* a fencing has ended; yes: it has succeeded */
+	FACT_WITHDRAWN, /* qarb no longer wants the node evicted */
+	FACT_PLAN,	/* the scheduler wants to act on a resource */
+	FACT_STOP,	/* a stop or demotion of the resource begins */
+	FACT_STOPPED,	/* a stop has succeeded */
+	FACT_BEGIN,	/* a start or promotion of the resource begins */
+	FACT_DONE,	/* it has succeeded */
+	FACT_IDLE,	/* Pacemaker has nothing more to do */
+	FACT_DEVICE,	/* the resource is a fence device */
+	FACT_JOURNAL,	/* yes: the journal of this boot is persistent */
+	FACT_DEAD,	/* only in a trace: the node writes no more heartbeats */
+	FACT_INSTANCE,	/* only in a trace: span_ms identifies a run of Corosync */
+	FACT_COUNT
+};
+
 enum phrase_use {
-	/* What a line can explain. timelinecause.c has the times within which it counts. */
+	/* What a line can explain. */
 	WHY_FENCED = 1 << 0,	/* why a node was fenced that was not lost before */
 	WHY_SILENT = 1 << 1,	/* why Corosync gave a node up */
 	WHY_LEFT = 1 << 2,	/* why a node left the membership cleanly */
@@ -19,30 +49,27 @@ enum phrase_use {
 	WHY_STOPPED = 1 << 4,	/* why Pacemaker ended on a node that stayed a member */
 	WHY_AWAY = 1 << 5,	/* why a node's Corosync does not come back */
 	WHY_IDLE = 1 << 6,	/* why a node's Pacemaker does not come back */
-	/* What a line marks. */
-	USE_DECISION = 1 << 7,	  /* the scheduler gives its reason for a fencing */
-	USE_REQUEST = 1 << 8,	  /* a fencing begins */
-	USE_FENCED = 1 << 9,	  /* a fencing has succeeded */
-	USE_NOT_FENCED = 1 << 10, /* a fencing has failed */
-	USE_TOKEN = 1 << 11,	  /* the token is lost, after %m ms */
-	USE_MEMBERS = 1 << 12,	  /* a new ring, with the nodes that joined and left */
-	USE_NO_LEAVE = 1 << 13,	  /* the nodes that this ring lost did not leave cleanly */
-	USE_START = 1 << 14,	  /* Corosync starts */
-	USE_PACEMAKER = 1 << 15,  /* Pacemaker starts */
-	USE_PAUSE = 1 << 16,	  /* it is logged at the end of the %m ms that it is about */
-	USE_DETAIL = 1 << 17,	  /* see .details in phrases.def */
-	USE_REPEATS = 1 << 18,	  /* it is logged for each packet, so most are dropped */
-	USE_TRACED = 1 << 19,	  /* it is dropped for times that a flight recorder covers */
+	/* How it is read. */
+	USE_YES = 1 << 7,	/* see enum timeline_fact */
+	USE_PAUSE = 1 << 8,	/* it is logged at the end of the %m ms that it is about */
+	USE_REPEATS = 1 << 9,	/* it is logged for each packet, so most are dropped */
+	USE_RETRIES = 1 << 10,	/* the program that asks for this fencing repeats it */
+	USE_HOST = 1 << 11,	/* the resource runs on the node */
+	USE_PROMOTED = 1 << 12, /* it is about the promoted role of the resource */
+	USE_HIDDEN = 1 << 13,	/* the table of events leaves it out */
+	USE_TRACED = 1 << 14,	/* the same, but only for times that a flight recorder covers */
 };
 
 /* A row of phrases.def: the head of a group, or a line. */
 struct phrase {
 	const char *code; /* NULL: the group explains nothing */
+	const char *brief;
 	const char *meaning;
 	bool symptom;
 	const char *program; /* NULL: this row is a head */
 	const char *versions;
 	enum timeline_kind kind;
+	enum timeline_fact fact;
 	uint32_t use;
 	const char *pattern;
 	const char *details;
@@ -51,10 +78,13 @@ struct phrase {
 extern const struct phrase phrases[];
 extern const size_t phrase_count;
 
+enum { PHRASE_WORD_SIZE = 256 };
+
 /* What the placeholders of a pattern stood for. The others are empty or 0. */
 struct phrase_values {
-	char name[NAME_SIZE];
-	char address[NAME_SIZE];
+	char name[PHRASE_WORD_SIZE];
+	char address[PHRASE_WORD_SIZE];
+	char resource[PHRASE_WORD_SIZE];
 	uint32_t node_id;
 	uint32_t peer_id;
 	uint64_t ms;
@@ -65,5 +95,7 @@ const struct phrase *phrase_find(const char *program, const char *message,
 				 struct phrase_values *values);
 /* returns: the head of the line's group, which has the code and the meaning. */
 const struct phrase *phrase_group(const struct phrase *line);
+/* returns: the head of the first group with this code, which must exist. */
+const struct phrase *phrase_with_code(const char *code);
 
 #endif

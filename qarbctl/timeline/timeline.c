@@ -1,90 +1,89 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* qarbctl timeline: why a node was lost, and the events of that failover. */
+/* The commands history and timeline: their options, and the sources that they read. */
 #include "qarbctl/timeline/timeline.h"
 
-#include <ctype.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/number.h"
+#include "cib/cibfence.h"
 #include "qarbctl/change/ssh.h"
 #include "sys/clock.h"
 #include "sys/tracefile.h"
 
-static const char timeline_help[] =
-	"Usage: qarbctl timeline [OPTION]... [FILE]...\n"
-	"Show which node was last lost or fenced, when, and the line of a log that says why.\n"
-	"Then show the rings, votes, grants and fencing of that failover, in milliseconds.\n"
-	"The command reads this node's flight recorder and journal.  Each FILE is another\n"
-	"node's flight recorder, or its output of 'journalctl -o short-unix'.\n"
+#define TIMELINE_SOURCES_HELP                                                                      \
+	"The command reads this node's flight recorder and journal, and by ssh the journals of\n"  \
+	"the other nodes.  Each FILE is a flight recorder, or a log that journalctl, syslog,\n"    \
+	"Pacemaker or Corosync has written.  TIME is \"YYYY-MM-DD HH:MM:SS\", HH:MM, or an age\n"  \
+	"such as 90s, 30min, 2h or 1d.\n"                                                          \
 	"\n"
-	"      --all-nodes       also read the other nodes' journals by ssh, within 20 s\n"
-	"      --ssh-user=NAME   log in there as this user, and use sudo\n"
-	"  -S, --since=TIME      show all events since TIME: \"YYYY-MM-DD HH:MM:SS\", HH:MM, or "
-	"an\n"
-	"                        age such as 90s, 30min, 2h or 1d\n"
-	"  -c, --config=FILE     take node names from FILE (default /etc/corosync/corosync.conf)\n"
-	"  -o, --output-as=FORM  text (default), xml or json\n";
+#define TIMELINE_OPTIONS_HELP                                                                      \
+	"      --all-nodes       read the other nodes also with FILE or --config, and give a\n"    \
+	"                        slow one more than 2 s to connect\n"                              \
+	"      --ssh-user=NAME   log in there as this user, and use sudo\n"                        \
+	"  -c, --config=FILE     take node names from FILE (default " CTL_CONFIG ")\n"             \
+	"  -o, --output-as=FORM  text (default), xml or json\n"
 
-enum { TIMELINE_LOGS_MS = 7 * 86400 * 1000 }; /* the journal to search for an incident */
+static const char history_help[] =
+	"Usage: qarbctl history [OPTION]... [FILE]...\n"
+	"List the incidents of the last week: which node was lost, fenced or shut down, when,\n"
+	"why, and how long a service was away.  'qarbctl timeline NUMBER' explains one.\n"
+	"\n" TIMELINE_SOURCES_HELP "  -S, --since=TIME      list the incidents since TIME\n"
+	"  -U, --until=TIME      list the incidents up to TIME\n"
+	"  -v, --verbose         list more than fits on a screen, as in a "
+	"pipe\n" TIMELINE_OPTIONS_HELP;
+
+static const char timeline_help[] =
+	"Usage: qarbctl timeline [OPTION]... [NUMBER] [FILE]...\n"
+	"Explain the latest incident, or the one that has this NUMBER in 'qarbctl history':\n"
+	"which node was lost or fenced, the line of a log that says why, and where the time\n"
+	"went until the services ran again.\n"
+	"\n" TIMELINE_SOURCES_HELP
+	"  -v, --verbose         also show its rings, votes and fencings, as in a pipe\n"
+	"  -S, --since=TIME      without NUMBER: show all events since TIME, and no cause\n"
+	"  -U, --until=TIME      explain the last incident before TIME\n" TIMELINE_OPTIONS_HELP;
+
+enum { TIMELINE_WEEK_MS = 7 * 86400 * 1000 };
 
 /* ---- input ---- */
+
+/* A trace begins with a small letter or with a comment, and a log with a time. */
+static void timeline_read_given(struct timeline *t, FILE *f, const char *path)
+{
+	int first = ungetc(getc(f), f);
+	const char *problem = NULL;
+
+	if (first == '#' || (first >= 'a' && first <= 'z'))
+		timelinetrace_read(t, f, path);
+	else
+		problem = timelinelog_read(t, f, path);
+	if (problem != NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problem);
+}
 
 /* Read a file. One that the user has given may be a trace or a log, and must be readable. */
 static void timeline_read(void *timeline, const char *path)
 {
 	struct timeline *t = timeline;
 	FILE *f = fopen(path, "re");
-	int first = f != NULL ? ungetc(getc(f), f) : EOF;
 
+	if (f != NULL)
+		(void)ungetc(getc(f), f);
 	if (f == NULL && (errno == EACCES || errno == EPERM))
 		COMMAND_FAIL(COMMAND_NOT_PERMITTED, "%s: %s", path, strerror(errno));
 	if (f == NULL || ferror(f) != 0)
 		ctl_require(command_refuse(t->reading_given ? COMMAND_FAILED : COMMAND_DONE,
 					   "%s: %s", path, strerror(errno)));
-	else if (!t->reading_given || (!isdigit(first) && first != '-'))
+	else if (t->reading_given)
+		timeline_read_given(t, f, path);
+	else
 		timelinetrace_read(t, f, path);
-	else if (timelinelog_read(t, f) != RC_OK)
-		COMMAND_FAIL(COMMAND_FAILED,
-			     "%s: line 1: must be output of journalctl -o short-unix", path);
 	if (f != NULL)
 		(void)fclose(f);
-}
-
-/* returns: the time around the last incident; without one, a time that has not come yet. */
-static struct timeline_span timeline_around(const struct timeline *t)
-{
-	static struct timeline_window w;
-
-	if (!timeline_choose(t, 0, &w))
-		return (struct timeline_span){ .from_ms = UINT64_MAX };
-	return (struct timeline_span){ .from_ms = w.zero_ms - min_u64(w.zero_ms, TIMELINE_CAUSE_MS),
-				       .to_ms = t->entry[w.end - 1].at_ms + TIMELINE_CAUSE_MS };
-}
-
-/* The journals have the causes, and can have an incident that the flight recorder has missed. An
- * incident can also be older than what was read first. */
-static void timeline_read_journals(struct timeline *t, uint64_t since_ms)
-{
-	uint64_t end_ms = clock_now_ms() + TIMELINE_JOURNALS_MS;
-	uint64_t now_ms = (uint64_t)time(NULL) * 1000U;
-	struct timeline_span recent = { .from_ms = since_ms,
-					.to_ms = now_ms + TIMELINE_JOURNALS_MS };
-	struct timeline_span older;
-
-	if (since_ms == 0)
-		recent.from_ms = now_ms - TIMELINE_LOGS_MS;
-	timelinejournal_read(t, recent, end_ms);
-	timeline_settle(t);
-	older = timeline_around(t);
-	if (since_ms != 0 || older.from_ms >= recent.from_ms)
-		return;
-	older.before_gap = older.to_ms < recent.from_ms;
-	older.to_ms = min_u64(older.to_ms, recent.from_ms);
-	timelinejournal_read(t, older, end_ms);
-	timeline_settle(t);
 }
 
 /* returns: the id of this node; 0: not known. */
@@ -98,7 +97,46 @@ static uint32_t timeline_find_own_id(const struct timeline *t)
 	return timelinenodes_find_host(t, host);
 }
 
-/* ---- --since ---- */
+/* The journals are always read up to now, so that an incident has one number for all questions.
+ * returns: how far back they are read. */
+static uint64_t timeline_reach_ms(const struct timeline *t, const struct timeline_question *q)
+{
+	uint64_t until_ms = min_u64(q->until_ms, (uint64_t)time(NULL) * 1000U);
+	uint64_t from_ms = timeline_earlier(until_ms, TIMELINE_WEEK_MS);
+
+	if (q->events_only)
+		return q->since_ms;
+	if (q->since_ms != 0)
+		from_ms = min_u64(from_ms, timeline_earlier(q->since_ms, TIMELINE_LONGEST_MS));
+	if (t->traced_loss_ms != 0)
+		from_ms = min_u64(from_ms,
+				  timeline_earlier(t->traced_loss_ms, TIMELINE_LONGEST_MS));
+	return from_ms;
+}
+
+static void timeline_read_all(struct timeline *t, struct timeline_question *q, int count,
+			      char **files)
+{
+	static const struct ipc_request flush = { .type = IPC_TRACE };
+	static struct ipc_response r;
+	uint64_t from_ms;
+
+	/* Ask the daemon to flush the flight recorder. It is not an error if it is not running. */
+	if (ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
+		command_exit(COMMAND_NOT_PERMITTED);
+	tracefile_visit(timeline_read, t);
+	t->own_id = timeline_find_own_id(t);
+	t->reading_given = true;
+	for (int i = 0; i < count; i++)
+		timeline_read(t, files[i]);
+	from_ms = timeline_reach_ms(t, q);
+	timelinejournal_read(t, from_ms, clock_now_ms() + TIMELINE_JOURNALS_MS);
+	/* Of the time before, only the flight recorder tells, and it knows no causes. */
+	if (q->since_ms == 0 && count == 0)
+		q->since_ms = from_ms;
+}
+
+/* ---- the command line ---- */
 
 /* returns: the age in seconds; UINT64_MAX if the text is not an age. */
 static uint64_t timeline_parse_age(const char *text)
@@ -145,61 +183,103 @@ static uint64_t timeline_parse_time(const char *text)
 	return 0;
 }
 
-int timeline_main(int argc, char **argv)
+/* in: text, or NULL.  returns: the time, or `otherwise` without a text. */
+static uint64_t timeline_time_option(const char *option, const char *text, uint64_t otherwise)
 {
-	static const struct ipc_request flush = { .type = IPC_TRACE };
-	static struct ipc_response r;
-	static struct timeline timeline;
-	struct timeline *t = &timeline;
-	static struct timeline_window w;
+	uint64_t at_ms = text != NULL ? timeline_parse_time(text) : otherwise;
+
+	if (text != NULL && at_ms == 0)
+		COMMAND_FAIL(COMMAND_USAGE,
+			     "--%s=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or HH:MM), or "
+			     "an age such as 90s, 30min, 2h or 1d",
+			     option, text);
+	return at_ms;
+}
+
+/* returns: the incident that the first argument names, or 0 if it is a file. */
+static uint64_t timeline_number_argument(const char *word)
+{
+	uint64_t number = 0;
+
+	if (word[0] == 0 || word[strspn(word, "0123456789")] != 0 || access(word, F_OK) == 0)
+		return 0;
+	if (!number_read(word, UINT32_MAX, &number) || number == 0)
+		COMMAND_FAIL(COMMAND_USAGE, "%s: must be a file, or a number of 'qarbctl history'",
+			     word);
+	return number;
+}
+
+/* Parse the command line, read all sources, and find the incidents. */
+static const struct timeline *timeline_prepare(bool history, int argc, char **argv,
+					       struct timeline_question *q)
+{
+	static struct timeline t;
 	bool all_nodes = false;
-	const char *ssh_user = NULL;
-	enum command_form form = FORM_TEXT;
-	const char *config = NULL;
-	const char *since = NULL;
+	const char *ssh_user = NULL, *config = NULL, *since = NULL, *until = NULL;
 	const struct command_option options[] = {
 		{ "all-nodes", 0, .flag = &all_nodes },
 		{ "ssh-user", 0, .text = &ssh_user },
 		{ "since", 'S', .text = &since },
+		{ "until", 'U', .text = &until },
+		{ "verbose", 'v', .flag = &q->verbose },
 		{ "config", 'c', .text = &config },
-		{ "output-as", 'o', .form = &form, .allowed = "text, xml or json" },
+		{ "output-as", 'o', .form = &q->form, .allowed = "text, xml or json" },
 		{ 0 },
 	};
-	const struct command_line line = { "timeline", timeline_help, options, 0, INT_MAX, NULL };
-	uint64_t since_ms;
+	const struct command_line line = { .name = history ? "history" : "timeline",
+					   .help = history ? history_help : timeline_help,
+					   .options = options,
+					   .most = INT_MAX };
 
 	ctl_parse(&line, &argc, &argv);
-	since_ms = since != NULL ? timeline_parse_time(since) : 0;
-	if (since != NULL && since_ms == 0)
-		return command_refuse(COMMAND_USAGE,
-				      "--since=%s: must be a past time (\"YYYY-MM-DD HH:MM:SS\" or "
-				      "HH:MM), or an age such as 90s, 30min, 2h or 1d",
-				      since);
+	q->since_ms = timeline_time_option("since", since, 0);
+	q->until_ms = timeline_time_option("until", until, UINT64_MAX - 999) + 999;
+	if (q->until_ms < q->since_ms)
+		COMMAND_FAIL(COMMAND_USAGE, "--until=%s: must not be before --since", until);
+	q->number = !history && argc > 0 ? timeline_number_argument(argv[0]) : 0;
+	if (q->number != 0) {
+		argc--;
+		argv++;
+	}
+	q->events_only = !history && since != NULL && q->number == 0;
+	q->verbose = q->verbose || !isatty(STDOUT_FILENO);
 	ssh_check_user(ssh_user);
-	if (ssh_user != NULL && !all_nodes)
-		return command_refuse(COMMAND_USAGE, "--ssh-user: needs --all-nodes");
-	free(t->entry);
-	*t = (struct timeline){ .all_nodes = all_nodes, .ssh_user = ssh_user };
-	timelinenodes_read(t, config);
-	/* Another file may describe another cluster. */
+	free(t.entry);
+	free(t.incident);
+	t = (struct timeline){ .patient = all_nodes, .ssh_user = ssh_user };
+	/* Files and another configuration may describe another cluster. */
+	t.all_nodes = all_nodes || ssh_user != NULL || (argc == 0 && config == NULL);
+	timelinenodes_read(&t, config);
 	if (config == NULL)
-		timelinenodes_ask_pacemaker(t);
-	if (all_nodes && t->names.nodes.count == 0)
-		return command_refuse(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
-				      config != NULL ? config : CTL_CONFIG);
-	/* Ask the daemon to flush the flight recorder. It is not an error if it is not running. */
-	if (ctl_ask_running(&flush, &r) == COMMAND_NOT_PERMITTED)
-		return COMMAND_NOT_PERMITTED;
-	tracefile_visit(timeline_read, t);
-	t->own_id = timeline_find_own_id(t);
-	t->reading_given = true;
-	for (int i = 0; i < argc; i++)
-		timeline_read(t, argv[i]);
-	timeline_read_journals(t, since_ms);
-	(void)timeline_choose(t, since_ms, &w);
-	if (form != FORM_TEXT)
-		timeline_emit(t, &w, form);
-	else
-		timeline_print(t, &w, since_ms != 0);
+		timelinenodes_read_cib(&t, CIBFENCE_SAVED);
+	if (all_nodes && t.names.nodes.count == 0)
+		COMMAND_FAIL(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
+			     config != NULL ? config : CTL_CONFIG);
+	timeline_read_all(&t, q, argc, argv);
+	timelinecut_incidents(&t);
+	return &t;
+}
+
+int history_main(int argc, char **argv)
+{
+	struct timeline_question q = { .form = FORM_TEXT };
+
+	timelinehistory_show(timeline_prepare(true, argc, argv, &q), &q);
+	return COMMAND_DONE;
+}
+
+int timeline_main(int argc, char **argv)
+{
+	struct timeline_question q = { .form = FORM_TEXT };
+	const struct timeline *t = timeline_prepare(false, argc, argv, &q);
+
+	if (q.number > t->incident_count ||
+	    (q.number != 0 && t->incident[q.number - 1].begin_ms < q.since_ms))
+		return command_refuse(COMMAND_FAILED,
+				      "there is no incident %" PRIu64
+				      ": see 'qarbctl history', and "
+				      "give both commands the same --since",
+				      q.number);
+	timelinetext_show(t, &q);
 	return COMMAND_DONE;
 }

@@ -17,7 +17,9 @@
 
 enum {
 	JOURNAL_SIZE_MAX = 128 << 20,
-	JOURNAL_WORDS_MAX = 32,
+	JOURNAL_WORDS_MAX = 64,
+	/* If ssh fails within this time, it has not waited for a node that is off. */
+	JOURNAL_AT_ONCE_MS = 500,
 };
 
 /* The exit code of a reader. */
@@ -38,11 +40,18 @@ static const char *const journal_reasons[JOURNAL_RESULT_COUNT] = {
 };
 _Static_assert(TIMELINE_JOURNALS_MS == 20000, "the reason above names this time");
 
-/* systemd and the kernel log much else, so only their lines about our units and their errors are
- * read. The other programs are those of phrases.def. */
-static const char journal_system_matches[] =
-	"+ _PID=1 UNIT=corosync.service UNIT=pacemaker.service UNIT=sbd.service "
-	"+ _TRANSPORT=kernel PRIORITY=3";
+/* Any user can log under the name of a daemon, so a line must come from root or from a unit of the
+ * cluster. Some daemons run as hacluster, whose id can differ between the nodes. */
+static const char journal_units[] =
+	"_SYSTEMD_UNIT=pacemaker.service _SYSTEMD_UNIT=corosync.service "
+	"_SYSTEMD_UNIT=qarbd.service "
+	"_SYSTEMD_UNIT=qarb-fence-bridge.service";
+/* systemd and the kernel log much else. So only their lines about our units and the boot, their
+ * errors, and journald's line about its files are read. */
+static const char journal_system[] =
+	"_PID=1 UNIT=corosync.service UNIT=pacemaker.service UNIT=sbd.service UNIT=sysinit.target "
+	"+ _TRANSPORT=kernel PRIORITY=3 "
+	"+ _TRANSPORT=driver MESSAGE_ID=ec387f577b844b8fa948f33cad9a75e6";
 
 struct journal_reader {
 	uint32_t node_id;
@@ -53,28 +62,27 @@ struct journal_reader {
 };
 
 /* Without --boot, journalctl also reads the earlier boots. Without --all, it hides a message that
- * has a byte which is not UTF-8.
+ * has a byte which is not UTF-8. With --reverse, a journal that is cut short has the newest lines.
  * returns: the command line, with blanks between words that need no quotes. */
-static char *journal_command(struct timeline_span span)
+static char *journal_command(uint64_t from_ms)
 {
-	char *line = status_text("journalctl --quiet --all --no-pager --output=short-unix "
-				 "--since=@%" PRIu64 " --until=@%" PRIu64 " ",
-				 span.from_ms / 1000, span.to_ms / 1000 + 1);
+	const char *programs = "";
 
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
 		const char *match;
 
-		if (p->program == NULL || strcmp(p->program, "systemd") == 0 ||
+		if (p->program == NULL || strncmp(p->program, "systemd", strlen("systemd")) == 0 ||
 		    strcmp(p->program, "kernel") == 0)
 			continue;
 		match = status_text("SYSLOG_IDENTIFIER=%s ", p->program);
-		if (strstr(line, match) == NULL)
-			line = status_text("%s%s", line, match);
+		if (strstr(programs, match) == NULL)
+			programs = status_text("%s%s", programs, match);
 	}
-	return status_text("%s%s", line, journal_system_matches);
+	return status_text("journalctl --quiet --all --no-pager --reverse --output=short-unix "
+			   "--since=@%" PRIu64 " %s_UID=0 + %s%s + %s",
+			   from_ms / 1000, programs, programs, journal_units, journal_system);
 }
 
-/* A part of a journal is not used, because it would lack the newest lines. */
 static enum journal_result journal_run(const char *const argv[], uint64_t end_ms, FILE *output)
 {
 	uint64_t now_ms = clock_now_ms();
@@ -91,10 +99,11 @@ static enum journal_result journal_run(const char *const argv[], uint64_t end_ms
 		result = JOURNAL_TOO_SLOW;
 	else if (code == SSH_FAILED)
 		result = JOURNAL_NO_LOGIN;
-	else if (code == 0 && strlen(text) == JOURNAL_SIZE_MAX)
-		result = JOURNAL_TOO_LARGE;
-	else if (code == 0 && fputs(text, output) >= 0 && fflush(output) == 0)
-		result = JOURNAL_READ;
+	else if (code == 0)
+		result = strlen(text) == JOURNAL_SIZE_MAX ? JOURNAL_TOO_LARGE : JOURNAL_READ;
+	if ((code == 0 || code == CHILD_TIMED_OUT) &&
+	    (fputs(text, output) < 0 || fflush(output) != 0))
+		result = JOURNAL_NOT_RUN;
 	free(text);
 	return result;
 }
@@ -119,6 +128,7 @@ static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
 	const char *const hosts[] = { r->name, r->remote->address[0] };
 	const char *const words[] = { command, NULL };
 	enum journal_result result = JOURNAL_NO_LOGIN;
+	uint64_t began_ms = clock_now_ms();
 
 	for (size_t i = 0; i < ARRAY_SIZE(hosts) && result == JOURNAL_NO_LOGIN; i++) {
 		struct ssh_login login;
@@ -126,7 +136,10 @@ static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
 		if (hosts[i] == NULL || hosts[i][0] == 0)
 			continue;
 		login = ssh_login_to(r->name, hosts[i], t->ssh_user);
+		login.hurried = !t->patient;
 		result = journal_run(ssh_command(&login, words), end_ms, r->output);
+		if (login.hurried && clock_now_ms() > began_ms + JOURNAL_AT_ONCE_MS)
+			break;
 	}
 	return result;
 }
@@ -145,47 +158,46 @@ static void journal_start(const struct timeline *t, struct journal_reader *r, ch
 	_exit((int)journal_fetch_by_ssh(t, r, command, end_ms));
 }
 
-static void journal_finish(struct timeline *t, const struct journal_reader *r,
-			   struct timeline_span span)
+static void journal_finish(struct timeline *t, const struct journal_reader *r)
 {
-	struct timeline_node *node = timelinenodes_get(t, r->node_id);
+	const char *name = r->node_id != 0 ? timelinenodes_name(t, r->node_id) : "this node";
+	uint32_t i = timelinenodes_index(t, r->node_id);
 	int result = JOURNAL_NOT_RUN;
+	uint64_t oldest_ms;
 	int status;
 
 	if (waitpid(r->pid, &status, 0) == r->pid && WIFEXITED(status) &&
 	    WEXITSTATUS(status) < JOURNAL_RESULT_COUNT)
 		result = WEXITSTATUS(status);
 	rewind(r->output);
-	if (result == JOURNAL_READ)
-		timelinelog_read_node(t, r->output, r->node_id, span);
+	oldest_ms = timelinelog_read_node(t, r->output, r->node_id);
 	(void)fclose(r->output);
-	if (result == JOURNAL_READ && node != NULL)
-		node->read = true;
-	if (r->remote == NULL)
-		t->not_read = journal_reasons[result];
-	else if (node != NULL)
-		node->not_read = journal_reasons[result];
+	if (result == JOURNAL_READ && i < NODES_MAX)
+		t->node[i].read = true;
+	if (result != JOURNAL_READ && oldest_ms == 0)
+		timelinemerge_add_gap(t, name, journal_reasons[result]);
+	else if (result != JOURNAL_READ)
+		timelinemerge_add_gap(t, name,
+				      status_text("its lines before %s: %s",
+						  ctl_local_time((time_t)(oldest_ms / 1000)),
+						  journal_reasons[result]));
 }
 
-void timelinejournal_read(struct timeline *t, struct timeline_span span, uint64_t end_ms)
+void timelinejournal_read(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 {
-	struct journal_reader reader[NODES_MAX + 1];
-	char *command = journal_command(span);
-	size_t count = 0;
+	struct journal_reader reader[NODES_MAX + 1] = { { .node_id = t->own_id } };
+	char *command = journal_command(from_ms);
+	size_t count = 1;
 
-	if (t->not_read == NULL)
-		reader[count++] = (struct journal_reader){ .node_id = t->own_id };
 	for (uint32_t i = 0; i < t->names.nodes.count && t->all_nodes; i++)
-		if (t->names.nodes.node_id[i] != t->own_id && t->node[i].not_read == NULL)
-			reader[count++] = (struct journal_reader){
-				.node_id = t->names.nodes.node_id[i],
-				.remote = &t->node[i],
-				.name = t->names.node_name[i]
-			};
+		if (t->node[i].id != t->own_id)
+			reader[count++] = (struct journal_reader){ .node_id = t->node[i].id,
+								   .remote = &t->node[i],
+								   .name = t->names.node_name[i] };
 	/* If SIGCHLD is ignored, waitpid() returns no status. */
 	(void)signal(SIGCHLD, SIG_DFL);
 	for (size_t i = 0; i < count; i++)
 		journal_start(t, &reader[i], command, end_ms);
 	for (size_t i = 0; i < count; i++)
-		journal_finish(t, &reader[i], span);
+		journal_finish(t, &reader[i]);
 }

@@ -6,18 +6,39 @@
 #include <string.h>
 
 #include "base/number.h"
+#include "cib/cibxml.h"
 #include "config/confile.h"
 #include "qarbctl/timeline/timeline.h"
-#include "sys/child.h"
 
-enum { NODES_PACEMAKER_MS = 3000 };
-
-struct timeline_node *timelinenodes_get(struct timeline *t, uint32_t node_id)
+uint32_t timelinenodes_index(const struct timeline *t, uint32_t node_id)
 {
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		if (t->names.nodes.node_id[i] == node_id)
-			return &t->node[i];
-	return NULL;
+	for (uint32_t i = 0; i < t->node_count; i++)
+		if (t->node[i].id == node_id)
+			return i;
+	return NODES_MAX;
+}
+
+uint64_t timelinenodes_bit(const struct timeline *t, uint32_t node_id)
+{
+	uint32_t i = timelinenodes_index(t, node_id);
+
+	return i < NODES_MAX ? slot_bit(i) : 0;
+}
+
+uint64_t timelinenodes_add(struct timeline *t, uint32_t node_id)
+{
+	if (node_id != 0 && timelinenodes_bit(t, node_id) == 0 && t->node_count < NODES_MAX)
+		t->node[t->node_count++].id = node_id;
+	return timelinenodes_bit(t, node_id);
+}
+
+struct members timelinenodes_members(const struct timeline *t, uint64_t nodes)
+{
+	struct members m = { .count = 0 };
+
+	for (; nodes != 0; nodes &= nodes - 1)
+		(void)members_add(&m, t->node[slot_first(nodes)].id);
+	return m;
 }
 
 const char *timelinenodes_name(const struct timeline *t, uint32_t node_id)
@@ -28,6 +49,15 @@ const char *timelinenodes_name(const struct timeline *t, uint32_t node_id)
 	return status_text("%s", name);
 }
 
+const char *timelinenodes_names(const struct timeline *t, uint64_t nodes)
+{
+	const struct members m = timelinenodes_members(t, nodes);
+	char names[SENTENCE_SIZE] = "";
+
+	sentence_add_nodes(names, &t->names, "", &m);
+	return status_text("%s", names);
+}
+
 static void nodes_take_addresses(struct timeline *t, const struct config_items *items)
 {
 	char section[NAME_SIZE];
@@ -36,51 +66,42 @@ static void nodes_take_addresses(struct timeline *t, const struct config_items *
 	     config_next_name(items, "nodelist.node.", &at, section, sizeof(section));) {
 		const char *prefix = status_text("nodelist.node.%s.", section);
 		const char *id = config_find(items, status_text("%snodeid", prefix));
-		struct timeline_node *node = id != NULL
-						     ? timelinenodes_get(
-							       t, (uint32_t)strtoul(id, NULL, 10))
-						     : NULL;
+		uint32_t i = timelinenodes_index(t, (uint32_t)cibvalue_number(id, 0));
 
-		for (uint32_t link = 0; link < TIMELINE_ADDRESSES_MAX && node != NULL; link++)
-			node->address[link] = config_find(items, status_text("%sring%u_addr",
-									     prefix, link));
+		for (uint32_t link = 0; link < TIMELINE_ADDRESSES_MAX && i < NODES_MAX; link++)
+			t->node[i].address[link] = config_find(items, status_text("%sring%u_addr",
+										  prefix, link));
 	}
 }
 
-/* Learn a name from a line such as <node id="1" uname="one"/>. */
-static void nodes_take_name(struct timeline *t, char *line)
+static void nodes_take_name(struct timeline *t, const xmlNode *node)
 {
-	const char *id = strstr(line, " id=\"");
-	char *name = strstr(line, " uname=\"");
-	unsigned long node_id;
+	const char *name = cibxml_attribute(node, "uname");
+	uint32_t i = timelinenodes_index(t, (uint32_t)cibvalue_number(cibxml_id(node), 0));
 
-	if (strstr(line, "<node ") == NULL || id == NULL || name == NULL)
-		return;
-	node_id = strtoul(id + strlen(" id=\""), NULL, 10);
-	name += strlen(" uname=\"");
-	name[strcspn(name, "\"")] = 0;
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		if (t->names.nodes.node_id[i] == node_id && t->names.node_name[i][0] == 0)
-			(void)config_copy_name(t->names.node_name[i], name);
+	if (name != NULL && i < t->names.nodes.count && t->names.node_name[i][0] == 0)
+		(void)config_copy_name(t->names.node_name[i], name);
 }
 
-/* crm_node would ask the controller, and beside sbd that can get a slow node reset. */
-void timelinenodes_ask_pacemaker(struct timeline *t)
+/* The file can be read while Pacemaker is stopped or hangs, and that delays nothing. */
+void timelinenodes_read_cib(struct timeline *t, const char *path)
 {
-	const char *const argv[] = { "cibadmin", "--query", "--scope=nodes", NULL };
-	const struct child_options o = { .drop_stderr = true, .timeout_ms = NODES_PACEMAKER_MS };
-	bool unnamed = false;
-	char *text, *rest;
+	xmlNode *cib = cibxml_read(path);
+	const xmlNode *configuration = cibxml_child(cib, "configuration");
+	const xmlNode *resources = cibxml_child(configuration, "resources");
+	xmlHashTable *ids;
 
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		unnamed = unnamed || t->names.node_name[i][0] == 0;
-	if (!unnamed)
+	if (cib == NULL)
 		return;
-	(void)child_run(argv, &o, &text);
-	rest = text;
-	for (char *line; (line = strsep(&rest, "\n")) != NULL;)
-		nodes_take_name(t, line);
-	free(text);
+	for (CIBXML_EACH(node, cibxml_child(configuration, "nodes"), "node"))
+		nodes_take_name(t, node);
+	ids = cibxml_index(configuration);
+	t->fence_devices = " ";
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
+		if (cibxml_id(n) != NULL && cibxml_has(cibxml_agent(ids, n), "class", "stonith"))
+			t->fence_devices = status_text("%s%s ", t->fence_devices, cibxml_id(n));
+	xmlHashFree(ids, NULL);
+	cibxml_free(cib);
 }
 
 /* Names are optional: without a valid configuration, node ids are shown. */
@@ -96,6 +117,8 @@ void timelinenodes_read(struct timeline *t, const char *path)
 		return;
 	if (config_parse(&items, &t->names, &problems) != RC_OK)
 		memset(t->names.arbiter, 0, sizeof(t->names.arbiter));
+	for (uint32_t i = 0; i < t->names.nodes.count; i++)
+		t->node[t->node_count++].id = t->names.nodes.node_id[i];
 	nodes_take_addresses(t, &items);
 }
 
@@ -166,7 +189,7 @@ static const char *nodes_resolve(const struct timeline_node *node)
 /* The name service is asked only once, and only if a log has such a line. */
 uint32_t timelinenodes_find_address(struct timeline *t, const char *address)
 {
-	char word[NAME_SIZE + 2];
+	char word[PHRASE_WORD_SIZE + 2];
 
 	(void)snprintf(word, sizeof(word), " %s ", address);
 	for (uint32_t i = 0; i < t->names.nodes.count; i++) {

@@ -4,311 +4,371 @@
 #include <string.h>
 
 #include "qarbctl/show/show.h"
-#include "qarbctl/timeline/timeline.h"
+#include "qarbctl/timeline/timelineanswer.h"
 
-enum { TIMELINE_READ_MS = 120000 }; /* the user is sent to this much journal around an incident */
+static const char *const text_kind_words[TIMELINE_KIND_COUNT] = { "ring",    "quorum", "vote",
+								  "grant",   "node",   "arbiter",
+								  "fencing", "daemon" };
 
-static const char *const timeline_kind_words[TIMELINE_KIND_COUNT] = {
-	"ring", "quorum", "vote", "grant", "node", "arbiter", "fencing", "daemon"
+/* What is shown. Times are 0 if they are not known. */
+struct text_view {
+	/* The chosen incident, and those of the nodes that were lost with it. */
+	const struct timeline_incident *incident[NODES_MAX];
+	size_t count;
+	uint64_t lost;
+	struct timeline_cause obstacle; /* why a node does not come back */
+	const struct timeline_entry *first, *end;
+	uint64_t zero_ms; /* milliseconds count from here */
+	bool seen;	  /* zero_ms is the last sign of life of the lost node */
+	uint64_t ring_ms;
+	uint64_t vote_ms;
+	uint64_t fenced_ms;
 };
 
-/* returns: the name of the node that recorded the entry. */
-static const char *timeline_source(const struct timeline *t, const struct timeline_entry *e)
+/* ---- what to show ---- */
+
+/* Widen the view, so that it has this entry.  in: e, or NULL. */
+static void text_include(struct text_view *v, const struct timeline_entry *e)
 {
-	return e->node_id != 0 ? timelinenodes_name(t, e->node_id) : e->host;
+	if (e != NULL && (v->first == NULL || e < v->first))
+		v->first = e;
+	if (e != NULL && (v->end == NULL || e >= v->end))
+		v->end = e + 1;
 }
 
-/* ---- the answer ---- */
-
-static const struct phrase *timeline_group(const struct timeline_cause *c)
+static void text_add_incident(const struct timeline *t, struct text_view *v,
+			      const struct timeline_incident *i)
 {
-	static const struct phrase unknown = {
-		.code = "unknown",
-		.meaning = "No line that was read says what happened to %n.",
-		.symptom = true,
-	};
+	bool fenced = timelinecut_is_fenced(i);
+	bool absent = fenced || i->loss != NULL || i->exit != NULL || i->boot != NULL;
 
-	if (c->line == NULL)
-		return &unknown;
-	return phrase_group(c->detail != NULL ? c->detail->phrase : c->line->phrase);
+	v->incident[v->count++] = i;
+	if (absent && i->cause.others == 0)
+		v->lost |= timelinenodes_bit(t, i->node_id);
+	if (fenced && (v->fenced_ms == 0 || i->result->at_ms < v->fenced_ms))
+		v->fenced_ms = i->result->at_ms;
+	text_include(v, i->first);
+	text_include(v, i->loss);
+	text_include(v, i->result);
+	text_include(v, i->cause.detail);
+	/* A node that was fenced may boot days later. */
+	if (i->cause.line != i->boot)
+		text_include(v, i->cause.line);
 }
 
-static const char *timeline_meaning(const struct timeline *t, const struct timeline_cause *c)
+/* Let the view begin with what led to this ring. */
+static void text_open_at_ring(const struct timeline *t, struct text_view *v,
+			      const struct timeline_entry *ring)
 {
-	const char *text = timeline_group(c)->meaning;
-	const char *node = strstr(text, "%n");
+	const struct timeline_entry *vote = timelinesplit_vote(t, ring);
+	uint64_t silence_ms = timelinecause_silence_ms(ring);
 
-	return status_text("%.*s%s%s", (int)(node - text), text, timelinenodes_name(t, c->node_id),
-			   node + strlen("%n"));
+	v->ring_ms = ring->at_ms;
+	v->vote_ms = vote != NULL ? vote->at_ms : 0;
+	v->seen = silence_ms != 0 && silence_ms <= v->first->at_ms;
+	if (v->seen) {
+		v->zero_ms = silence_ms;
+		text_include(v, timelinemerge_seek(t, silence_ms));
+	}
+	/* Without a log, the missing heartbeats are the first sign. */
+	for (const struct timeline_entry *e = ring; ring->phrase == NULL && !v->seen &&
+						    e-- > t->entry && e->fact != FACT_RING &&
+						    e->at_ms + TIMELINE_REACTION_MS > ring->at_ms;)
+		if (e->fact == FACT_DEAD && (ring->lost & timelinenodes_bit(t, e->about)) != 0)
+			text_include(v, e);
 }
 
-/* returns: the entry with which the incident began to show. */
-static const struct timeline_entry *timeline_onset(const struct timeline_cause *c)
+/* The events go on until there is a pause, or until the next incident begins. */
+static void text_close(const struct timeline *t, struct text_view *v, uint64_t next_ms)
 {
-	const struct timeline_entry *fencing = c->request != NULL ? c->request : c->result;
-
-	if (c->loss == NULL && fencing == NULL)
-		return c->line;
-	if (c->loss == NULL || (fencing != NULL && fencing < c->loss))
-		return fencing;
-	return c->loss;
+	for (const struct timeline_entry *e = v->end;
+	     e < TIMELINE_END(t) && e->at_ms <= v->end[-1].at_ms + TIMELINE_PAUSE_MS &&
+	     e->at_ms < next_ms;
+	     e++)
+		if (!e->hidden)
+			v->end = e + 1;
 }
 
-static bool timeline_has_unread(const struct timeline *t)
+static void text_choose_incident(const struct timeline *t, const struct timeline_question *q,
+				 struct text_view *v)
 {
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		if (!t->node[i].read)
-			return true;
-	return false;
+	const struct timeline_incident *end = t->incident + t->incident_count;
+	const struct timeline_incident *chosen = t->incident + (q->number != 0 ? q->number - 1 : 0);
+	uint64_t next_ms = UINT64_MAX;
+
+	while (q->number == 0 && chosen < end && !timelineanswer_is_asked(q, chosen))
+		chosen++;
+	for (const struct timeline_incident *i = t->incident; chosen < end && i < end; i++)
+		if (timelinecut_same_event(chosen, i) && v->count < NODES_MAX)
+			text_add_incident(t, v, i);
+		else if (i < chosen)
+			next_ms = i->begin_ms;
+	if (v->count != 0) {
+		if (chosen->loss != NULL)
+			text_open_at_ring(t, v, chosen->loss);
+		text_close(t, v, next_ms);
+	}
+	/* An obstacle is about today, so it is no part of an earlier incident. */
+	if (next_ms == UINT64_MAX && q->until_ms == UINT64_MAX)
+		v->obstacle = timelinecause_find_obstacle(t, v->lost);
+	for (size_t i = 0; i < v->count; i++)
+		if (v->incident[i]->cause.line == v->obstacle.line)
+			v->obstacle.group = NULL;
 }
 
-/* returns: where to look for what the lines do not say; "" if they say it. */
-static const char *timeline_advice(const struct timeline *t, const struct timeline_cause *c)
+static void text_choose(const struct timeline *t, const struct timeline_question *q,
+			struct text_view *v)
 {
-	uint64_t at_ms;
-	bool dc_decided;
-
-	if (!timeline_group(c)->symptom)
-		return "";
-	at_ms = timeline_onset(c)->at_ms;
-	dc_decided = c->line == NULL && timeline_onset(c) != c->loss;
-	return status_text(
-		"%sread the journal of %s%s: journalctl --since=@%" PRIu64 " --until=@%" PRIu64,
-		!t->all_nodes && timeline_has_unread(t) ? "run 'qarbctl timeline --all-nodes', or "
-							: "",
-		timelinenodes_name(t, c->node_id),
-		dc_decided ? ", and of the node that was the DC" : "",
-		(at_ms - min_u64(at_ms, TIMELINE_READ_MS)) / 1000,
-		(at_ms + TIMELINE_READ_MS) / 1000);
+	if (!q->events_only)
+		text_choose_incident(t, q, v);
+	else
+		for (const struct timeline_entry *e = timelinemerge_seek(t, q->since_ms);
+		     e < TIMELINE_END(t) && e->at_ms <= q->until_ms; e++)
+			text_include(v, e->hidden ? NULL : e);
+	if (v->first != NULL && !v->seen)
+		v->zero_ms = v->first->at_ms;
 }
 
-static const char *timeline_time(uint64_t at_ms)
+/* ---- text ---- */
+
+static const char *text_time(uint64_t at_ms)
 {
 	return status_text("%s.%03u", ctl_local_time((time_t)(at_ms / 1000)),
 			   (unsigned int)(at_ms % 1000));
 }
 
-static const char *timeline_own_name(const struct timeline *t)
+/* Of a line of qarbd that has a sentence, only the sentence is shown. */
+static const char *text_of_event(const struct timeline_entry *e, char text[SENTENCE_SIZE])
 {
-	return t->own_id != 0 ? timelinenodes_name(t, t->own_id) : "this node";
+	const char *sentence = strstr(e->text, SENTENCE_KEY);
+
+	if (e->phrase == NULL)
+		return e->text;
+	text[0] = 0;
+	if (sentence == NULL || strcmp(e->phrase->program, "qarbd") != 0) {
+		sentence_add(text, "%s: %s", e->phrase->program, e->text);
+		return text;
+	}
+	sentence += strlen(SENTENCE_KEY);
+	sentence_add(text, "qarbd: %.*s", (int)strcspn(sentence, "\""), sentence);
+	return text;
 }
 
-/* ---- text ---- */
-
-static void timeline_print_quote(const struct timeline *t, const struct timeline_entry *e)
+static void text_print_quote(const struct timeline *t, const struct timeline_entry *e)
 {
 	if (e != NULL)
-		(void)printf("log:  %s %s %s: %s\n", timeline_time(e->at_ms), timeline_source(t, e),
-			     e->phrase->program, e->message);
+		(void)printf("log:  %s %s %s: %s\n", text_time(e->at_ms),
+			     timelineanswer_source(t, e), e->phrase->program, e->text);
 }
 
-static void timeline_print_why(const struct timeline *t, const struct timeline_cause *c)
+static void text_print_why(const struct timeline *t, const struct timeline_cause *c,
+			   const struct timeline_incident *i)
 {
-	const char *advice = timeline_advice(t, c);
+	const char *advice = timelineanswer_advice(t, c, i);
 
-	(void)printf("why:  %s\n", timeline_meaning(t, c));
-	timeline_print_quote(t, c->detail);
-	timeline_print_quote(t, c->line);
+	(void)printf("why:  %s\n", timelineanswer_fill(t, c, c->group->meaning));
+	text_print_quote(t, c->detail);
+	text_print_quote(t, c->line);
 	if (advice[0] != 0)
 		(void)printf("do:   %s\n", advice);
 }
 
-static void timeline_print_when(const struct timeline *t, const struct timeline_cause *c)
+static void text_print_when(const struct timeline *t, const struct timeline_incident *i)
 {
-	const struct timeline_entry *onset = timeline_onset(c);
-	const char *name = timelinenodes_name(t, c->node_id);
-	const char *end = c->result != NULL && c->result->yes ? "was confirmed" : "failed";
+	const struct timeline_entry *onset = timelineanswer_onset(i);
+	const char *name = timelinenodes_name(t, i->node_id);
+	const char *end = timelinecut_is_fenced(i) ? "was confirmed" : "failed";
+	bool fencing = onset->fact == FACT_REQUEST || onset->fact == FACT_FENCED;
 
-	(void)printf("when: %s: ", timeline_time(onset->at_ms));
-	if (onset == c->loss)
-		(void)printf("%s left the ring", name);
+	if (i->before) {
+		(void)printf("when: between %s, the last line of %s, and %s\n",
+			     text_time(i->last_line->at_ms), name, text_time(i->begin_ms));
+		return;
+	}
+	(void)printf("when: %s: ", text_time(onset->at_ms));
+	if (fencing)
+		(void)printf("the fencing of %s %s", name, onset == i->result ? end : "began");
+	else if (i->cause.others != 0)
+		(void)printf("%s formed a ring without %s", name,
+			     timelinenodes_names(t, i->cause.others));
 	else
-		(void)printf("the fencing of %s %s", name, onset == c->result ? end : "began");
-	if (c->result != NULL && onset != c->result)
-		(void)printf(
-			"; %s %s %s later", onset == c->loss ? "its fencing" : "it", end,
-			status_seconds(c->result->at_ms - min_u64(onset->at_ms, c->result->at_ms)));
+		(void)printf("%s left the ring", name);
+	if (i->result != NULL && onset != i->result)
+		(void)printf("; %s %s %s later", fencing ? "it" : "its fencing", end,
+			     status_seconds(timeline_earlier(i->result->at_ms, onset->at_ms)));
 	(void)printf("\n");
 }
 
-static void timeline_print_answer(const struct timeline *t, const struct timeline_window *w)
+static void text_print_age(const struct timeline *t, const struct timeline_incident *i)
 {
-	char nodes[SENTENCE_SIZE] = "";
-
-	sentence_add_nodes(nodes, &t->names, "lost: ", &w->lost);
-	if (nodes[0] != 0)
-		(void)puts(nodes);
-	for (uint32_t i = 0; i < w->cause_count; i++) {
-		timeline_print_when(t, &w->cause[i]);
-		timeline_print_why(t, &w->cause[i]);
-	}
-	if (w->obstacle.line != NULL) {
-		(void)printf("not back: %s\n", timelinenodes_name(t, w->obstacle.node_id));
-		timeline_print_why(t, &w->obstacle);
-	}
-	if (t->not_read != NULL)
-		(void)printf("not read: the journal of %s: %s\n", timeline_own_name(t),
-			     t->not_read);
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		if (t->node[i].not_read != NULL)
-			(void)printf("not read: the journal of %s: %s\n",
-				     timelinenodes_name(t, t->names.nodes.node_id[i]),
-				     t->node[i].not_read);
+	(void)printf("age:  %s ago; times are in %s; this is incident %zu of 'qarbctl history'\n",
+		     status_time(timeline_earlier((uint64_t)time(NULL) * 1000U, i->begin_ms)),
+		     timelineanswer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
 }
 
-static void timeline_print_times(const struct timeline_window *w)
+/* The ends of the parts are rounded, and not their lengths, so that these add up. */
+static void text_print_away(const struct timeline_away *away)
 {
-	(void)printf("0 ms: %s%s\n", timeline_time(w->zero_ms),
-		     w->seen ? ", the last sign of life" : "");
-	if (w->ring_ms != 0)
-		(void)printf("new ring: %" PRIu64 " ms\n", w->ring_ms - w->zero_ms);
-	if (w->vote_ms != 0)
-		(void)printf("vote: %" PRIu64 " ms\n",
-			     w->vote_ms > w->zero_ms ? w->vote_ms - w->zero_ms : 0);
-	else if (w->ring_ms != 0)
+	uint64_t before_ms = 0;
+
+	if (away->state == AWAY_NONE)
+		(void)puts("away: no service moved");
+	else if (away->state == AWAY_NOT_BACK)
+		(void)printf("away: %s, since %s; no line shows that all run again\n",
+			     away->services, text_time(away->from_ms));
+	else if (away->state == AWAY_BACK)
+		(void)printf("away: %s, %s %s\n", away->services,
+			     away->at_least ? "more than" : "about",
+			     status_seconds(away->to_ms - away->from_ms));
+	for (const struct timeline_part *p = away->part; p < away->part + away->part_count; p++) {
+		uint64_t end_ms = (p->to_ms - away->from_ms) / 100 * 100;
+
+		(void)printf("%11s  %s\n", status_seconds(end_ms - before_ms), p->text);
+		before_ms = end_ms;
+	}
+}
+
+static void text_print_answer(const struct timeline *t, const struct text_view *v)
+{
+	if (v->lost != 0)
+		(void)printf("lost: %s\n", timelinenodes_names(t, v->lost));
+	for (size_t k = 0; k < v->count; k++) {
+		const struct timeline_incident *i = v->incident[k];
+
+		text_print_when(t, i);
+		text_print_why(t, &i->cause, i);
+		if (i->back != NULL)
+			(void)printf("back: %s\n", text_time(i->back->at_ms));
+	}
+	/* Nodes that were lost together share one account, unless each had services. */
+	for (size_t k = 0; k < v->count; k++) {
+		bool shown = false;
+
+		for (size_t m = 0; m < k; m++)
+			shown = shown ||
+				v->incident[m]->away.services == v->incident[k]->away.services;
+		if (!shown)
+			text_print_away(&v->incident[k]->away);
+	}
+	if (v->count != 0)
+		text_print_age(t, v->incident[0]);
+	if (v->obstacle.group != NULL) {
+		(void)printf("not back: %s\n", timelinenodes_name(t, v->obstacle.node_id));
+		text_print_why(t, &v->obstacle, NULL);
+	}
+	timelineanswer_print_gaps(t);
+}
+
+static void text_print_events(const struct timeline *t, const struct text_view *v)
+{
+	char text[SENTENCE_SIZE];
+
+	(void)printf("0 ms: %s%s\n", text_time(v->zero_ms),
+		     v->seen ? ", the last sign of life" : "");
+	if (v->ring_ms != 0)
+		(void)printf("new ring: %" PRIu64 " ms\n", v->ring_ms - v->zero_ms);
+	if (v->vote_ms != 0)
+		(void)printf("vote: %" PRIu64 " ms\n", timeline_earlier(v->vote_ms, v->zero_ms));
+	else if (v->ring_ms != 0)
 		(void)printf("vote: none recorded\n");
-	if (w->fenced_ms != 0)
-		(void)printf("fenced: %" PRIu64 " ms\n", w->fenced_ms - w->zero_ms);
+	if (v->fenced_ms != 0)
+		(void)printf("fenced: %" PRIu64 " ms\n", v->fenced_ms - v->zero_ms);
+	(void)printf("\n%9s  %-12s  %-7s  %s\n", "ms", "node", "kind", "event");
+	for (const struct timeline_entry *e = v->first; e < v->end; e++)
+		if (!e->hidden)
+			(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - v->zero_ms,
+				     timelineanswer_source(t, e), text_kind_words[e->kind],
+				     text_of_event(e, text));
 }
 
-void timeline_print(const struct timeline *t, const struct timeline_window *w, bool since)
+static void text_print(const struct timeline *t, const struct timeline_question *q,
+		       const struct text_view *v)
 {
-	if (w->first == w->end)
-		(void)puts(since ? "nothing is recorded since then"
-				 : "no loss of a node is recorded");
+	if (v->first == NULL)
+		(void)puts(q->events_only ? "nothing is recorded since then"
+					  : "no loss of a node is recorded");
 	/* A node that was fenced has usually not seen that itself. */
-	if (w->first == w->end && !since && !t->all_nodes && timeline_has_unread(t))
+	if (v->first == NULL && !q->events_only && timelineanswer_has_unasked(t))
 		(void)puts("do:   run 'qarbctl timeline --all-nodes', because another node may "
 			   "know more");
-	timeline_print_answer(t, w);
-	if (w->first == w->end)
+	text_print_answer(t, v);
+	if (v->first == NULL || (!q->verbose && !q->events_only))
 		return;
-	if (!since)
+	if (!q->events_only)
 		(void)puts("");
-	timeline_print_times(w);
-	(void)printf("\n%9s  %-12s  %-7s  %s\n", "ms", "node", "kind", "event");
-	for (size_t i = w->first; i < w->end; i++) {
-		const struct timeline_entry *e = &t->entry[i];
-
-		(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - w->zero_ms,
-			     timeline_source(t, e), timeline_kind_words[e->kind], e->text);
-	}
+	text_print_events(t, v);
 }
 
 /* ---- JSON and XML ---- */
 
-static void timeline_emit_quote(struct emit *e, const struct timeline *t,
-				const struct timeline_entry *line)
+static struct field_value text_time_after(uint64_t at_ms, uint64_t zero_ms)
 {
-	if (line == NULL)
-		return;
-	field_open(e, FIELD_OBJECT, "line", "A line of a log.");
-	FIELD(e, "unix_ms", line->at_ms, "When it was logged.");
-	FIELD(e, "node", timeline_source(t, line), "Name of the node that logged it.");
-	FIELD(e, "program", line->phrase->program, "The program that logged it.");
-	FIELD(e, "text", line->message, "The message, up to 1000 bytes of it.");
-	field_close(e);
+	return FIELD_IF(at_ms != 0, timeline_earlier(at_ms, zero_ms));
 }
 
-static void timeline_emit_why(struct emit *e, const struct timeline *t,
-			      const struct timeline_cause *c)
+static void text_emit_events(struct emit *e, const struct timeline *t, const struct text_view *v)
 {
-	FIELD(e, "node_id", c->node_id, "ID of the node.");
-	FIELD(e, "node", timelinenodes_name(t, c->node_id), "Name of the node.");
-	FIELD(e, "code", field_name(timeline_group(c)->code),
-	      "The kind of cause, as qarbctl(8) lists them. Later releases may add codes.");
-	FIELD(e, "known", (bool)!timeline_group(c)->symptom,
-	      "Whether the lines say why. If not, they show only what other nodes saw.");
-	FIELD(e, "meaning", timeline_meaning(t, c), "What the lines mean, as free text.");
-	FIELD(e, "advice", timeline_advice(t, c), "Which journal to read. Empty if known.");
-	field_open(e, FIELD_LIST, "lines", "The quoted lines, oldest first. Empty for unknown.");
-	timeline_emit_quote(e, t, c->detail);
-	timeline_emit_quote(e, t, c->line);
-	field_close(e);
-}
+	char text[SENTENCE_SIZE];
 
-static void timeline_emit_unread(struct emit *e, const char *node, const char *reason)
-{
-	if (reason == NULL)
-		return;
-	field_open(e, FIELD_OBJECT, "journal", "A journal that could not be read.");
-	FIELD(e, "node", node, "Name of its node.");
-	FIELD(e, "reason", reason, "Why not, as free text.");
-	field_close(e);
-}
-
-static void timeline_emit_answer(struct emit *e, const struct timeline *t,
-				 const struct timeline_window *w)
-{
-	field_open(e, FIELD_LIST, "causes",
-		   "Why each node was lost or fenced. Empty with --since.");
-	for (const struct timeline_cause *c = w->cause; c < w->cause + w->cause_count; c++) {
-		uint64_t left_ms = c->loss != NULL ? c->loss->at_ms : 0;
-		uint64_t result_ms = c->result != NULL ? c->result->at_ms : 0;
-		bool fenced = c->result != NULL && c->result->yes;
-
-		field_open(e, FIELD_OBJECT, "cause", "The answer about one node.");
-		FIELD(e, "left_unix_ms", FIELD_UNLESS(0, left_ms),
-		      "When it left the ring, if it did.");
-		FIELD(e, "fenced_unix_ms", FIELD_IF(fenced, result_ms),
-		      "When it was fenced, if it was.");
-		FIELD(e, "not_fenced_unix_ms", FIELD_IF(result_ms != 0 && !fenced, result_ms),
-		      "When its last fencing failed, if it did.");
-		timeline_emit_why(e, t, c);
+	field_open(e, FIELD_LIST, "events", "All events, oldest first.");
+	for (const struct timeline_entry *n = v->first; n != v->end; n++) {
+		if (n->hidden)
+			continue;
+		field_open(e, FIELD_OBJECT, "event", "An event that one node recorded or logged.");
+		FIELD(e, "ms", n->at_ms - v->zero_ms, "Time since zero_unix_ms.");
+		FIELD(e, "node_id", FIELD_UNLESS(0, n->node_id), "ID of that node, if known.");
+		FIELD(e, "node", timelineanswer_source(t, n), "Name of that node.");
+		FIELD(e, "kind", FIELD_WORD(text_kind_words, n->kind), "Subject of the event.");
+		FIELD(e, "text", text_of_event(n, text), "The event, as free text.");
 		field_close(e);
 	}
 	field_close(e);
-	if (w->obstacle.line != NULL) {
-		field_open(e, FIELD_OPTIONAL, "obstacle", "Why a node has failed to come back.");
-		timeline_emit_why(e, t, &w->obstacle);
-		field_close(e);
-	}
-	field_open(e, FIELD_LIST, "not_read", "The journals that could not be read.");
-	timeline_emit_unread(e, timeline_own_name(t), t->not_read);
-	for (uint32_t i = 0; i < t->names.nodes.count; i++)
-		timeline_emit_unread(e, timelinenodes_name(t, t->names.nodes.node_id[i]),
-				     t->node[i].not_read);
-	field_close(e);
 }
 
-static struct field_value time_after(uint64_t at_ms, uint64_t zero_ms)
+static void text_emit(const struct timeline *t, const struct text_view *v, enum command_form form)
 {
-	return FIELD_IF(at_ms != 0, at_ms > zero_ms ? at_ms - zero_ms : 0);
-}
-
-void timeline_emit(const struct timeline *t, const struct timeline_window *w,
-		   enum command_form form)
-{
+	const struct members lost = timelinenodes_members(t, v->lost);
 	struct emit e;
 
 	field_begin(&e, form, "timeline");
-	FIELD(&e, "zero_unix_ms", FIELD_UNLESS(0, w->zero_ms),
+	FIELD(&e, "zero_unix_ms", FIELD_UNLESS(0, v->zero_ms),
 	      "Unix time that all other times count from. Null without events.");
-	FIELD(&e, "zero_is_last_sign_of_life", w->seen,
+	FIELD(&e, "zero_is_last_sign_of_life", v->seen,
 	      "Whether time zero is a lost node's last sign of life, or else the first event.");
-	FIELD(&e, "ring_ms", time_after(w->ring_ms, w->zero_ms),
+	FIELD(&e, "ring_ms", text_time_after(v->ring_ms, v->zero_ms),
 	      "When the ring without the lost nodes formed. Null with --since, or without such a "
 	      "ring.");
-	FIELD(&e, "vote_ms", time_after(w->vote_ms, w->zero_ms),
+	FIELD(&e, "vote_ms", text_time_after(v->vote_ms, v->zero_ms),
 	      "When corosync got the vote for that ring, if it did.");
-	FIELD(&e, "fenced_ms", time_after(w->fenced_ms, w->zero_ms),
+	FIELD(&e, "fenced_ms", text_time_after(v->fenced_ms, v->zero_ms),
 	      "When a lost node was fenced, if one was.");
-	status_emit_nodes(&e, "lost", &w->lost,
-			  "The lost nodes. Empty with --since, or if no loss is recorded.");
-	field_open(&e, FIELD_LIST, "events", "All events, oldest first.");
-	for (size_t i = w->first; i < w->end; i++) {
-		const struct timeline_entry *n = &t->entry[i];
-
-		field_open(&e, FIELD_OBJECT, "event", "An event that one node recorded or logged.");
-		FIELD(&e, "ms", n->at_ms - w->zero_ms, "Time since zero_unix_ms.");
-		FIELD(&e, "node_id", FIELD_UNLESS(0, n->node_id), "ID of that node, if known.");
-		FIELD(&e, "node", timeline_source(t, n), "Name of that node.");
-		FIELD(&e, "kind", FIELD_WORD(timeline_kind_words, n->kind),
-		      "Subject of the event.");
-		FIELD(&e, "text", n->text, "The event, as free text.");
+	status_emit_nodes(&e, "lost", &lost,
+			  "The lost nodes. Empty with --since, or if the lines name none.");
+	text_emit_events(&e, t, v);
+	field_open(&e, FIELD_LIST, "causes",
+		   "Why each node was lost or fenced. Empty with --since.");
+	for (size_t i = 0; i < v->count; i++) {
+		field_open(&e, FIELD_OBJECT, "cause", "The answer about one node.");
+		timelineanswer_emit_incident(&e, t, v->incident[i]);
 		field_close(&e);
 	}
 	field_close(&e);
-	timeline_emit_answer(&e, t, w);
+	if (v->obstacle.group != NULL) {
+		field_open(&e, FIELD_OPTIONAL, "obstacle", "Why a node has failed to come back.");
+		timelineanswer_emit_cause(&e, t, &v->obstacle, NULL);
+		field_close(&e);
+	}
+	timelineanswer_emit_gaps(&e, t);
 	field_end(&e);
+}
+
+void timelinetext_show(const struct timeline *t, const struct timeline_question *q)
+{
+	struct text_view v = { .count = 0 };
+
+	text_choose(t, q, &v);
+	if (q->form == FORM_TEXT)
+		text_print(t, q, &v);
+	else
+		text_emit(t, &v, q->form);
 }

@@ -52,6 +52,7 @@ static const char victim[] =
 static const char journal[] =
 	"-- Logs begin at Mon 2025-12-15 10:00:00 UTC. --\n"
 	"1766000020.750123 one corosync[77]:   [TOTEM ] Token has not been received in 750 ms \n"
+	"1766000021.000000 one corosync[77]:   [TOTEM ] A processor failed, forming new configuration: token timed out (1000ms), waiting 199ms for consensus.\n"
 	"1766000021.199000 one corosync[77]:   [TOTEM ] A new membership (1.d) was formed. Members left: 2\n"
 	"1766000021.203000 one qarbd[78]: granted arbiter=san ballot=1 k=4 slots=0x1 ring=13\n"
 	"1766000021.204000 one qarbd[78]: error: disk-lost arbiter=san last_beat_ms=451 msg=\"san is lost\"\n"
@@ -99,7 +100,7 @@ static inline int make_node(void **state)
 static inline int remove_node(void **state)
 {
 	static const char *const names[] = { "trace-0.txt", "trace-1.txt", "other", "log",
-					     "journalctl",  "ssh",	   "calls", "cibadmin" };
+					     "journalctl",  "ssh",	   "calls", "cib.xml" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
 		char path[BLKDEV_PATH_SIZE];
@@ -133,6 +134,15 @@ static inline void expect_not(const char *phrase)
 {
 	if (strstr(out, phrase) != NULL)
 		fail_msg("'%s' in:\n%s", phrase, out);
+}
+
+static inline void expect_schema(const char *form, const char *command)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	fixture_path("out", file);
+	if (system(status_text("tests/schema-validate %s %s %s 2>&1", form, command, file)) != 0)
+		fail_msg("not what the schema says:\n%s", out);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, make_node, remove_node)

@@ -54,7 +54,7 @@ static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **sta
 			 COMMAND_DONE);
 	expect("\nwhy:  A daemon of the cluster crashed on two, or was killed.\n"
 	       "log:  2025-12-17 19:33:40.000 two systemd: corosync.service: Main process exited, "
-	       "code=dumped, status=<\"?[2J?&>\n\n");
+	       "code=dumped, status=<\"?[2J?&>\n");
 	assert_non_null(strstr(ssh_calls(), " -l root -- two echo ; journalctl "));
 	assert_null(strstr(ssh_calls(), "--boot"));
 	assert_null(strstr(ssh_calls(), "-- one"));
@@ -70,8 +70,6 @@ static void all_nodes_tries_the_address_and_uses_sudo(void **state)
 			 COMMAND_DONE);
 	expect("crashed on two");
 	assert_non_null(strstr(ssh_calls(), " -l admin -- 127.0.0.2 echo ; sudo -n journalctl "));
-	refused(call(timeline_main, "timeline", "--ssh-user=admin", NULL), COMMAND_USAGE,
-		"needs --all-nodes");
 	refused(call(timeline_main, "timeline", "--all-nodes", "--ssh-user=-oX", NULL),
 		COMMAND_USAGE, "must be the name of a user");
 	write_conf("totem {\n cluster_name: demo\n}\n");
@@ -99,24 +97,85 @@ static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
 	}
 }
 
-static void a_node_that_hangs_is_given_up_at_the_time_limit(void **state)
+/* Read as the command does by default, without --config. */
+static void read_journals(struct timeline *t, uint64_t limit_ms)
 {
-	static struct timeline t = { .all_nodes = true, .own_id = 1, .not_read = "skipped" };
 	const char *path = status_text("%s", getenv("PATH"));
 
-	(void)state;
-	have_ssh("exec /bin/sleep 600");
-	timelinenodes_read(&t, conf);
+	free(t->entry);
+	*t = (struct timeline){ .all_nodes = true, .own_id = 1 };
+	timelinenodes_read(t, conf);
 	assert_int_equal(setenv("PATH", dir, 1), 0);
-	timelinejournal_read(&t, (struct timeline_span){ .to_ms = 1 }, clock_now_ms() + 300);
+	timelinejournal_read(t, 0, clock_now_ms() + limit_ms);
 	assert_int_equal(setenv("PATH", path, 1), 0);
-	assert_non_null(strstr(t.node[1].not_read, "no complete answer"));
+}
+
+/* Noise can make a journal endless. */
+static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **state)
+{
+	static struct timeline t;
+
+	(void)state;
+	have_journal("");
+	have_ssh(status_text("%s; printf '1766000019.0 two corosync[7]: Killed by node 1'; "
+			     "exec /bin/sleep 600",
+			     crash));
+	read_journals(&t, 3000);
+	assert_non_null(strstr(ssh_calls(), " --reverse "));
+	assert_int_equal(t.count, 1);
+	assert_string_equal(t.gap[0].reason,
+			    "its lines before 2025-12-17 19:33:40: no complete answer within 20 s");
+}
+
+static void a_node_that_is_off_gets_one_short_attempt(void **state)
+{
+	static struct timeline t;
+
+	(void)state;
+	have_journal("");
+	have_ssh("/bin/sleep 1; exit 255");
+	read_journals(&t, TIMELINE_JOURNALS_MS);
+	assert_non_null(strstr(ssh_calls(), "-oConnectTimeout=2 "));
+	assert_null(strstr(ssh_calls(), "127.0.0.2"));
+	assert_non_null(strstr(t.gap[0].reason, "ssh cannot connect"));
+}
+
+/* journalctl takes the matches between two + together. The sender cannot set a field with _. */
+static void each_match_of_the_journal_has_a_trusted_field(void **state)
+{
+	static struct timeline t;
+	char *matches;
+
+	(void)state;
+	have_journal("");
+	have_ssh("");
+	read_journals(&t, TIMELINE_JOURNALS_MS);
+	matches = status_text("%s", strstr(ssh_calls(), "--since="));
+	for (const char *match; (match = strsep(&matches, "+")) != NULL;)
+		assert_non_null(strstr(match, " _"));
+}
+
+static void a_journal_that_is_not_persistent_is_named(void **state)
+{
+	static const char runtime[] = "echo '1766000090.0 two systemd-journald[9]: Runtime Journal "
+				      "(/run/log/journal/c6) is 8.0M'";
+
+	(void)state;
+	have_journal(lost_token);
+	have_ssh(runtime);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
+	expect("not read: the journal of two: its lines before the boot at 2025-12-17 19:34:50: it "
+	       "is not persistent; give that node's /var/log/pacemaker/pacemaker.log");
+	have_ssh(status_text("%s; echo '1766000091.0 two systemd-journald[9]: System Journal "
+			     "(/var/log/journal/c6) is 8.0M'",
+			     runtime));
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
+	expect_not("persistent");
 }
 
 static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
 {
 	static const char *const forms[] = { "xml", "json" };
-	char file[BLKDEV_PATH_SIZE];
 
 	(void)state;
 	have_journal(lost_token);
@@ -126,7 +185,6 @@ static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
 	    "status=<\"\033\377&>\n"
 	    "1766000090.000 two systemd[1]: Failed to start sbd.service - Fencing daemon.\n",
 	    other);
-	fixture_path("out", file);
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", "-o",
 				      forms[i], other, NULL),
@@ -134,9 +192,12 @@ static void causes_obstacles_and_unread_journals_fit_the_schema(void **state)
 		expect("\"crashed\"");
 		expect("\"sbd-refused\"");
 		expect("ssh cannot connect");
-		if (system(status_text("tests/schema-validate %s timeline %s 2>&1", forms[i],
-				       file)) != 0)
-			fail_msg("not what the schema says:\n%s", out);
+		expect_schema(forms[i], "timeline");
+		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", "-o",
+				      forms[i], other, NULL),
+				 COMMAND_DONE);
+		expect("\"crashed\"");
+		expect_schema(forms[i], "history");
 	}
 }
 
@@ -154,18 +215,6 @@ static void a_fencing_from_before_the_boot_is_no_new_incident(void **state)
 	expect("\nwhen: 2025-12-17 19:33:41.200: two left the ring");
 }
 
-/* Of an old incident, only the minutes around it are read. The repair came later. */
-static void an_old_failure_to_come_back_is_not_shown_as_current(void **state)
-{
-	(void)state;
-	have_journal(lost_token);
-	have_ssh("echo '1766000200.000 two systemd[1]: Failed to start sbd.service - Fencing.'");
-	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
-			 COMMAND_DONE);
-	expect("Failed to start sbd");
-	expect_not("not back");
-}
-
 /* Pacemaker was restarted, and then the power failed. Only the trace has the ring. */
 static void without_the_line_of_the_ring_no_shutdown_is_named(void **state)
 {
@@ -177,7 +226,7 @@ static void without_the_line_of_the_ring_no_shutdown_is_named(void **state)
 	expect("\nwhy:  No line that was read says");
 }
 
-static void without_a_vote_this_nodes_view_of_a_split_is_shown(void **state)
+static void without_a_vote_no_side_of_a_split_is_called_lost(void **state)
 {
 	char path[BLKDEV_PATH_SIZE];
 
@@ -186,31 +235,31 @@ static void without_a_vote_this_nodes_view_of_a_split_is_shown(void **state)
 	    "# day_ms=1766000000000\nbegin format=1 node=1 incarnation=0x1f start=5000\n", path);
 	put("other",
 	    status_text("%s1766000021.300 two corosync[7]: [TOTEM ] A new membership (2.d) was "
-			"formed. Members left: 1\n",
+			"formed. Members left: 1\n1766000021.301 two corosync[7]: [TOTEM ] Failed "
+			"to receive the leave message. failed: 1\n",
 			lost_token),
 	    other);
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
-	expect("lost: two\n");
+	expect("why:  one lost contact with two. The lines that were read do not say which side");
+	expect_not("lost:");
 }
 
 static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void **state)
 {
 	static struct timeline t;
-	const char *path = status_text("%s", getenv("PATH"));
 
 	(void)state;
 	write_conf("totem {\n cluster_name: demo\n}\nnodelist {\n node {\n  nodeid: 1\n }\n"
 		   " node {\n  nodeid: 2\n }\n node {\n  nodeid: 3\n  name: db.south\n }\n}\n");
-	put("cibadmin",
-	    "#!/bin/sh\necho '<nodes>\n <node id=\"1\" uname=\"web.north\"/>\n"
-	    " <node uname=\"db.north\" id=\"2\">\n </node>\n <node id=\"3\" "
-	    "uname=\"old\"/>\n</nodes>'\n",
+	put("cib.xml",
+	    "<cib><configuration><nodes><node id='1' uname='web.north'/>"
+	    "<node uname='db.north' id='2'/><node id='3' uname='old'/></nodes><resources>"
+	    "<primitive id='app' class='ocf'/><group id='g'><primitive id='bmc' class='stonith'/>"
+	    "</group></resources></configuration></cib>",
 	    other);
-	assert_int_equal(chmod(other, 0700), 0);
 	timelinenodes_read(&t, conf);
-	assert_int_equal(setenv("PATH", dir, 1), 0);
-	timelinenodes_ask_pacemaker(&t);
-	assert_int_equal(setenv("PATH", path, 1), 0);
+	timelinenodes_read_cib(&t, other);
+	assert_string_equal(t.fence_devices, " bmc ");
 	assert_int_equal(timelinenodes_find_name(&t, "DB.north"), 2);
 	assert_int_equal(timelinenodes_find_name(&t, "old"), 0);
 	assert_int_equal(timelinenodes_find_host(&t, "web"), 1);
@@ -224,13 +273,15 @@ int main(void)
 		TEST(all_nodes_finds_the_cause_in_the_journal_of_the_lost_node),
 		TEST(all_nodes_tries_the_address_and_uses_sudo),
 		TEST(a_journal_that_cannot_be_read_is_named_and_not_used),
-		TEST(a_node_that_hangs_is_given_up_at_the_time_limit),
+		TEST(of_a_journal_that_takes_too_long_the_newest_lines_count),
+		TEST(a_node_that_is_off_gets_one_short_attempt),
+		TEST(each_match_of_the_journal_has_a_trusted_field),
+		TEST(a_journal_that_is_not_persistent_is_named),
 		TEST(causes_obstacles_and_unread_journals_fit_the_schema),
 		TEST(a_fencing_from_before_the_boot_is_no_new_incident),
-		TEST(an_old_failure_to_come_back_is_not_shown_as_current),
 		TEST(without_the_line_of_the_ring_no_shutdown_is_named),
 		TEST(nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names),
-		TEST(without_a_vote_this_nodes_view_of_a_split_is_shown),
+		TEST(without_a_vote_no_side_of_a_split_is_called_lost),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -22,6 +22,7 @@ static int forget_cases(void **state)
 	(void)state;
 	globfree(&cases);
 	free(t.entry);
+	free(t.incident);
 	return 0;
 }
 
@@ -46,6 +47,7 @@ static void begin(void)
 	if (empty.names.nodes.count == 0)
 		timelinenodes_read(&empty, GOLDEN "corosync.conf");
 	free(t.entry);
+	free(t.incident);
 	t = empty;
 }
 
@@ -62,39 +64,40 @@ static void read_lines(const char *text, const char *host)
 		    strncmp(line + strcspn(line, " "), word, strlen(word)) == 0)
 			(void)fprintf(f, "%s\n", line);
 	rewind(f);
-	assert_int_equal(timelinelog_read(&t, f), RC_OK);
+	(void)timelinelog_read(&t, f, host);
 	(void)fclose(f);
-	timeline_settle(&t);
 }
 
-static const char *code_of(const struct timeline_cause *c)
-{
-	if (c->line == NULL)
-		return "unknown";
-	return phrase_group(c->detail != NULL ? c->detail->phrase : c->line->phrase)->code;
-}
-
-/* returns: the answer in the form of the first lines of a case. */
+/* returns: the answer about the latest incident, in the form of the first lines of a case. */
 static const char *answer(void)
 {
-	static struct timeline_window w;
+	struct timeline_cause obstacle;
 	const char *text = "";
+	uint64_t lost = 0;
 
-	(void)timeline_choose(&t, 0, &w);
-	for (const struct timeline_cause *c = w.cause; c < w.cause + w.cause_count; c++)
-		text = status_text("%s %s %s", text, timelinenodes_name(&t, c->node_id),
-				   code_of(c));
-	if (w.obstacle.line != NULL)
-		text = status_text("%s %s", text, code_of(&w.obstacle));
+	timelinecut_incidents(&t);
+	for (const struct timeline_incident *i = t.incident; i < t.incident + t.incident_count;
+	     i++) {
+		if (!timelinecut_same_event(t.incident, i))
+			continue;
+		text = status_text("%s %s %s", text, timelinenodes_name(&t, i->node_id),
+				   i->cause.group->code);
+		lost |= timelinenodes_bit(&t, i->node_id);
+	}
+	obstacle = timelinecause_find_obstacle(&t, lost);
+	if (obstacle.line != NULL && (lost == 0 || obstacle.line != t.incident->cause.line))
+		text = status_text("%s %s", text, obstacle.group->code);
 	return text[0] != 0 ? text + 1 : "nothing";
 }
 
 /* Move what was read so far to the second before this time, and give its rings other ids. */
 static void make_earlier(uint64_t at_ms)
 {
-	uint64_t last_ms = t.entry[t.count - 1].at_ms;
+	uint64_t last_ms = 0;
 
-	for (struct timeline_entry *e = t.entry; e < t.entry + t.count; e++) {
+	for (const struct timeline_entry *e = t.entry; e < TIMELINE_END(&t); e++)
+		last_ms = max_u64(last_ms, e->at_ms);
+	for (struct timeline_entry *e = t.entry; e < TIMELINE_END(&t); e++) {
 		e->at_ms = at_ms - 1000 - (last_ms - e->at_ms);
 		e->ring.seq += UINT32_MAX;
 	}
@@ -105,6 +108,7 @@ static void check_case(const char *name, const char *text, const char *earlier)
 {
 	char host[NAME_SIZE], want[SENTENCE_SIZE];
 	unsigned int checked = 0;
+	const char *got;
 
 	for (const char *line = text; strncmp(line, "-- ", 3) == 0; line = strchr(line, '\n') + 1) {
 		if (sscanf(line, "-- %63[a-z0-9]: %239[^\n]", host, want) != 2)
@@ -114,14 +118,16 @@ static void check_case(const char *name, const char *text, const char *earlier)
 			uint64_t first_ms;
 
 			read_lines(text, "all");
+			timelinemerge_settle(&t);
 			first_ms = t.entry[0].at_ms;
 			begin();
 			read_lines(earlier, host);
 			make_earlier(first_ms);
 		}
 		read_lines(text, host);
-		if (strcmp(answer(), want) != 0)
-			fail_msg("%s, the lines of %s: '%s', not '%s'", name, host, answer(), want);
+		got = answer();
+		if (strcmp(got, want) != 0)
+			fail_msg("%s, the lines of %s: '%s', not '%s'", name, host, got, want);
 		checked++;
 	}
 	assert_int_not_equal(checked, 0);
@@ -136,13 +142,11 @@ static void each_case_gets_its_answer(void **state)
 
 static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **state)
 {
-	static struct timeline_window w;
-
 	(void)state;
 	begin();
 	read_lines(load(GOLDEN "incidents/two-daemons-killed.log"), "all");
-	assert_true(timeline_choose(&t, 0, &w));
-	assert_non_null(strstr(w.cause[0].line->message, "pacemaker-based"));
+	timelinecut_incidents(&t);
+	assert_non_null(strstr(t.incident->cause.line->text, "pacemaker-based"));
 }
 
 /* returns: whether the case ends with a whole cluster. */
@@ -152,11 +156,12 @@ static bool ends_whole(const char *text)
 
 	begin();
 	read_lines(text, "all");
-	for (const struct timeline_entry *e = t.entry; e < t.entry + t.count; e++)
-		if (e->fact == FACT_MEMBERS)
+	timelinemerge_settle(&t);
+	for (const struct timeline_entry *e = t.entry; e < TIMELINE_END(&t); e++)
+		if (e->fact == FACT_RING)
 			last = e;
-	return last != NULL && timeline_joins(last, 1) && timeline_joins(last, 2) &&
-	       timelinecause_find_obstacle(&t, &last->lost).line == NULL;
+	return last != NULL && timelinemerge_joiners(&t, last) == 3 &&
+	       timelinecause_find_obstacle(&t, 0).line == NULL;
 }
 
 static void an_incident_just_before_does_not_change_the_answer(void **state)
@@ -216,7 +221,7 @@ static bool is_code(const char *word)
 static void the_table_is_complete(void **state)
 {
 	const uint32_t explains = WHY_FENCED | WHY_SILENT | WHY_LEFT | WHY_SHUT_DOWN | WHY_STOPPED |
-				  WHY_AWAY | WHY_IDLE | USE_DECISION | USE_DETAIL;
+				  WHY_AWAY | WHY_IDLE;
 
 	(void)state;
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
@@ -226,7 +231,10 @@ static void the_table_is_complete(void **state)
 			continue;
 		assert_int_not_equal(p->versions[0], 0);
 		assert_true((p->use & explains) == 0 || phrase_group(p)->code != NULL);
-		assert_true((p->use & USE_DETAIL) == 0 || is_code(p->details));
+		assert_true(p->details == NULL || is_code(p->details));
+		assert_true(p->fact != FACT_DECISION || phrase_group(p)->code != NULL);
+		if (phrase_group(p)->code != NULL && strstr(phrase_group(p)->brief, "%r") != NULL)
+			assert_non_null(strstr(p->pattern, "%r"));
 		assert_true(strncmp(p->program, "pacemaker", 9) != 0 || p->pattern[0] != '*');
 	}
 }

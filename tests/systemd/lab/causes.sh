@@ -67,10 +67,10 @@ answers() { [ "$(answer "${@:2}" | tee /dev/stderr)" = "$1" ]; }
 
 # A golden case has the lines of the programs that timeline reads, without the routine ones.
 routine=(
-	'\[(SERV|QB|WD|QUORUM|VOTEQ) *\]' 'pmtud|MTU|best link|Configur|[Ii]nitializ|built-in|RLIMIT|crypto_nss.so|Completed service'
+	'\[(QB|WD|QUORUM|VOTEQ) *\]' 'Service engine' 'pmtud|MTU|best link|Configur|[Ii]nitializ|built-in|RLIMIT|crypto_nss.so|Completed service'
 	'(controld|qarbd)\[[0-9]*\]: +(notice|warning): ' 'attrd.*(writer|attributes for|Node|Purged|Connecting|#[a-z]*[-_][a-z]*\[)'
 	'notice: +(Additional|Starting Pacemaker [a-z]|Stopping|Connecting|Purged|Added|Pacemaker .* started|Node .* state)'
-	'Calculated transition' 'bridge.*(connected|not available|this node can|fencing is enabled)'
+	'bridge.*(connected|not available|this node can|fencing is enabled)'
 	'qarbd.*: (started|running in|lead|fence-bridge|disk-|corosync-|peer-alive|vote-awaits)'
 	'systemd.*: (Start|Stopp|.*Deactivated|.*Consumed)' 'sbd.*(notice|sysrq|_stack_|sbd_mem|realtime|cgroup)'
 )
@@ -78,10 +78,10 @@ routine=(
 journal_of() {
 	journalctl --directory "$lab/$1/upper/var/log/journal" --quiet --output=short-unix --since "@$incident_began" \
 		--identifier={corosync,pacemakerd,pacemaker-{attrd,controld,fenced,schedulerd},qarbd,qarb-fence-bridge,sbd,systemd} |
-		awk '$3 !~ /^systemd/ || /corosync|pacemaker|sbd/' | grep -Ev -f <(printf '%s\n' "${routine[@]}")
+		awk '$3 !~ /^systemd/ || /corosync|pacemaker|sbd|Reached target sysinit/' | grep -Ev -f <(printf '%s\n' "${routine[@]}")
 }
 
-# names ALONE ALL: the codes that the survivor gives from its own records, and with --all-nodes.
+# names ALONE ALL: the codes that the survivor gives from its own records, and with the journals of all nodes.
 names() {
 	mkdir -p "${logs:?}/${name:?}/cases"
 	{
@@ -90,7 +90,7 @@ names() {
 		journal_of node1
 		journal_of node2
 	} >"$logs/$name/cases/$incident.log"
-	step "timeline" told on "$survivor" sh -c 'qarbctl timeline --all-nodes | sed -n "1,/^$/p"'
-	step "with all journals, the cause is $2" answers "$lost $2" --all-nodes
-	step "$survivor alone says $1" answers "$lost $1"
+	step "timeline" told on "$survivor" sh -c 'qarbctl history && qarbctl timeline | sed -n "1,/^$/p"'
+	step "with all journals, the cause is $2" answers "$lost $2"
+	step "$survivor alone says $1" answers "$lost $1" --config="${conf:?}"
 }

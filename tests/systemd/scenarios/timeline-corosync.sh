@@ -19,9 +19,11 @@ step "$lost loses power" power_off "$lost"
 step "it is fenced" within 90 is_fenced "$lost"
 step "$survivor serves" within 60 serves "$survivor"
 step "timeline says that it cannot read that journal" \
-	on "$survivor" sh -c "qarbctl timeline --all-nodes | grep '^not read: the journal of $lost: '"
+	on "$survivor" sh -c "qarbctl timeline | grep '^not read: the journal of $lost: '"
 fenced_and_back
-names token-lost token-lost
+names token-lost journal-ends
+step "history has the time that the service was away" \
+	on "$lost" sh -c "qarbctl history | grep '^1  .* $lost .* [0-9.]* s$'"
 
 step "the fence device is slow" fence_delay 8
 incident paused other survivor

@@ -23,6 +23,9 @@ step "the next stop will fail" break_stop "$lost"
 step "the service is moved" restart_app
 fenced_and_back
 names stop-failed stop-failed
+step "an ordinary user logs under the name of the fencer" on "$survivor" runuser -u nobody -- logger -t pacemaker-fenced \
+	"notice: Operation 'reboot' targeting $survivor by $lost for stonith_admin.42@$lost: OK (complete)"
+step "that changes no answer" throughout 3 answers "$lost stop-failed"
 step "the move ends" clear_move
 
 step "a stop may take 3 s" set_operations '<op id="app-stop" name="stop" interval="0" timeout="3s"/>'

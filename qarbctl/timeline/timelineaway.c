@@ -1,0 +1,444 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Finds the services that each incident has interrupted, and where the time went.
+ *
+ * A service is a resource that runs on one node, or the promoted role of a clone. Fence devices and
+ * other clones are none. One pass follows each service from node to node. Each start or promotion
+ * ends an outage, which is charged to the incident that has caused it, if there is one.
+ */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/timeline/timeline.h"
+
+enum away_kind { AWAY_PLAIN = 0, AWAY_PROMOTABLE, AWAY_CLONE, AWAY_DEVICE };
+
+/* A resource, and its current outage. Each entry may be NULL. */
+struct away_service {
+	const char *name;
+	enum away_kind kind;
+	uint32_t host;	   /* where it ran last; 0: not known */
+	uint64_t since_ms; /* when it was started there; 0: not known */
+	struct away_outage {
+		const struct timeline_entry *plan;	/* the scheduler's first word on it */
+		const struct timeline_entry *last_plan; /* its last word before the start */
+		const struct timeline_entry *stop;
+		const struct timeline_entry *stopped;
+		const struct timeline_entry *begin;
+		bool tried; /* a start has begun, and may have failed */
+		const struct timeline_entry *done;
+	} outage;
+};
+
+/* The outages that were charged to one incident so far. */
+struct away_sum {
+	size_t count;
+	const char *steps;
+	const struct timeline_entry *stop, *stopped, *plan;
+};
+
+struct away {
+	struct timeline *t;
+	struct away_service *service;
+	size_t count;
+	struct away_sum *sum; /* one for each incident */
+};
+
+enum { AWAY_NAMES_MAX = 4 }; /* further services are only counted */
+
+/* ---- whose outage it is ---- */
+
+/* returns: until when Pacemaker's actions are its reaction to the incident. */
+static uint64_t away_reaction_ms(const struct timeline_incident *i)
+{
+	uint64_t last_ms = i->loss != NULL ? i->loss->at_ms : i->first->at_ms;
+
+	if (timelinecut_is_fenced(i))
+		last_ms = max_u64(last_ms, i->result->at_ms);
+	return min_u64(i->end_ms, last_ms + TIMELINE_REACTION_MS);
+}
+
+/* returns: the end of the scheduler's first run since the incident began, or NULL. */
+static const struct timeline_entry *away_first_run(const struct timeline *t,
+						   const struct timeline_incident *i)
+{
+	for (const struct timeline_entry *e = timelinemerge_seek(t, i->begin_ms);
+	     e < TIMELINE_END(t); e++)
+		if (e->fact == FACT_SCHEDULED)
+			return e;
+	return NULL;
+}
+
+/* returns: the last incident of this node, or with 0 of any node, that began by then; or NULL. */
+static struct timeline_incident *away_last_incident(const struct timeline *t, uint32_t node_id,
+						    uint64_t at_ms)
+{
+	for (struct timeline_incident *i = t->incident; i < t->incident + t->incident_count; i++)
+		if (i->begin_ms <= at_ms && (node_id == 0 || i->node_id == node_id))
+			return i;
+	return NULL;
+}
+
+/* returns: the incident that has taken the service's own node away, or NULL. */
+static struct timeline_incident *away_of_host(const struct timeline *t,
+					      const struct away_service *s)
+{
+	const struct away_outage *o = &s->outage;
+	const struct timeline_entry *last = o->stopped != NULL ? o->stopped : o->done;
+	struct timeline_incident *i = away_last_incident(t, s->host,
+							 last != NULL ? last->at_ms : UINT64_MAX);
+
+	if (s->host == 0 || i == NULL || s->since_ms > i->begin_ms)
+		return NULL;
+	if (o->stop != NULL)
+		return o->stop->at_ms <= i->end_ms ? i : NULL;
+	if (o->done != NULL)
+		return o->plan != NULL ? i : NULL;
+	/* Nothing has stopped or started it, so it is away only if its node still is. */
+	if (i->end_ms != UINT64_MAX || i->cause.others != 0)
+		return NULL;
+	return timelinecut_is_fenced(i) || (i->loss != NULL && !timelinecut_left_cleanly(t, i))
+		       ? i
+		       : NULL;
+}
+
+/* An incident also stops services on other nodes, which lose quorum or depend on one that moves.
+ * And the logs that were read may not say where a service ran. returns: the incident to which
+ * Pacemaker has reacted with this outage, or NULL. */
+static struct timeline_incident *away_of_reaction(const struct timeline *t,
+						  const struct away_service *s)
+{
+	const struct away_outage *o = &s->outage;
+	const struct timeline_entry *first = o->plan != NULL ? o->plan : o->done;
+	struct timeline_incident *i;
+
+	first = o->stop != NULL ? o->stop : first;
+	i = first != NULL ? away_last_incident(t, 0, first->at_ms) : NULL;
+	if (i == NULL)
+		return NULL;
+	if (first != o->plan)
+		return first->at_ms <= away_reaction_ms(i) && first->about != i->node_id ? i : NULL;
+	if (s->host != 0 || timelinecut_left_cleanly(t, i) || o->done == NULL)
+		return NULL;
+	return first < away_first_run(t, i) ? i : NULL;
+}
+
+/* ---- the sum for one incident ---- */
+
+/* A fencing of a node that still works interrupts its services only when the node falls silent. */
+static uint64_t away_fault_ms(const struct timeline_incident *i)
+{
+	if (timeline_has(i->cause.line, WHY_FENCED) && i->cause.line->fact != FACT_DECISION)
+		return max_u64(i->begin_ms, timelinecause_silence_ms(i->loss));
+	return i->begin_ms;
+}
+
+/* in: a and b, or NULL. */
+static const struct timeline_entry *away_older(const struct timeline_entry *a,
+					       const struct timeline_entry *b)
+{
+	return a == NULL || (b != NULL && b < a) ? b : a;
+}
+
+static const char *away_describe(const struct away_service *s)
+{
+	const struct away_outage *o = &s->outage;
+	const char *verb = s->kind == AWAY_PROMOTABLE ? "promotes" : "starts";
+
+	if (o->begin == NULL || o->done->fact != FACT_DONE ||
+	    o->done->at_ms < o->begin->at_ms + 100)
+		return status_text("%s %s", verb, s->name);
+	return status_text("%s %s (%s in its agent)", verb, s->name,
+			   status_seconds(o->done->at_ms - o->begin->at_ms));
+}
+
+static const char *away_append(const char *list, const char *item)
+{
+	return list != NULL ? status_text("%s, %s", list, item) : item;
+}
+
+static void away_charge(struct away *a, const struct away_service *s)
+{
+	const struct away_outage *o = &s->outage;
+	struct timeline_incident *own = away_of_host(a->t, s);
+	struct timeline_incident *i = own != NULL ? own : away_of_reaction(a->t, s);
+	struct away_sum *sum = i != NULL ? &a->sum[i - a->t->incident] : NULL;
+	uint64_t from_ms;
+
+	if (i == NULL)
+		return;
+	from_ms = o->stop != NULL ? o->stop->at_ms : away_fault_ms(i);
+	if (own != NULL && !timelinecut_left_cleanly(a->t, i))
+		from_ms = min_u64(from_ms, away_fault_ms(i));
+	i->away.from_ms = sum->count == 0 ? from_ms : min_u64(i->away.from_ms, from_ms);
+	if (sum->count++ < AWAY_NAMES_MAX) {
+		i->away.services = away_append(i->away.services, s->name);
+		sum->steps = o->done != NULL ? away_append(sum->steps, away_describe(s))
+					     : sum->steps;
+	}
+	sum->stop = away_older(sum->stop, o->stop);
+	sum->plan = away_older(sum->plan, o->last_plan);
+	if (o->stopped != NULL && (sum->stopped == NULL || o->stopped > sum->stopped))
+		sum->stopped = o->stopped;
+	if (o->done != NULL)
+		i->away.to_ms = max_u64(i->away.to_ms, o->done->at_ms);
+	i->away.state = o->done != NULL && i->away.state != AWAY_NOT_BACK ? AWAY_BACK
+									  : AWAY_NOT_BACK;
+}
+
+/* Add a part that ends with this entry, if that lies within the outage.  in: end, or NULL. */
+static void away_add_part(struct timeline_away *away, const struct timeline_entry *end,
+			  const char *text)
+{
+	size_t at = away->part_count;
+
+	if (end == NULL || end->at_ms < away->from_ms || end->at_ms > away->to_ms)
+		return;
+	for (; at > 0 && away->part[at - 1].to_ms > end->at_ms; at--)
+		away->part[at] = away->part[at - 1];
+	away->part[at] = (struct timeline_part){ end->at_ms, text };
+	away->part_count++;
+}
+
+static void away_divide(const struct timeline *t, struct timeline_incident *i,
+			const struct away_sum *sum)
+{
+	const char *node = timelinenodes_name(t, i->node_id);
+	const struct timeline_entry *token = i->loss != NULL ? i->loss->token : NULL;
+	bool fenced = timelinecut_is_fenced(i);
+	struct timeline_away *away = &i->away;
+	uint64_t last_ms;
+
+	away_add_part(away, sum->stopped, "until the services have stopped");
+	if (token != NULL) {
+		away_add_part(away, i->loss,
+			      token->span_ms != 0
+				      ? status_text("Corosync waits for %s (token %" PRIu64 ")",
+						    node, token->span_ms)
+				      : status_text("Corosync waits for %s", node));
+		away_add_part(away, timelinesplit_vote(t, i->loss), "the vote");
+	}
+	away_add_part(away, i->request, "until the fencing is requested");
+	away_add_part(away, fenced ? i->result : i->back,
+		      !fenced ? status_text("until %s is back", node)
+		      : i->failures == 0
+			      ? "fencing"
+			      : status_text("fencing, of which %u attempts failed", i->failures));
+	last_ms = away->part_count != 0 ? away->part[away->part_count - 1].to_ms : away->from_ms;
+	if (sum->plan != NULL && sum->plan->at_ms >= last_ms + 100)
+		away_add_part(away, sum->plan, "until Pacemaker schedules the start");
+	away->part[away->part_count++] = (struct timeline_part){
+		away->to_ms, status_text("Pacemaker %s%s", sum->steps,
+					 sum->count > AWAY_NAMES_MAX ? ", and the others" : "")
+	};
+}
+
+static bool away_is_read(const struct timeline *t, uint32_t node_id)
+{
+	uint32_t i = timelinenodes_index(t, node_id);
+
+	return i < NODES_MAX && t->node[i].read;
+}
+
+static bool away_has_read_others(const struct timeline *t, const struct timeline_incident *i)
+{
+	for (uint32_t k = 0; k < t->names.nodes.count; k++)
+		if (!t->node[k].read && t->node[k].id != i->node_id)
+			return false;
+	return true;
+}
+
+/* A node whose log is missing may have run the services meanwhile. Then only a start counts that a
+ * survivor has logged as the answer to this loss. */
+static bool away_is_known(const struct timeline *t, const struct timeline_incident *i)
+{
+	if (!away_has_read_others(t, i))
+		return i->away.state == AWAY_BACK && i->loss != NULL &&
+		       i->loss->side == SIDE_STAYS && i->away.to_ms <= away_reaction_ms(i);
+	if (i->away.services != NULL)
+		return true;
+	/* A DC that shuts down is the only one to log the stops. */
+	if (timelinecut_left_cleanly(t, i) && !away_is_read(t, i->node_id))
+		return false;
+	return i->cause.others == 0 && away_first_run(t, i) != NULL;
+}
+
+/* Did the fault come at an unknown time before the incident's first sign? */
+static bool away_began_earlier(const struct timeline *t, const struct timeline_incident *i)
+{
+	if (i->before || i->cause.group == phrase_with_code("never-seen"))
+		return true;
+	return timelinecause_silence_ms(i->loss) == 0 && !timelinecut_left_cleanly(t, i) &&
+	       (i->cause.group->symptom || i->cause.line == i->boot);
+}
+
+static void away_conclude(const struct timeline *t, struct timeline_incident *i,
+			  const struct away_sum *sum)
+{
+	if (!away_is_known(t, i)) {
+		i->away = (struct timeline_away){ .state = AWAY_UNKNOWN };
+		return;
+	}
+	if (sum->count == 0) {
+		i->away.state = AWAY_NONE;
+		return;
+	}
+	if (sum->count > AWAY_NAMES_MAX)
+		i->away.services = status_text("%s and %zu more", i->away.services,
+					       sum->count - AWAY_NAMES_MAX);
+	i->away.at_least = sum->stop == NULL && away_began_earlier(t, i);
+	i->away.to_ms = max_u64(i->away.to_ms, i->away.from_ms);
+	if (i->away.state == AWAY_BACK)
+		away_divide(t, i, sum);
+}
+
+/* ---- following the services ---- */
+
+/* The scheduler names the instances of a clone NAME:NUMBER. */
+static struct away_service *away_find(struct away *a, const struct timeline_entry *e)
+{
+	size_t length = strcspn(e->resource, ":");
+	struct away_service *s;
+
+	for (s = a->service; s < a->service + a->count; s++)
+		if (strncmp(s->name, e->resource, length) == 0 && s->name[length] == 0)
+			return s;
+	a->service = reallocarray(a->service, a->count + 1, sizeof(*s));
+	if (a->service == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	s = &a->service[a->count++];
+	*s = (struct away_service){ .name = status_text("%.*s", (int)length, e->resource) };
+	if (a->t->fence_devices != NULL &&
+	    strstr(a->t->fence_devices, status_text(" %s ", s->name)) != NULL)
+		s->kind = AWAY_DEVICE;
+	return s;
+}
+
+static void away_learn_kind(struct away_service *s, const struct timeline_entry *e)
+{
+	if (e->fact == FACT_DEVICE)
+		s->kind = AWAY_DEVICE;
+	else if (timeline_has(e, USE_PROMOTED))
+		s->kind = AWAY_PROMOTABLE;
+	else if (s->kind == AWAY_PLAIN && strchr(e->resource, ':') != NULL)
+		s->kind = AWAY_CLONE;
+}
+
+static void away_on_done(struct away *a, struct away_service *s, const struct timeline_entry *e,
+			 uint32_t host)
+{
+	s->outage.done = e;
+	away_charge(a, s);
+	s->host = host;
+	s->since_ms = e->at_ms;
+	s->outage = (struct away_outage){ .plan = NULL };
+}
+
+static void away_on_plan(struct away_service *s, const struct timeline_entry *e)
+{
+	struct away_outage *o = &s->outage;
+
+	/* After a start that has failed, the scheduler names that node. */
+	if (timeline_has(e, USE_HOST) && !o->tried && s->host != e->about) {
+		s->host = e->about;
+		s->since_ms = 0;
+	}
+	o->plan = o->plan != NULL ? o->plan : e;
+	o->last_plan = o->tried ? o->last_plan : e;
+}
+
+static void away_follow(struct away *a, struct away_service *s, const struct timeline_entry *e)
+{
+	struct away_outage *o = &s->outage;
+	bool in_role = timeline_has(e, USE_PROMOTED) == (s->kind == AWAY_PROMOTABLE);
+
+	if (s->kind == AWAY_CLONE || s->kind == AWAY_DEVICE)
+		return;
+	if (e->fact == FACT_PLAN && in_role) {
+		away_on_plan(s, e);
+	} else if (e->fact == FACT_BEGIN && in_role) {
+		o->begin = e;
+		o->tried = true;
+	} else if (e->fact == FACT_DONE && in_role) {
+		away_on_done(a, s, e, e->about);
+	} else if (e->fact == FACT_STOP && o->begin != NULL && e->about == o->begin->about) {
+		o->begin = NULL;
+	} else if (e->fact == FACT_STOP && e->about == s->host && !o->tried) {
+		o->stop = away_older(o->stop, e);
+	} else if (e->fact == FACT_STOPPED && e->about == s->host && !o->tried) {
+		o->stopped = away_older(o->stopped, e);
+	}
+}
+
+/* Only the node that starts a service logs the result. Without its log, the DC's next rest must do.
+ */
+static void away_on_idle(struct away *a, const struct timeline_entry *e)
+{
+	for (struct away_service *s = a->service; s < a->service + a->count; s++) {
+		const struct timeline_entry *begin = s->outage.begin;
+
+		if (begin != NULL && begin->node_id == e->node_id &&
+		    !away_is_read(a->t, begin->about))
+			away_on_done(a, s, e, begin->about);
+	}
+}
+
+/* A service that was last seen stopping, or on a node that has left since, may have moved to a node
+ * whose log is missing. So at that node's incident, nothing is known about it. */
+static void away_on_incident(struct away *a, const struct timeline_incident *i)
+{
+	if (away_is_read(a->t, i->node_id))
+		return;
+	for (struct away_service *s = a->service; s < a->service + a->count; s++) {
+		const struct timeline_incident *last = away_last_incident(a->t, s->host,
+									  i->begin_ms);
+		bool runs = s->host != 0 && s->outage.stopped == NULL &&
+			    (last == NULL || last->begin_ms < s->since_ms);
+
+		if (s->host == i->node_id || runs)
+			continue;
+		away_charge(a, s);
+		*s = (struct away_service){ .name = s->name, .kind = s->kind };
+	}
+}
+
+static void away_follow_all(struct away *a)
+{
+	const struct timeline *t = a->t;
+	size_t ahead = t->incident_count;
+
+	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
+		while (ahead > 0 && t->incident[ahead - 1].begin_ms <= e->at_ms)
+			away_on_incident(a, &t->incident[--ahead]);
+		if (e->resource != NULL)
+			away_follow(a, away_find(a, e), e);
+		else if (e->fact == FACT_IDLE)
+			away_on_idle(a, e);
+	}
+	for (const struct away_service *s = a->service; s < a->service + a->count; s++)
+		away_charge(a, s);
+}
+
+void timelineaway_find(struct timeline *t)
+{
+	struct away a = { .t = t, .sum = calloc(t->incident_count, sizeof(*a.sum)) };
+	struct timeline_incident *end = t->incident + t->incident_count;
+
+	if (a.sum == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
+		if (e->resource != NULL)
+			away_learn_kind(away_find(&a, e), e);
+	away_follow_all(&a);
+	for (struct timeline_incident *i = t->incident; i < end; i++)
+		away_conclude(t, i, &a.sum[i - t->incident]);
+	/* Nodes that were lost together have interrupted the services together. */
+	for (struct timeline_incident *i = t->incident; i < end; i++)
+		for (const struct timeline_incident *k = t->incident;
+		     k < end && i->away.services == NULL; k++)
+			if (k->away.services != NULL && timelinecut_same_event(i, k))
+				i->away = k->away;
+	free(a.service);
+	free(a.sum);
+}

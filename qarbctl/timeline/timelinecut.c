@@ -1,0 +1,487 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Cuts the events into incidents, in one pass from the oldest to the newest.
+ *
+ * An incident is one absence of a node. It opens with the first sign of the node's loss, or with
+ * the first request to fence it. It closes when the node has joined again, and no fencing of it is
+ * under way. Whatever happens to the node in between belongs to it, and cannot replace its cause.
+ */
+#include <stdlib.h>
+
+#include "qarbctl/timeline/timeline.h"
+
+enum cut_state { CUT_UNKNOWN = 0, CUT_UP, CUT_DOWN };
+
+/* What the events so far say about one node. */
+struct cut_node {
+	uint32_t id;
+	enum cut_state state;		/* of its Corosync */
+	struct timeline_incident *last; /* its last incident, or NULL */
+	bool absent;			/* it was lost or fenced, and has not joined since */
+	bool restarted;			/* its Corosync has started since it was last lost */
+	bool wanted;			/* a fencing that fails will be tried again */
+	bool decided; /* the current run of the scheduler has decided on its fencing */
+	const struct timeline_entry *decision;
+	const struct timeline_entry *pending; /* a request that has no result yet */
+	const struct timeline_entry *well;
+	const struct timeline_entry *last_line;
+};
+
+struct cut {
+	struct timeline *t;
+	struct cut_node node[NODES_MAX + 1]; /* the last one stands for all strangers */
+};
+
+static struct cut_node *cut_node(struct cut *c, uint32_t node_id)
+{
+	return &c->node[timelinenodes_index(c->t, node_id)];
+}
+
+static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
+					  const struct timeline_entry *first)
+{
+	if (n->last != NULL)
+		n->last->end_ms = min_u64(n->last->end_ms, first->at_ms);
+	n->last = &c->t->incident[c->t->incident_count++];
+	*n->last = (struct timeline_incident){ .node_id = n->id,
+					       .begin_ms = first->at_ms,
+					       .end_ms = UINT64_MAX,
+					       .first = first,
+					       .well = n->well };
+	n->absent = n->wanted = false;
+	n->pending = NULL;
+	return n->last;
+}
+
+bool timelinecut_is_fenced(const struct timeline_incident *i)
+{
+	return i->result != NULL && i->result->yes;
+}
+
+bool timelinecut_left_cleanly(const struct timeline *t, const struct timeline_incident *i)
+{
+	if (i->loss == NULL)
+		return i->exit != NULL && i->exit->yes;
+	return i->loss->side == SIDE_STAYS &&
+	       (i->loss->silent & timelinenodes_bit(t, i->node_id)) == 0;
+}
+
+/* in: earlier, or NULL. */
+static bool cut_follows(const struct timeline_entry *e, const struct timeline_entry *earlier,
+			uint64_t within_ms)
+{
+	return earlier != NULL && e->at_ms <= earlier->at_ms + within_ms;
+}
+
+/* Is the node's last incident still open at this event? */
+static bool cut_is_open(const struct cut_node *n, const struct timeline_entry *e)
+{
+	const struct timeline_incident *i = n->last;
+
+	if (i == NULL)
+		return false;
+	if (n->absent || n->wanted || cut_follows(e, n->pending, TIMELINE_LONGEST_MS))
+		return true;
+	/* A node that was back before its fencing succeeded is about to leave again. */
+	return timelinecut_is_fenced(i) && i->back != NULL && i->result > i->back &&
+	       cut_follows(e, i->result, TIMELINE_REACTION_MS);
+}
+
+/* ---- a node leaves, and comes back ---- */
+
+/* returns: the incident to which this sign of the node's absence belongs. */
+static struct timeline_incident *cut_leave(struct cut *c, struct cut_node *n,
+					   const struct timeline_entry *e)
+{
+	struct timeline_incident *i = cut_is_open(n, e) ? n->last : cut_open(c, n, e);
+
+	n->absent = true;
+	n->restarted = false;
+	i->back = NULL;
+	i->end_ms = UINT64_MAX;
+	/* Its own requests may never get a result. */
+	for (struct cut_node *other = c->node; other < c->node + c->t->node_count; other++)
+		if (other->pending != NULL && other->pending->node_id == n->id)
+			other->pending = NULL;
+	return i;
+}
+
+static void cut_return(struct cut_node *n, const struct timeline_entry *e)
+{
+	if (!n->absent)
+		return;
+	n->last->back = n->well = e;
+	n->last->end_ms = e->at_ms;
+	n->absent = n->wanted = false;
+	n->decision = NULL;
+}
+
+/* in: a, or NULL. */
+static bool cut_same_ring(const struct timeline_entry *a, const struct timeline_entry *b)
+{
+	return a != NULL && a->fact == FACT_RING && ring_same(&a->ring, &b->ring);
+}
+
+/* Each member logs a ring. The view of a node that stays is preferred to that of the lost one. */
+static void cut_loss(struct cut *c, struct cut_node *n, const struct timeline_entry *ring)
+{
+	struct timeline_incident *i = n->last;
+
+	if (i == NULL || (!cut_same_ring(i->loss, ring) && !cut_same_ring(i->back, ring)))
+		i = cut_leave(c, n, ring);
+	if (i->loss == NULL || (i->loss->side != SIDE_STAYS && ring->side == SIDE_STAYS))
+		i->loss = ring;
+}
+
+/* A split that is unclear is one incident, although all nodes log it. */
+static bool cut_is_split(const struct cut *c, const struct timeline_entry *ring)
+{
+	for (const struct cut_node *n = c->node; n < c->node + c->t->node_count; n++) {
+		const struct timeline_incident *i = n->last;
+
+		if (i != NULL && i->loss != NULL && i->loss->side == SIDE_UNCLEAR &&
+		    (n->absent || cut_same_ring(i->back, ring)))
+			return true;
+	}
+	return false;
+}
+
+static void cut_join(struct cut_node *n, const struct timeline_entry *ring)
+{
+	const struct timeline_entry *loss = n->absent ? n->last->loss : NULL;
+
+	/* Clocks that differ can put another node's record of an earlier ring after the loss. */
+	if (!cut_follows(ring, loss, TIMELINE_SKEW_MS) || ring->ring.seq >= loss->ring.seq)
+		cut_return(n, ring);
+}
+
+static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
+{
+	if (e->phrase != NULL)
+		cut_node(c, e->node_id)->state = CUT_UP;
+	if (e->side == SIDE_STAYS)
+		for (uint64_t rest = e->lost; rest != 0; rest &= rest - 1)
+			cut_loss(c, &c->node[slot_first(rest)], e);
+	else if (e->side == SIDE_LOST || !cut_is_split(c, e))
+		cut_loss(c, cut_node(c, e->node_id), e);
+	for (uint64_t rest = timelinemerge_joiners(c->t, e); rest != 0; rest &= rest - 1)
+		cut_join(&c->node[slot_first(rest)], e);
+}
+
+/* A node that has quorum is back, even if it is alone. */
+static void cut_on_quorum(struct cut *c, const struct timeline_entry *e)
+{
+	if (e->yes)
+		cut_return(cut_node(c, e->node_id), e);
+}
+
+/* So is a node that has the vote after its restart. An earlier vote can be logged late. */
+static void cut_on_vote(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+
+	if (e->yes && n->restarted)
+		cut_return(n, e);
+}
+
+static void cut_on_start(struct cut *c, const struct timeline_entry *e)
+{
+	cut_node(c, e->node_id)->state = CUT_DOWN;
+	cut_node(c, e->node_id)->restarted = true;
+}
+
+static void cut_on_end(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+	struct timeline_incident *i = n->id != 0 && n->state != CUT_DOWN ? cut_leave(c, n, e)
+									 : NULL;
+
+	if (i != NULL && i->exit == NULL && i->boot == NULL)
+		i->exit = e;
+	n->state = CUT_DOWN;
+}
+
+static void cut_on_boot(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+	struct timeline_incident *i = n->id != 0 && n->state == CUT_UP ? cut_leave(c, n, e) : NULL;
+
+	if (i != NULL && i->exit == NULL && i->boot == NULL) {
+		i->boot = e;
+		i->last_line = n->last_line;
+	}
+	n->state = CUT_DOWN;
+}
+
+/* Without lines of Corosync, only Pacemaker shows that a fenced node is back. */
+static void cut_on_pacemaker(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->about);
+	const struct timeline_incident *i = n->last;
+
+	if (i != NULL && i->loss == NULL && i->exit == NULL && i->boot == NULL)
+		cut_return(n, e);
+	if (e->node_id == e->about) {
+		n->well = e;
+		n->wanted = false;
+	}
+}
+
+/* ---- fencings ---- */
+
+/* The lost side of a split wants to fence the other side, too. That does not count.
+ * returns: the node that is to be fenced, or NULL. */
+static struct cut_node *cut_target(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->about);
+
+	if (n->id == 0 || (e->node_id != e->about && cut_node(c, e->node_id)->absent))
+		return NULL;
+	return n;
+}
+
+/* The scheduler gives its reasons in each run. Of one run, the earlier row of the table wins. */
+static void cut_on_decision(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_target(c, e);
+	struct timeline_incident *i = n != NULL ? n->last : NULL;
+
+	if (n == NULL)
+		return;
+	if (!n->decided || !cut_follows(e, n->decision, TIMELINE_SKEW_MS) ||
+	    e->phrase < n->decision->phrase)
+		n->decision = e;
+	n->decided = true;
+	if (i != NULL && i->order == NULL && cut_follows(e, i->request, TIMELINE_SKEW_MS))
+		i->order = e;
+}
+
+static void cut_give_up(struct cut_node *n, const struct timeline_entry *e)
+{
+	if (n->wanted && !n->absent)
+		n->last->end_ms = e->at_ms;
+	n->wanted = false;
+}
+
+/* A run without a decision takes back the earlier one. */
+static void cut_on_scheduled(struct cut *c, const struct timeline_entry *e)
+{
+	for (struct cut_node *n = c->node; n < c->node + c->t->node_count; n++) {
+		if (!n->decided && n->decision != NULL) {
+			n->decision = NULL;
+			cut_give_up(n, e);
+		}
+		n->decided = false;
+	}
+}
+
+static void cut_on_withdrawn(struct cut *c, const struct timeline_entry *e)
+{
+	cut_give_up(cut_node(c, e->about), e);
+}
+
+/* Is this fencing a part of the node's last incident?  in: order, its reason, or NULL. */
+static bool cut_is_answer(const struct cut *c, const struct cut_node *n,
+			  const struct timeline_entry *e, const struct timeline_entry *order)
+{
+	const struct timeline_incident *i = n->last;
+
+	if (i == NULL)
+		return false;
+	/* A clean shutdown is over, so a fencing that has a reason of its own is news. */
+	if (timeline_has(order, WHY_FENCED) && order->fact == FACT_DECISION && i->request == NULL &&
+	    timelinecut_left_cleanly(c->t, i))
+		return false;
+	if (cut_is_open(n, e))
+		return true;
+	if (timelinecut_is_fenced(i))
+		return cut_follows(e, i->result, 2 * TIMELINE_SKEW_MS) && e->fact == FACT_FENCED;
+	/* Pacemaker also fences a node that it has lost, and that was back a moment later. */
+	if (!timeline_has(order, WHY_FENCED))
+		return i->loss != NULL && !timelinecut_left_cleanly(c->t, i) &&
+		       cut_follows(e, i->back, TIMELINE_REACTION_MS);
+	/* An administrator repeats a request that has failed. */
+	return i->back == NULL && cut_follows(e, i->result, TIMELINE_PAUSE_MS);
+}
+
+/* returns: the incident of a request or a success. */
+static struct timeline_incident *cut_fencing(struct cut *c, struct cut_node *n,
+					     const struct timeline_entry *e)
+{
+	const struct timeline_entry *order = timeline_has(e, WHY_FENCED) ? e : n->decision;
+	struct timeline_incident *i = n->last;
+
+	if (!cut_is_answer(c, n, e, order)) {
+		i = cut_open(c, n, order != NULL ? order : e);
+		n->wanted = order != NULL &&
+			    (order->fact == FACT_DECISION || timeline_has(order, USE_RETRIES));
+	}
+	if (i->order == NULL && i->result == NULL)
+		i->order = order;
+	return i;
+}
+
+static void cut_on_request(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_target(c, e);
+	struct timeline_incident *i;
+
+	if (n == NULL)
+		return;
+	i = cut_fencing(c, n, e);
+	if (i->request == NULL)
+		i->request = e;
+	n->pending = e;
+}
+
+/* A request whose origin was lost is logged as failed much later. That is no incident. */
+static void cut_on_failure(struct cut_node *n, const struct timeline_entry *e)
+{
+	struct timeline_incident *i = n->last;
+
+	if (i == NULL || timelinecut_is_fenced(i) || (n->pending == NULL && !n->absent))
+		return;
+	i->result = e;
+	i->failures += n->pending != NULL ? 1 : 0;
+	if (!n->absent && !n->wanted && i->back == NULL)
+		i->end_ms = e->at_ms;
+}
+
+static void cut_on_success(struct cut *c, struct cut_node *n, const struct timeline_entry *e)
+{
+	struct timeline_incident *i = cut_fencing(c, n, e);
+
+	if (!timelinecut_is_fenced(i))
+		i->result = e;
+	if (i->back == NULL) {
+		n->restarted = n->restarted && n->absent;
+		n->absent = true;
+		i->end_ms = UINT64_MAX;
+	}
+	n->wanted = false;
+	n->decision = NULL;
+}
+
+static void cut_on_result(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->about);
+
+	if (n->id != 0 && e->yes)
+		cut_on_success(c, n, e);
+	else
+		cut_on_failure(n, e);
+	n->pending = NULL;
+}
+
+/* ---- the pass ---- */
+
+static void (*const cut_steps[FACT_COUNT])(struct cut *c, const struct timeline_entry *e) = {
+	[FACT_BOOT] = cut_on_boot,
+	[FACT_START] = cut_on_start,
+	[FACT_END] = cut_on_end,
+	[FACT_PACEMAKER] = cut_on_pacemaker,
+	[FACT_RING] = cut_on_ring,
+	[FACT_QUORUM] = cut_on_quorum,
+	[FACT_VOTE] = cut_on_vote,
+	[FACT_DECISION] = cut_on_decision,
+	[FACT_SCHEDULED] = cut_on_scheduled,
+	[FACT_WITHDRAWN] = cut_on_withdrawn,
+	[FACT_REQUEST] = cut_on_request,
+	[FACT_FENCED] = cut_on_result,
+};
+
+/* Any line of the cluster shows that it ran on that node. A trace can be older than the logs, which
+ * may have lost the shutdown. */
+static void cut_note_life(struct cut *c, const struct timeline_entry *e)
+{
+	struct cut_node *n = cut_node(c, e->node_id);
+
+	if (e->fact == FACT_BOOT || e->fact == FACT_JOURNAL ||
+	    (e->phrase == NULL && e->kind == TIMELINE_FENCING))
+		return;
+	n->last_line = e;
+	if (n->state == CUT_UNKNOWN && e->phrase != NULL && e->kind != TIMELINE_DAEMON)
+		n->state = CUT_UP;
+}
+
+/* A fencing of a member counts while it runs, and once it has a result. */
+static void cut_drop_abandoned(struct cut *c)
+{
+	struct timeline *t = c->t;
+	size_t count = 0;
+
+	for (size_t k = 0; k < t->incident_count; k++) {
+		const struct timeline_incident *i = &t->incident[k];
+		const struct cut_node *n = cut_node(c, i->node_id);
+
+		if (i->loss != NULL || i->exit != NULL || i->boot != NULL || i->result != NULL ||
+		    (n->last == i && n->pending != NULL))
+			t->incident[count++] = *i;
+	}
+	t->incident_count = count;
+}
+
+bool timelinecut_same_event(const struct timeline_incident *a, const struct timeline_incident *b)
+{
+	if (a->before && b->before)
+		return a->last_line->at_ms < b->boot->at_ms && b->last_line->at_ms < a->boot->at_ms;
+	return a == b || (a->loss != NULL && cut_same_ring(b->loss, a->loss));
+}
+
+/* Nodes that went down together were all down when the first of them booted. */
+static void cut_align_boots(struct timeline *t)
+{
+	struct timeline_incident *end = t->incident + t->incident_count;
+
+	for (struct timeline_incident *a = t->incident; a < end; a++)
+		for (const struct timeline_incident *b = t->incident; b < a && a->before; b++)
+			if (timelinecut_same_event(a, b))
+				a->begin_ms = min_u64(a->begin_ms, b->begin_ms);
+}
+
+static int cut_compare(const void *a, const void *b)
+{
+	const struct timeline_incident *x = a;
+	const struct timeline_incident *y = b;
+
+	if (x->begin_ms != y->begin_ms)
+		return x->begin_ms > y->begin_ms ? -1 : 1;
+	return x->node_id < y->node_id ? -1 : 1;
+}
+
+/* An event opens at most one incident, or one for each node that it has lost. */
+static void cut_make_room(struct timeline *t)
+{
+	size_t most = 1;
+
+	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++)
+		if (cut_steps[e->fact] != NULL)
+			most += 1 + (size_t)__builtin_popcountll(e->lost);
+	t->incident = calloc(most, sizeof(*t->incident));
+	if (t->incident == NULL)
+		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
+}
+
+void timelinecut_incidents(struct timeline *t)
+{
+	struct cut c = { .t = t };
+
+	timelinemerge_settle(t);
+	timelinesplit_decide(t);
+	cut_make_room(t);
+	for (uint32_t i = 0; i < t->node_count; i++)
+		c.node[i].id = t->node[i].id;
+	for (const struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
+		cut_note_life(&c, e);
+		if (cut_steps[e->fact] != NULL)
+			cut_steps[e->fact](&c, e);
+	}
+	cut_drop_abandoned(&c);
+	if (t->incident_count == 0)
+		return;
+	for (size_t i = 0; i < t->incident_count; i++)
+		timelinecause_explain(t, &t->incident[i]);
+	cut_align_boots(t);
+	qsort(t->incident, t->incident_count, sizeof(*t->incident), cut_compare);
+	timelineaway_find(t);
+}

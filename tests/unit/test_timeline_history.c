@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* `qarbctl history` for the series of incidents in tests/golden/timeline/series, the choice of an
+ * incident for `timeline`, and the forms in which logs are saved. */
+#include <pty.h>
+
+#include "fixture_timeline.h"
+#include "qarbctl/timeline/timeline.h"
+
+#define SERIES "tests/golden/timeline/series/"
+#define PAIR SERIES "pair.conf"
+
+static const struct series {
+	const char *name;
+	const char *config;
+	unsigned int nodes;
+} all_series[] = {
+	{ "pair", PAIR, 2 },
+	{ "postgres", PAIR, 2 },
+	{ "three", SERIES "../corosync.conf", 3 },
+};
+
+static int make_machine(void **state)
+{
+	char path[BLKDEV_PATH_SIZE];
+
+	if (make_node(state) != 0)
+		return -1;
+	fixture_path("trace-0.txt", path);
+	have_journal("");
+	return unlink(path);
+}
+
+/* Write the output of a shell command to the file `other`. */
+static void make_other(const char *command)
+{
+	fixture_path("other", other);
+	assert_int_equal(system(status_text("(%s) >'%s'", command, other)), 0);
+}
+
+static void each_series_gives_its_history(void **state)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	fixture_path("out", file);
+	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
+		const char *path = status_text(SERIES "%s.journal", s->name);
+
+		assert_int_equal(call(history_main, "history", "-c", s->config, path, NULL), 0);
+		assert_int_equal(system(status_text("diff " SERIES "%s.history %s", s->name, file)),
+				 0);
+		/* The same lines from two sources count once. */
+		assert_int_equal(call(history_main, "history", "-c", s->config, path, path, NULL),
+				 0);
+		assert_int_equal(system(status_text("diff " SERIES "%s.history %s", s->name, file)),
+				 0);
+	}
+}
+
+static void find_incidents(struct timeline *t, const struct series *s, const char *hosts)
+{
+	FILE *f;
+
+	free(t->entry);
+	free(t->incident);
+	*t = (struct timeline){ .count = 0 };
+	timelinenodes_read(t, s->config);
+	make_other(status_text("grep '^[^ ]* %s ' " SERIES "%s.journal", hosts, s->name));
+	f = fopen(other, "re");
+	assert_non_null(f);
+	assert_null(timelinelog_read(t, f, other));
+	(void)fclose(f);
+	timelinecut_incidents(t);
+}
+
+/* Is a claim from fewer journals true of this incident? They may know less, but nothing else. */
+static bool agrees(const struct timeline_incident *part, const struct timeline_incident *whole)
+{
+	const struct timeline_away *a = &part->away, *b = &whole->away;
+	const char *code = part->cause.group->code;
+
+	if (part->begin_ms + TIMELINE_SKEW_MS < whole->begin_ms || part->begin_ms > whole->end_ms)
+		return false;
+	if (part->node_id != whole->node_id && part->cause.others == 0)
+		return false;
+	/* A fencing resets a node too, and a node that is down is not seen. */
+	if (!part->cause.group->symptom && strcmp(code, whole->cause.group->code) != 0 &&
+	    strcmp(code, "went-down") != 0 && (strcmp(code, "never-seen") != 0 || !whole->before))
+		return false;
+	if (a->state == AWAY_UNKNOWN || a->state != b->state)
+		return a->state == AWAY_UNKNOWN;
+	/* Without the line about the stop, the time counts from the beginning of a shutdown. */
+	if (strcmp(code, "shut-down") != 0 && a->from_ms + 1000 < b->from_ms)
+		return false;
+	return a->to_ms <= b->to_ms + 1000 && a->to_ms + 1000 >= b->to_ms &&
+	       (a->at_least || a->from_ms <= b->from_ms + 1000);
+}
+
+static void no_single_journal_gives_a_false_answer(void **state)
+{
+	static struct timeline whole, part;
+
+	(void)state;
+	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
+		find_incidents(&whole, s, "node.");
+		for (unsigned int n = 1; n <= s->nodes; n++) {
+			find_incidents(&part, s, status_text("node%u", n));
+			assert_true(part.incident_count >= whole.incident_count / 2);
+			for (size_t i = 0; i < part.incident_count; i++) {
+				bool found = false;
+
+				for (size_t k = 0; k < whole.incident_count; k++)
+					found = found ||
+						agrees(&part.incident[i], &whole.incident[k]);
+				if (!found)
+					fail_msg("%s, node%u: incident %zu is false", s->name, n,
+						 i + 1);
+			}
+		}
+	}
+}
+
+/* A client that committed ten times a second had a gap of 13.6 s. The witness was at rest. */
+static void timeline_shows_where_the_time_went(void **state)
+{
+	(void)state;
+	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "2", SERIES "postgres.journal",
+			      NULL),
+			 0);
+	expect("away: pg, vip, about 13.3 s\n"
+	       "      2.2 s  Corosync waits for node1 (token 1000)\n"
+	       "      0.0 s  the vote\n"
+	       "      0.3 s  until the fencing is requested\n"
+	       "      0.1 s  fencing\n"
+	       "     10.7 s  Pacemaker promotes pg (2.2 s in its agent), starts vip (0.5 s in its "
+	       "agent)\n");
+	expect("this is incident 2 of");
+}
+
+static void a_service_that_is_not_back_has_no_time(void **state)
+{
+	(void)state;
+	make_other("awk '$1 < 1799151775' " SERIES "pair.journal");
+	assert_int_equal(call(history_main, "history", "-c", PAIR, other, NULL), 0);
+	expect("1  2027-01-05 12:22:40  node1  died, hung or was cut off; fencing failed  not back "
+	       "yet\n");
+}
+
+static void an_incident_is_chosen_by_its_number_or_by_a_time(void **state)
+{
+	static const char file[] = "tests/golden/timeline/debian12/never-seen.log";
+
+	(void)state;
+	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "-U", "2027-01-04 20:07", file,
+			      NULL),
+			 0);
+	expect("why:  node1 was shut down on purpose");
+	assert_int_equal(
+		call(history_main, "history", "-c", PAIR, "-U", "2027-01-04 20:07", file, NULL), 0);
+	expect("\n2  2027-01-04 20:06:46  node1  was shut down");
+	expect_not("node2");
+	assert_int_equal(
+		call(history_main, "history", "-c", PAIR, "-S", "2027-01-04 20:07", file, NULL), 0);
+	expect("\n1  2027-01-04 20:07:12  node2  was fenced: Pacemaker started without it");
+	expect_not("node1");
+	refused(call(timeline_main, "timeline", "-c", PAIR, "3", file, NULL), COMMAND_FAILED,
+		"there is no incident 3");
+	refused(call(timeline_main, "timeline", "0", NULL), COMMAND_USAGE,
+		"must be a file, or a number");
+	refused(call(history_main, "history", "-U", "soon", NULL), COMMAND_USAGE,
+		"--until=soon: must be a past time");
+	refused(call(history_main, "history", "-S", "1h", "-U", "2h", NULL), COMMAND_USAGE,
+		"must not be before --since");
+}
+
+/* returns: how many lines the command prints on a terminal. They must fit into its buffer. */
+static unsigned int lines_on_terminal(int (*run)(int argc, char **argv))
+{
+	char *argv[] = { status_text("x"), status_text("--config=" SERIES "../corosync.conf"),
+			 status_text(SERIES "three.journal"), NULL };
+	const char *path = status_text("%s", getenv("PATH"));
+	int saved = dup(STDOUT_FILENO), master, slave;
+	unsigned int lines = 0;
+
+	(void)fflush(stdout);
+	assert_int_equal(openpty(&master, &slave, NULL, NULL, NULL), 0);
+	assert_true(setenv("PATH", dir, 1) == 0 && dup2(slave, STDOUT_FILENO) >= 0);
+	(void)run_to_exit(run, 3, argv);
+	(void)fflush(stdout);
+	assert_true(setenv("PATH", path, 1) == 0 && dup2(saved, STDOUT_FILENO) >= 0);
+	(void)close(slave);
+	for (char c; read(master, &c, 1) == 1;)
+		lines += c == '\n' ? 1 : 0;
+	(void)close(master);
+	(void)close(saved);
+	return lines;
+}
+
+static void both_answers_fit_on_a_screen(void **state)
+{
+	(void)state;
+	assert_in_range(lines_on_terminal(history_main), 10, 23);
+	assert_in_range(lines_on_terminal(timeline_main), 10, 23);
+}
+
+#define FAILED "warning: Cluster node two will be fenced: app failed there"
+#define FENCED                                                                                     \
+	"notice: Operation 'reboot' targeting two by one for pacemaker-controld.7@one: OK "        \
+	"(complete)"
+#define SYSLOG(time)                                                                               \
+	time " one pacemaker-schedulerd[7]:  " FAILED "\n" time                                    \
+	     " one pacemaker-fenced[8]:  " FENCED "\n"
+
+static void each_usual_form_of_a_log_gives_the_same_answer(void **state)
+{
+	static const struct {
+		const char *text;
+		const char *time;
+	} forms[] = {
+		{ SYSLOG("1766000000.250000"), "2025-12-17 19:33:20.250: " },
+		{ "-- Journal begins at Mon. --\n" SYSLOG("Dec 17 19:33:20"),
+		  "-12-17 19:33:20.000: " },
+		{ SYSLOG("Dec  7 19:33:20.250000"), "-12-07 19:33:20.250: " },
+		{ SYSLOG("2025-12-17T21:33:20.25+02:00"), "2025-12-17 19:33:20.250: " },
+		{ SYSLOG("2025-12-17T18:33:20-0100"), "2025-12-17 19:33:20.000: " },
+		{ "\xef\xbb\xbf" SYSLOG("2025-12-17T19:33:20Z"), "2025-12-17 19:33:20.000: " },
+		{ "\n" SYSLOG("Wed 2025-12-17 19:33:20 UTC"), "2025-12-17 19:33:20.000: " },
+		{ "1766000000.0 one pacemaker-schedulerd[7]: \033[0;1;38:5:185m " FAILED
+		  "\033[0m\r\n"
+		  "1766000000.0 one pacemaker-fenced[8]: \033[0;1;39m " FENCED "\033[0m\r\n",
+		  "2025-12-17 19:33:20.000: " },
+		{ "Dec 17 19:33:20.250 one pacemaker-schedulerd[7] (pe_fence_node) \t" FAILED "\n"
+		  "Dec 17 19:33:20.250 one pacemaker-fenced    [8] (finalize_op) \t" FENCED
+		  " | id=3f\n",
+		  "-12-17 19:33:20.250: " },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
+		put("other", forms[i].text, other);
+		assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
+		expect(status_text("%sthe fencing of two", forms[i].time));
+		expect("why:  Pacemaker had two fenced because a resource failed there.\n");
+		assert_string_equal(err, "");
+	}
+	put("other",
+	    "Dec 17 19:33:20.250 [67] one corosync notice  [TOTEM ] A new membership (1.d) was "
+	    "formed. Members left: 2\n",
+	    other);
+	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
+	expect("-12-17 19:33:20.250: two left the ring");
+}
+
+static void a_reversed_journal_gives_the_same_history(void **state)
+{
+	char file[BLKDEV_PATH_SIZE];
+
+	(void)state;
+	fixture_path("out", file);
+	make_other("tac " SERIES "pair.journal");
+	assert_int_equal(call(history_main, "history", "-c", PAIR, other, NULL), 0);
+	assert_int_equal(system(status_text("diff " SERIES "pair.history %s", file)), 0);
+}
+
+static void hosts_that_are_no_nodes_and_wrapped_lines_are_named(void **state)
+{
+	(void)state;
+	put("other", "1766000000.0 db2 corosync[7]: [TOTEM ] FAILED TO RECEIVE\nrest of a line\n",
+	    other);
+	assert_int_equal(call(history_main, "history", "-c", conf, other, NULL), 0);
+	expect("not read: the journal of db2: no node has this name\n");
+	assert_non_null(strstr(err, "the host db2 is no node of corosync.conf"));
+	assert_non_null(strstr(err, "line 2 begins with no time"));
+}
+
+#define MACHINE_TEST(name) cmocka_unit_test_setup_teardown(name, make_machine, remove_node)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		MACHINE_TEST(each_series_gives_its_history),
+		MACHINE_TEST(no_single_journal_gives_a_false_answer),
+		MACHINE_TEST(timeline_shows_where_the_time_went),
+		MACHINE_TEST(a_service_that_is_not_back_has_no_time),
+		MACHINE_TEST(an_incident_is_chosen_by_its_number_or_by_a_time),
+		MACHINE_TEST(both_answers_fit_on_a_screen),
+		MACHINE_TEST(each_usual_form_of_a_log_gives_the_same_answer),
+		MACHINE_TEST(a_reversed_journal_gives_the_same_history),
+		MACHINE_TEST(hosts_that_are_no_nodes_and_wrapped_lines_are_named),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
