@@ -1,10 +1,16 @@
 <!--
   PostgreSQL with streaming replication under PAF, and an address on the primary. Nothing prefers a node.
   With `workload: auto` the primary wins a split. Operations outlast the 21 s of the profile fast-patient.
+  Without the transition-delay, a failover often takes a second longer.
   databases.md has the whole procedure.
   SPDX-License-Identifier: GPL-2.0-or-later
 -->
 <configuration>
+  <crm_config>
+    <cluster_property_set id="cib-bootstrap-options">
+      <nvpair name="transition-delay" value="100ms" id="cib-bootstrap-options-transition-delay" />
+    </cluster_property_set>
+  </crm_config>
   <resources>
     <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
       <instance_attributes id="vip-instance_attributes">
