@@ -5,7 +5,7 @@
 SCENARIO_TEXT="one round of the benchmark with many services"
 LAB_DC=node2
 LAB_SERVICES=1
-LAB_MEASURE=health # health | failover | eviction
+LAB_MEASURE=health # health | crm_mon | failover | eviction
 
 AGENT="class='ocf' provider='qarbtest' type='tiny'"
 # Pacemaker's digests of no parameters, and of a monitor's default timeout.
@@ -75,15 +75,21 @@ daemons_ms()
 		END { print int(ticks * 1000 / hz) }'
 }
 
-measure_health()
+# The CPU time of one call on node1, with what the daemons use meanwhile: measure_command COMMAND...
+measure_command()
 {
-	local before user system TIMEFORMAT='%3U %3S'
+	local i before user system calls=5 TIMEFORMAT='%3U %3S'
 	lab_answers node1 0 ': HEALTHY' "$LAB_QARBCTL" health --wait=120
 	before=$(daemons_ms node1 node2)
-	{ time lab_answers node1 0 ': HEALTHY' "$LAB_QARBCTL" health; } 2>"$LAB_DIR/times"
+	{ time for ((i = 0; i < calls; i++)); do
+		lab_in node1 "$@" >/dev/null || lab_fail "$* has failed"
+	done; } 2>"$LAB_DIR/times"
 	read -r user system < <(tail -n 1 "$LAB_DIR/times" | tr -d .,)
-	echo $((10#$user + 10#$system + $(daemons_ms node1 node2) - before)) >"$LAB_DIR/ms"
+	echo $(((10#$user + 10#$system + $(daemons_ms node1 node2) - before) / calls)) >"$LAB_DIR/ms"
 }
+
+measure_health() { measure_command "$LAB_QARBCTL" health --check; }
+measure_crm_mon() { measure_command crm_mon -1; }
 
 node2_runs_all()
 {
