@@ -20,6 +20,9 @@ unpack() {
 		systemctl daemon-reload'
 }
 
+# The command of its postinst.
+package_declines() { ! on "$1" qarbctl standin update >"${lab:?}/printed" && grep 'does NOT take over.*wait_for_all' "$lab/printed"; }
+
 spend_cluster
 step "the cluster has corosync-qdevice" add_qdevice
 step "its file has lms and wait_for_all" both on sed -i -e 's/algorithm: .*/algorithm: lms/' -e '/^\s*votes: 1/d' \
@@ -28,7 +31,7 @@ restart_cluster
 step "setup names the ways out" refuses 'wait_for_all = 1.*witness.*delete' setup
 
 step "node1 gets the package" unpack node1
-step "that declines" prints 'does NOT take over.*wait_for_all' on node1 qarbctl standin update
+step "that declines" package_declines node1
 step "the device of node2 is stopped" on node2 systemctl stop corosync-qdevice
 step "node2 gets the package" unpack node2
 step "its device starts" on node2 systemctl start corosync-qdevice
