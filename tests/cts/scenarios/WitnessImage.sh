@@ -9,22 +9,26 @@ lab_short_lease
 
 renewals_are() { [[ $(grep -c 'have renewed' "${LAB_DIR:?}/witness/witness.out") == "$1" ]]; }
 
-restart_node2()
+restart()
 {
-	lab_cluster_stop node2
+	lab_cluster_stop "$1"
 	sleep 2
-	lab_cluster_start node2
+	lab_cluster_start "$1"
 }
 
-# The files are written in place, so the witness cannot notice it: comes_back NUMBER COMMAND-DURING-THE-REPAIR
+# The files are written in place, so the witness cannot notice it: comes_back NUMBER
 comes_back()
 {
+	local n
 	lab_in witness sh -c "rm -rf /run/image && cp -a '$LAB_WITNESS_STATE' /run/image"
-	restart_node2
-	scene_health ': HEALTHY' node1 node2
+	# Each restart of the leader raises the ballots, so that node2 cannot catch up from the image by itself.
+	for n in node1 node2 node1 node2; do
+		restart "$n"
+		scene_health ': HEALTHY' node1 node2
+	done
 	lab_witness_end KILL
 	lab_in witness sh -c "cd /run/image && find . -maxdepth 1 -type f -exec cp {} '$LAB_WITNESS_STATE' ';'"
-	"$2"
+	restart node2
 	lab_witness_start
 	scene_health 'has lost its state, and counts again when all nodes have renewed it' node1
 	! lab_wait 15 renewals_are "$1" || lab_blame rollback "the disk was renewed before a copy of the cluster would be refused"
@@ -35,8 +39,8 @@ comes_back()
 scenario()
 {
 	scene_both_vote
-	comes_back 1 restart_node2
-	comes_back 2 true
+	comes_back 1
+	comes_back 2
 	lab_power_off node1
 	lab_require 30 "node2 has the vote" scene_group_serves 2
 	lab_expect voting node2
