@@ -131,6 +131,9 @@ rejoin() {
 	step "the new primary raises the version of the CIB" \
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
 	step "$1 gets a new copy" copy_to_standby "$1"
+	step "it replicates" within 30 streams "$(other "$1")"
+	# PAF writes this score itself, but only with a monitor, up to 15 s after the join.
+	step "it may be promoted" on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --update 1000
 	step "its cluster starts" on "$1" systemctl start corosync corosync-qdevice pacemaker
 }
 
@@ -140,8 +143,10 @@ fail_over() {
 	standby=$(other "$2")
 	step "the pair is ready for round $1" within 120 is_ready "$2"
 	forget_events
-	work_alone
+	let_others_go
 	step "$2: ${*:3}" within 70 "${@:3}" "$2"
+	work_alone
+	step "that still holds" within 70 "${@:3}" "$2"
 	began=$EPOCHSECONDS
 	step "$2 loses power, and the client commits again" cut_power "$2"
 	let_others_go
