@@ -27,5 +27,6 @@ step "an agent of qarb makes a change need maintenance mode" \
 step "node1 has a shadow CIB" on node1 crm_shadow --batch --force --create draft
 step "and a file" pcs cluster cib /root/copy.xml
 changes_with CIB_shadow=draft setup witness:$third
-changes_with CIB_file=/root/copy.xml remove
+step "a second witness gets its command" add_witness arbiter2
+changes_with CIB_file=/root/copy.xml arbiter replace witness:$third witness:arbiter2.example.org
 undisturbed
