@@ -103,7 +103,7 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 			text_add_incident(t, v, i);
 		else if (i < chosen)
 			next_ms = i->begin_ms;
-	if (v->count != 0) {
+	if (v->first != NULL && v->end != NULL) {
 		if (chosen->loss != NULL)
 			text_open_at_ring(t, v, chosen->loss);
 		text_close(t, v, next_ms);
