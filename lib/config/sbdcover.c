@@ -26,6 +26,9 @@ bool sbdcover_is_lacking(const struct sbd_times *sbd, const struct cibfence *cib
 			 const struct policy *y, char cure[SBDCOVER_CURE_SIZE])
 {
 	uint32_t cover_s = timing_qnetd_sbd_cover_s(y);
+	uint32_t wait_s = sbd->watchdog_s + cover_s;
+	/* A fencing that outlasts stonith-timeout fails each time. */
+	uint32_t timeout_s = wait_s + wait_s / 5;
 
 	cure[0] = 0;
 	if (!sbd->in_use || !cib->known || cib->fences_first || policy_has_slots(y) ||
@@ -37,13 +40,16 @@ bool sbdcover_is_lacking(const struct sbd_times *sbd, const struct cibfence *cib
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
 			       "delete the cluster property stonith-watchdog-timeout, because sbd "
 			       "has a disk");
-	else if (sbd->has_disk && sbd->msgwait_s < sbd->watchdog_s + cover_s)
-		(void)snprintf(cure, SBDCOVER_CURE_SIZE, "raise sbd's msgwait to %u s",
-			       sbd->watchdog_s + cover_s);
-	else if (!sbd->has_disk && cib->watchdog_wait_s < sbd->watchdog_s + cover_s)
+	else if (sbd->has_disk && sbd->msgwait_s < wait_s)
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
-			       "raise the cluster property stonith-watchdog-timeout to %us",
-			       sbd->watchdog_s + cover_s);
+			       "make the cluster property stonith-timeout at least %us, then stop "
+			       "the cluster and raise sbd's msgwait to %u s",
+			       timeout_s, wait_s);
+	else if (!sbd->has_disk && cib->watchdog_wait_s < wait_s)
+		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
+			       "make the cluster property stonith-timeout at least %us, then raise "
+			       "stonith-watchdog-timeout to %us",
+			       timeout_s, wait_s);
 	else
 		(void)snprintf(
 			cure, SBDCOVER_CURE_SIZE,
