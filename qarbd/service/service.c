@@ -97,7 +97,7 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 	if (!s->m->debug && source >= PROC_DISK0 && source < PROC_COUNT) {
 		arbiter = source - PROC_DISK0;
 		counter = "device-lines";
-	} else if (!s->m->debug && source == PROC_CHECKS) {
+	} else if (!s->m->debug && source == PROC_CHECKS && !r->change) {
 		counter = "check-lines";
 	} else if (source == PROC_SUPERVISOR && sscanf(r->text, "process=%14s", name) == 1) {
 		counter = strcat(name, strstr(r->text, " hangs ") != NULL ? "-hangs" : "-restarts");

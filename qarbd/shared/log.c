@@ -28,10 +28,9 @@ static bool can_wait_for_service(uint32_t source)
 	return source != PROC_SERVICE && source != PROC_SUPERVISOR;
 }
 
-__attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, bool failed_start,
-							  const char *format, va_list ap)
+__attribute__((format(printf, 2, 0))) static void log_put(struct log_record r, const char *format,
+							  va_list ap)
 {
-	struct log_record r = { .level = (uint32_t)level, .failed_start = failed_start };
 	uint32_t source = log_source < PROC_SOURCES ? log_source : log_source_process;
 	int n = vsnprintf(r.text, sizeof(r.text), format, ap);
 
@@ -41,7 +40,7 @@ __attribute__((format(printf, 3, 0))) static void log_put(enum log_level level, 
 		(void)fprintf(stderr, "qarbd: %s\n", r.text);
 		return;
 	}
-	if (level == LEVEL_DEBUG && !log_shm->debug)
+	if (r.level == LEVEL_DEBUG && !log_shm->debug)
 		return;
 	r.now_ms = clock_now_ms();
 	if ((size_t)n >= sizeof(r.text))
@@ -59,7 +58,16 @@ void log_at(enum log_level level, const char *format, ...)
 	va_list ap;
 
 	va_start(ap, format);
-	log_put(level, false, format, ap);
+	log_put((struct log_record){ .level = (uint32_t)level }, format, ap);
+	va_end(ap);
+}
+
+void log_change(enum log_level level, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	log_put((struct log_record){ .level = (uint32_t)level, .change = true }, format, ap);
 	va_end(ap);
 }
 
@@ -68,6 +76,6 @@ void log_failed_start(const char *format, ...)
 	va_list ap;
 
 	va_start(ap, format);
-	log_put(LEVEL_ERR, true, format, ap);
+	log_put((struct log_record){ .level = LEVEL_ERR, .failed_start = true }, format, ap);
 	va_end(ap);
 }

@@ -15,6 +15,9 @@ void log_init_thread(uint32_t source);
 void log_at(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* An error: a process or thread of the daemon cannot start, and will be tried again. */
 void log_failed_start(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* A state has changed. The line is never only counted, so the last one in the log is true. */
+void log_change(enum log_level level, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
 
 #define log_crit(...) log_at(LEVEL_CRIT, __VA_ARGS__)
 #define log_err(...) log_at(LEVEL_ERR, __VA_ARGS__)

@@ -273,6 +273,22 @@ static void counts_are_an_error_only_if_an_error_was_counted(void **state)
 	assert_int_equal(count_of("W repeated arbiter= within_s=60 disk-opened=1 "), 1);
 }
 
+static void each_change_is_logged_and_a_failing_check_is_counted(void **state)
+{
+	(void)state;
+	atomic_store(&m->ending, 1);
+	for (int i = 0; i < 3; i++) {
+		log_init(m, PROC_CHECKS);
+		log_change(LEVEL_WARNING, "this node is unplugged");
+		log_change(LEVEL_NOTICE, "this node is plugged in again");
+		log_warning("check=ping fails");
+		run_service();
+	}
+	assert_int_equal(count_of("is unplugged"), 3);
+	assert_int_equal(count_of("is plugged in again"), 3);
+	assert_int_equal(count_of("check=ping fails"), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -286,6 +302,8 @@ int main(void)
 				       make_shm),
 		cmocka_unit_test_setup(only_a_node_that_had_the_vote_logs_a_revocation, make_shm),
 		cmocka_unit_test_setup(counts_are_an_error_only_if_an_error_was_counted, make_shm),
+		cmocka_unit_test_setup(each_change_is_logged_and_a_failing_check_is_counted,
+				       make_shm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
