@@ -44,7 +44,7 @@ static const char *answer_text(const struct cibloss *r)
 {
 	static const char *const kinds[] = { "unknown", "DRBD",	   "score",   "ban",
 					     "missing", "failure", "setting", "constraint",
-					     "masked",	"unready", "capacity" };
+					     "masked",	"unready", "probe",   "capacity" };
 	const struct cibobstacle *o = &causes.cause[0].obstacle;
 	static char text[1024];
 
