@@ -39,15 +39,12 @@ static const char survivor[] =
 	NOTE("disk_lost") " a=451 b=0 c=0 d=0\n"
 	"event tick now=90000001 en";
 
-/* Its clock began 4000 ms later.  The first block that it writes names it. */
+/* Its clock began 4000 ms later. */
 static const char victim[] =
 	"# day_ms=1766000004000\n"
-	"snapshot version=0.0.1 size=7 crc=0 data=z7.\n"
+	"snapshot version=1.0.0 size=7 crc=0 node=2 data=z7.\n"
 	EVENT("view", "1010") " ring=9.1 members=1,2\n"
-	EVENT("view", "80990") " ring=14.2 members=2\n"
-	"action write_slot arbiter=0 token=20 copy=0 index=1 slot=e:0103/20:02/28:a458c2bbe85f121bf86df46b"
-	"b518bd3e81afa104/48:770100004b/50:650400005e/58:672603ff3840f55e/b0:01/b8:01/c0:04/170:01/188:a458"
-	"c2bbe85f121b16/198:01/19c:02/1a0:01/1a4:02/5d0:03/5d8:02/5e0:01/5e4:02\n";
+	EVENT("view", "80990") " ring=14.2 members=2\n";
 
 static const char journal[] =
 	"-- Logs begin at Mon 2025-12-15 10:00:00 UTC. --\n"
