@@ -181,7 +181,7 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 	bool fencing = onset->fact == FACT_REQUEST || onset->fact == FACT_FENCED;
 
 	if (i->before) {
-		(void)printf("when: between %s, the last line of %s, and %s\n",
+		(void)printf("when: between %s, the last event of %s, and %s\n",
 			     text_time(i->last_line->at_ms), name, text_time(i->begin_ms));
 		return;
 	}
