@@ -167,11 +167,6 @@ static void answer_emit_away(struct emit *e, const struct timeline_away *away)
 	field_close(e);
 }
 
-static uint64_t answer_time(const struct timeline_entry *e)
-{
-	return e != NULL ? e->at_ms : 0;
-}
-
 void timelineanswer_emit_incident(struct emit *e, const struct timeline *t,
 				  const struct timeline_incident *i)
 {
@@ -180,14 +175,14 @@ void timelineanswer_emit_incident(struct emit *e, const struct timeline *t,
 	FIELD(e, "number", (uint64_t)(i - t->incident) + 1, "Its number. The newest has 1.");
 	FIELD(e, "begin_unix_ms", i->begin_ms, "Its first sign.");
 	FIELD(e, "began_earlier", i->before, "Whether it began at an unknown time before that.");
-	FIELD(e, "left_unix_ms", FIELD_UNLESS(0, answer_time(i->loss)),
+	FIELD(e, "left_unix_ms", FIELD_UNLESS(0, timeline_time(i->loss)),
 	      "When it left the ring, if it did.");
-	FIELD(e, "fenced_unix_ms", FIELD_IF(fenced, answer_time(i->result)),
+	FIELD(e, "fenced_unix_ms", FIELD_IF(fenced, timeline_time(i->result)),
 	      "When it was fenced, if it was.");
 	FIELD(e, "not_fenced_unix_ms",
-	      FIELD_IF(i->result != NULL && !fenced, answer_time(i->result)),
+	      FIELD_IF(i->result != NULL && !fenced, timeline_time(i->result)),
 	      "When its last fencing failed, if it did.");
-	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, answer_time(i->back)),
+	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, timeline_time(i->back)),
 	      "When it was back, if it is.");
 	timelineanswer_emit_cause(e, t, &i->cause, i);
 	answer_emit_away(e, &i->away);

@@ -26,6 +26,7 @@ struct away_service {
 		const struct timeline_entry *stop;
 		const struct timeline_entry *stopped;
 		const struct timeline_entry *begin;
+		bool provoked; /* the stop, or else the plan, is a reaction to an incident */
 		bool tried; /* a start has begun, and may have failed */
 		const struct timeline_entry *done;
 	} outage;
@@ -34,6 +35,7 @@ struct away_service {
 /* The outages that were charged to one incident so far. */
 struct away_sum {
 	size_t count;
+	bool doubtful; /* a service may have been stopped before, as only a missing log shows */
 	const char *steps;
 	const struct timeline_entry *stop, *stopped, *plan;
 };
@@ -43,9 +45,17 @@ struct away {
 	struct away_service *service;
 	size_t count;
 	struct away_sum *sum; /* one for each incident */
+	bool reacting; /* Pacemaker has not come to rest since the last sign of an incident */
 };
 
 enum { AWAY_NAMES_MAX = 4 }; /* further services are only counted */
+
+static bool away_is_read(const struct timeline *t, uint32_t node_id)
+{
+	uint32_t i = timelinenodes_index(t, node_id);
+
+	return i < NODES_MAX && t->node[i].read;
+}
 
 /* ---- whose outage it is ---- */
 
@@ -115,7 +125,7 @@ static struct timeline_incident *away_of_reaction(const struct timeline *t,
 
 	first = o->stop != NULL ? o->stop : first;
 	i = first != NULL ? away_last_incident(t, 0, first->at_ms) : NULL;
-	if (i == NULL)
+	if (i == NULL || (o->stop != NULL && !o->provoked))
 		return NULL;
 	if (first != o->plan)
 		return first->at_ms <= away_reaction_ms(i) && first->about != i->node_id ? i : NULL;
@@ -169,7 +179,7 @@ static void away_charge(struct away *a, const struct away_service *s)
 	if (i == NULL)
 		return;
 	from_ms = o->stop != NULL ? o->stop->at_ms : away_fault_ms(i);
-	if (own != NULL && !timelinecut_left_cleanly(a->t, i))
+	if (own != NULL && !timelinecut_left_cleanly(a->t, i) && i->cause.others == 0)
 		from_ms = min_u64(from_ms, away_fault_ms(i));
 	i->away.from_ms = sum->count == 0 ? from_ms : min_u64(i->away.from_ms, from_ms);
 	if (sum->count++ < AWAY_NAMES_MAX) {
@@ -177,6 +187,8 @@ static void away_charge(struct away *a, const struct away_service *s)
 		sum->steps = o->done != NULL ? away_append(sum->steps, away_describe(s))
 					     : sum->steps;
 	}
+	if (o->plan != NULL && o->stop == NULL && !o->provoked && !away_is_read(a->t, i->node_id))
+		sum->doubtful = true;
 	sum->stop = away_older(sum->stop, o->stop);
 	sum->plan = away_older(sum->plan, o->last_plan);
 	if (o->stopped != NULL && (sum->stopped == NULL || o->stopped > sum->stopped))
@@ -187,58 +199,72 @@ static void away_charge(struct away *a, const struct away_service *s)
 									  : AWAY_NOT_BACK;
 }
 
-/* Add a part that ends with this entry, if that lies within the outage.  in: end, or NULL. */
-static void away_add_part(struct timeline_away *away, const struct timeline_entry *end,
-			  const char *text)
+/* Add a part that ends at this time, if that lies within the outage. */
+static void away_add_part(struct timeline_away *away, uint64_t end_ms, const char *text)
 {
 	size_t at = away->part_count;
 
-	if (end == NULL || end->at_ms < away->from_ms || end->at_ms > away->to_ms)
+	if (end_ms < away->from_ms || end_ms > away->to_ms)
 		return;
-	for (; at > 0 && away->part[at - 1].to_ms > end->at_ms; at--)
+	for (; at > 0 && away->part[at - 1].to_ms > end_ms; at--)
 		away->part[at] = away->part[at - 1];
-	away->part[at] = (struct timeline_part){ end->at_ms, text };
+	away->part[at] = (struct timeline_part){ end_ms, text };
 	away->part_count++;
+}
+
+/* returns: up to when the parts that end by this time account for the outage. */
+static uint64_t away_covered_ms(const struct timeline_away *away, uint64_t by_ms)
+{
+	size_t count = away->part_count;
+
+	while (count > 0 && away->part[count - 1].to_ms > by_ms)
+		count--;
+	return count > 0 ? away->part[count - 1].to_ms : away->from_ms;
+}
+
+/* Corosync's wait begins only when the node falls silent. The vote cannot precede its ring,
+ * although another node can record it first. */
+static void away_add_ring(const struct timeline *t, struct timeline_away *away,
+			  const struct timeline_entry *ring, const char *node)
+{
+	const struct timeline_entry *vote = timelinesplit_vote(t, ring);
+	uint64_t silence_ms = timelinecause_silence_ms(ring), token_ms = ring->token->span_ms;
+
+	if (silence_ms >= away_covered_ms(away, ring->token->at_ms) + TIMELINE_SKEW_MS)
+		away_add_part(away, silence_ms, status_text("until %s falls silent", node));
+	away_add_part(away, ring->at_ms,
+		      token_ms != 0 ? status_text("Corosync waits for %s (token %" PRIu64 ")", node,
+						  token_ms)
+				    : status_text("Corosync waits for %s", node));
+	if (vote != NULL)
+		away_add_part(away, max_u64(vote->at_ms, ring->at_ms), "the vote");
 }
 
 static void away_divide(const struct timeline *t, struct timeline_incident *i,
 			const struct away_sum *sum)
 {
-	const char *node = timelinenodes_name(t, i->node_id);
-	const struct timeline_entry *token = i->loss != NULL ? i->loss->token : NULL;
-	bool fenced = timelinecut_is_fenced(i);
+	const char *node = i->cause.others != 0 ? "the other side"
+						: timelinenodes_name(t, i->node_id);
 	struct timeline_away *away = &i->away;
-	uint64_t last_ms;
 
-	away_add_part(away, sum->stopped, "until the services have stopped");
-	if (token != NULL) {
-		away_add_part(away, i->loss,
-			      token->span_ms != 0
-				      ? status_text("Corosync waits for %s (token %" PRIu64 ")",
-						    node, token->span_ms)
-				      : status_text("Corosync waits for %s", node));
-		away_add_part(away, timelinesplit_vote(t, i->loss), "the vote");
-	}
-	away_add_part(away, i->request, "until the fencing is requested");
-	away_add_part(away, fenced ? i->result : i->back,
-		      !fenced ? status_text("until %s is back", node)
-		      : i->failures == 0
-			      ? "fencing"
-			      : status_text("fencing, of which %u attempts failed", i->failures));
-	last_ms = away->part_count != 0 ? away->part[away->part_count - 1].to_ms : away->from_ms;
-	if (sum->plan != NULL && sum->plan->at_ms >= last_ms + 100)
-		away_add_part(away, sum->plan, "until Pacemaker schedules the start");
+	away_add_part(away, timeline_time(sum->stopped), "until the services have stopped");
+	away_add_part(away, timeline_time(i->request), "until the fencing is requested");
+	if (i->loss != NULL && i->loss->token != NULL)
+		away_add_ring(t, away, i->loss, node);
+	if (!timelinecut_is_fenced(i))
+		away_add_part(away, timeline_time(i->back), status_text("until %s is back", node));
+	else if (i->failures == 0)
+		away_add_part(away, i->result->at_ms, "fencing");
+	else
+		away_add_part(away, i->result->at_ms,
+			      status_text("fencing, with %u failed attempt%s", i->failures,
+					  i->failures == 1 ? "" : "s"));
+	if (sum->plan != NULL && sum->plan->at_ms >= away_covered_ms(away, UINT64_MAX) + 100)
+		away_add_part(away, sum->plan->at_ms, "until Pacemaker schedules the start");
 	away->part[away->part_count++] = (struct timeline_part){
 		away->to_ms, status_text("Pacemaker %s%s", sum->steps,
 					 sum->count > AWAY_NAMES_MAX ? ", and the others" : "")
 	};
-}
-
-static bool away_is_read(const struct timeline *t, uint32_t node_id)
-{
-	uint32_t i = timelinenodes_index(t, node_id);
-
-	return i < NODES_MAX && t->node[i].read;
 }
 
 static bool away_has_read_others(const struct timeline *t, const struct timeline_incident *i)
@@ -276,7 +302,7 @@ static bool away_began_earlier(const struct timeline *t, const struct timeline_i
 static void away_conclude(const struct timeline *t, struct timeline_incident *i,
 			  const struct away_sum *sum)
 {
-	if (!away_is_known(t, i)) {
+	if (sum->doubtful || !away_is_known(t, i)) {
 		i->away = (struct timeline_away){ .state = AWAY_UNKNOWN };
 		return;
 	}
@@ -356,6 +382,7 @@ static void away_follow(struct away *a, struct away_service *s, const struct tim
 	if (s->kind == AWAY_CLONE || s->kind == AWAY_DEVICE)
 		return;
 	if (e->fact == FACT_PLAN && in_role) {
+		o->provoked = o->plan != NULL ? o->provoked : a->reacting;
 		away_on_plan(s, e);
 	} else if (e->fact == FACT_BEGIN && in_role) {
 		o->begin = e;
@@ -365,6 +392,7 @@ static void away_follow(struct away *a, struct away_service *s, const struct tim
 	} else if (e->fact == FACT_STOP && o->begin != NULL && e->about == o->begin->about) {
 		o->begin = NULL;
 	} else if (e->fact == FACT_STOP && e->about == s->host && !o->tried) {
+		o->provoked = o->stop != NULL ? o->provoked : a->reacting;
 		o->stop = away_older(o->stop, e);
 	} else if (e->fact == FACT_STOPPED && e->about == s->host && !o->tried) {
 		o->stopped = away_older(o->stopped, e);
@@ -375,6 +403,7 @@ static void away_follow(struct away *a, struct away_service *s, const struct tim
  */
 static void away_on_idle(struct away *a, const struct timeline_entry *e)
 {
+	a->reacting = false;
 	for (struct away_service *s = a->service; s < a->service + a->count; s++) {
 		const struct timeline_entry *begin = s->outage.begin;
 
@@ -388,6 +417,7 @@ static void away_on_idle(struct away *a, const struct timeline_entry *e)
  * whose log is missing. So at that node's incident, nothing is known about it. */
 static void away_on_incident(struct away *a, const struct timeline_incident *i)
 {
+	a->reacting = true;
 	if (away_is_read(a->t, i->node_id))
 		return;
 	for (struct away_service *s = a->service; s < a->service + a->count; s++) {
@@ -415,6 +445,9 @@ static void away_follow_all(struct away *a)
 			away_follow(a, away_find(a, e), e);
 		else if (e->fact == FACT_IDLE)
 			away_on_idle(a, e);
+		else if (e->silent != 0 || (e->fact == FACT_FENCED && e->yes) ||
+			 (e->fact == FACT_QUORUM && !e->yes))
+			a->reacting = true;
 	}
 	for (const struct away_service *s = a->service; s < a->service + a->count; s++)
 		away_charge(a, s);

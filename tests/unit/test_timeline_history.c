@@ -17,6 +17,7 @@ static const struct series {
 	{ "pair", PAIR, 2 },
 	{ "postgres", PAIR, 2 },
 	{ "three", SERIES "../corosync.conf", 3 },
+	{ "maintenance", PAIR, 2 },
 };
 
 static int make_machine(void **state)
@@ -135,6 +136,54 @@ static void timeline_shows_where_the_time_went(void **state)
 	       "     10.7 s  Pacemaker promotes pg (2.2 s in its agent), starts vip (0.5 s in its "
 	       "agent)\n");
 	expect("this is incident 2 of");
+}
+
+/* The power was cut 4 s after the shutdown had begun, while the service was still stopping. */
+static void corosync_waits_only_from_the_silence_on(void **state)
+{
+	(void)state;
+	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "4",
+			      SERIES "maintenance.journal", NULL),
+			 0);
+	expect("      3.7 s  until node2 falls silent\n"
+	       "      6.6 s  Corosync waits for node2 (token 3000)\n");
+}
+
+/* qarbd's record of the vote can be older than Corosync's line about the ring. */
+static void the_vote_is_not_charged_with_the_wait_of_corosync(void **state)
+{
+	(void)state;
+	make_other("awk '/vote-yes/ { $1 = sprintf(\"%.3f\", $1 - 0.1) } 1' " SERIES
+		   "maintenance.journal");
+	assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "5", other, NULL), 0);
+	expect("      6.6 s  Corosync waits for node2 (token 3000)\n"
+	       "      0.0 s  the vote\n");
+}
+
+/* The service ran until it was stopped. Which node logs the split first must not matter. */
+static void an_unclear_split_blames_no_node_for_the_time(void **state)
+{
+	(void)state;
+	for (unsigned int n = 1; n <= 2; n++) {
+		make_other(status_text(
+			"awk '$2 == \"node%u\" { $1 = sprintf(\"%%.6f\", $1 - 0.002) } 1' " SERIES
+			"maintenance.journal",
+			n));
+		assert_int_equal(call(timeline_main, "timeline", "-c", PAIR, "7", other, NULL), 0);
+		expect("away: app, about 4.6 s\n");
+		expect("until the other side is back\n");
+	}
+}
+
+/* node1 lost power at 13:42:26.9, and node2, which served, at 13:42:29.8. */
+static void a_node_is_not_lost_before_its_last_line(void **state)
+{
+	(void)state;
+	assert_int_equal(call(history_main, "history", "-c", SERIES "../corosync.conf",
+			      SERIES "two-of-three.journal", NULL),
+			 0);
+	expect("\n1  2027-01-05 13:42:29  node2  died, hung or was cut off                  8.2 s\n"
+	       "2  2027-01-05 13:42:26  node1  ");
 }
 
 static void a_service_that_is_not_back_has_no_time(void **state)
@@ -281,6 +330,10 @@ int main(void)
 		MACHINE_TEST(each_series_gives_its_history),
 		MACHINE_TEST(no_single_journal_gives_a_false_answer),
 		MACHINE_TEST(timeline_shows_where_the_time_went),
+		MACHINE_TEST(corosync_waits_only_from_the_silence_on),
+		MACHINE_TEST(the_vote_is_not_charged_with_the_wait_of_corosync),
+		MACHINE_TEST(an_unclear_split_blames_no_node_for_the_time),
+		MACHINE_TEST(a_node_is_not_lost_before_its_last_line),
 		MACHINE_TEST(a_service_that_is_not_back_has_no_time),
 		MACHINE_TEST(an_incident_is_chosen_by_its_number_or_by_a_time),
 		MACHINE_TEST(both_answers_fit_on_a_screen),
