@@ -43,7 +43,8 @@ struct startwait {
 	uint64_t answered_ms; /* the last status of qarbd */
 	uint32_t primary_id;  /* 0: none */
 	const char *primary_name;
-	enum awaited announced;
+	enum awaited held_for;	/* in STARTWAIT_REASON */
+	enum awaited announced; /* in the log */
 };
 
 static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
@@ -163,16 +164,26 @@ static const char *startwait_sentence(const struct startwait *w, enum awaited aw
 		until, w->primary_name != NULL ? w->primary_name : "a missing node");
 }
 
-static bool startwait_announce(struct startwait *w, enum awaited awaited)
+static bool startwait_holds(void)
 {
-	const char *sentence = startwait_sentence(w, awaited);
+	return access(STARTWAIT_REASON, F_OK) == 0;
+}
 
+/* The file outlasts a crash of this process, so that Pacemaker does not start then. */
+static bool startwait_hold(struct startwait *w, enum awaited awaited)
+{
+	w->held_for = awaited;
+	return change_write(STARTWAIT_REASON, status_text("%s\n", startwait_sentence(w, awaited)),
+			    0644);
+}
+
+static void startwait_announce(struct startwait *w, enum awaited awaited)
+{
 	(void)printf("%s: see 'qarbctl health'. If the missing nodes are off and stay off, "
 		     "'qarbctl alone --others-are-off' ends the wait\n",
-		     sentence);
+		     startwait_sentence(w, awaited));
 	(void)fflush(stdout);
 	w->announced = awaited;
-	return change_write(STARTWAIT_REASON, status_text("%s\n", sentence), 0644);
 }
 
 static void startwait_release_job(void)
@@ -191,11 +202,12 @@ static void startwait_wait(void)
 	free(recorded);
 	while ((awaited = startwait_look(&w)) != AWAITS_NOTHING) {
 		/* Somebody has called startwait_end(). */
-		if (w.announced != AWAITS_NOTHING && access(STARTWAIT_REASON, F_OK) != 0)
+		if (w.held_for != AWAITS_NOTHING && !startwait_holds())
+			return;
+		if (awaited != w.held_for && !startwait_hold(&w, awaited))
 			return;
 		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + STARTWAIT_BLOCK_MS) {
-			if (!startwait_announce(&w, awaited))
-				return;
+			startwait_announce(&w, awaited);
 			startwait_release_job();
 		}
 		clock_sleep_ms(STARTWAIT_POLL_MS);
@@ -206,7 +218,7 @@ bool startwait_run(void)
 {
 	bool good = true;
 
-	if (startwait_applies()) {
+	if (startwait_holds() || startwait_applies()) {
 		startwait_wait();
 		/* That mode lets a stop win which has just been ordered. */
 		good = startwait_end() && CHANGE_RUN("systemctl", "--no-block", "--job-mode=fail",

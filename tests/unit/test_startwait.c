@@ -27,6 +27,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
 	bool pacemaker_ran, no_qarbd, any;
+	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s;
 	const char *recorded, *group;
 	int start_s; /* the expected start of Pacemaker */
@@ -60,6 +61,8 @@ uint64_t __wrap_clock_now_ms(void)
 
 void __wrap_clock_sleep_ms(uint64_t ms)
 {
+	/* A crash at any time must not let Pacemaker start. */
+	assert_true(has_reason);
 	now_ms += ms;
 	assert_false(has_passed(NEVER));
 }
@@ -157,6 +160,7 @@ static void play(const struct boot *cases, size_t count)
 		now_ms = 0;
 		ready_ms = UINT64_MAX;
 		started_s = UNTOUCHED;
+		has_reason = boot->crashed;
 		assert_true(startwait_run());
 		assert_int_equal(started_s, boot->start_s);
 		assert_true(ready_ms <= 10000);
@@ -193,6 +197,7 @@ static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(v
 		{ .quorum_s = 3600, .start_s = 3600, .group = "Group Name\ncrmd" },
 		{ .quorum_s = NEVER, .ended_s = 40, .start_s = 40 },
 		{ .quorum_s = NEVER, .silent_s = 40, .start_s = 69 },
+		{ .quorum_s = 57, .crashed = true, .no_qarbd = true, .start_s = 57 },
 	};
 
 	(void)state;

@@ -99,6 +99,9 @@ step "a stop of the cluster ends the wait" on node2 sh -c 'pcs cluster stop --fo
 step "and starts nothing" throughout 3 stopped node2 pacemaker corosync
 step "a start by hand returns" on node2 timeout 40 pcs cluster start
 step "and waits too" within 30 health_has node2 'former primary.*: node1'
+step "the waiting process crashes while it blocks a start" on node2 sh -ec \
+	'systemctl stop pacemaker; systemctl --no-block start pacemaker; sleep 4; systemctl kill --signal=KILL qarb-wait'
+step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
 primary_returns 2
 
 power_fails_with_lag
