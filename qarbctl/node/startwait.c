@@ -28,6 +28,8 @@
 #define STARTWAIT_PRIMARY STATE_DIR "/awaited-primary"
 /* A node that boots later than that learns of the wait from this process group of corosync. */
 #define STARTWAIT_GROUP "qarb-wait"
+/* The promotion score that PAF gives its primary, as a permanent node attribute. */
+#define STARTWAIT_PAF_PRIMARY "1001"
 
 enum {
 	STARTWAIT_BLOCK_MS = 10000,
@@ -75,6 +77,41 @@ static bool cib_needs_the_wait(void)
 	return needed;
 }
 
+/* A dead primary keeps its score, so after a failover both nodes have it. */
+static bool cib_is_standby_of(const xmlNode *own, const xmlNode *other)
+{
+	for (const xmlNode *n = other; n != NULL; n = cibxml_walk(other, n)) {
+		const char *name = cibxml_attribute(n, "name");
+
+		if (cibvalue_after(name, "master-") != NULL &&
+		    cibxml_has(n, "value", STARTWAIT_PAF_PRIMARY) &&
+		    !cibvalue_is(cibxml_property(own, "instance_attributes", name),
+				 STARTWAIT_PAF_PRIMARY))
+			return true;
+	}
+	return false;
+}
+
+/* returns: the node whose standby this node was when it last saved the CIB, or 0. */
+static uint32_t cib_primary_of(uint32_t own_id)
+{
+	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+	const xmlNode *own = NULL;
+	uint32_t primary_id = 0;
+
+	for (CIBXML_EACH(node, nodes, "node")) {
+		if (cibvalue_number(cibxml_id(node), 0) == own_id)
+			own = node;
+	}
+	for (CIBXML_EACH(node, nodes, "node")) {
+		if (own != NULL && cib_is_standby_of(own, node))
+			primary_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	}
+	cibxml_free(cib);
+	return primary_id;
+}
+
 /* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
 static bool startwait_applies(void)
 {
@@ -104,6 +141,9 @@ static void group_join(void)
 
 static void note_primary(struct startwait *w, const struct ipc_status *s)
 {
+	/* A qnetd stores nothing. The CIB is read only when its answer matters. */
+	if (w->primary_id == 0 && !policy_has_slots(&s->arb.policy) && s->arb.quorate)
+		w->primary_id = cib_primary_of(s->arb.node_id);
 	if (w->primary_id == 0 && s->arb.last_primary != 0) {
 		w->primary_id = s->arb.last_primary;
 		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", w->primary_id), 0644);
@@ -118,15 +158,21 @@ static void note_primary(struct startwait *w, const struct ipc_status *s)
 static bool awaits_primary(const struct startwait *w, const struct ipc_status *s)
 {
 	uint64_t waited_ms = clock_now_ms() - w->begin_ms;
+	bool has_slots = policy_has_slots(&s->arb.policy);
 
-	if (s->arb.policy.cold_start == COLD_START_ANY || s->arb.alone ||
-	    s->arb.view.members.count >= s->node_count || waited_ms >= STARTWAIT_PRIMARY_MS)
+	/* With a qnetd, nobody has chosen that value: there is no other. */
+	if (has_slots && s->arb.policy.cold_start == COLD_START_ANY)
+		return false;
+	if (s->arb.alone || s->arb.view.members.count >= s->node_count ||
+	    waited_ms >= STARTWAIT_PRIMARY_MS)
 		return false;
 	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
 	if (group_exists("crmd"))
 		return false;
 	if (w->primary_id != 0)
 		return !members_contain(&s->arb.view.members, w->primary_id);
+	if (!has_slots)
+		return false;
 	/* Two of three nodes have quorum before they have read the arbiter. */
 	if (s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS)
 		return true;

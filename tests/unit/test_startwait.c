@@ -20,13 +20,21 @@
 #define CLONE(promotable)                                                                          \
 	"<clone id='c'><meta_attributes id='m'><nvpair id='n' name='promotable' "                  \
 	"value='" promotable "'/></meta_attributes></clone>"
+#define SCORE(name, value) "<nvpair id='s' name='" name "' value='" value "'/>"
+#define SCORES(of_node1, of_node2)                                                                 \
+	"<cib><configuration><nodes><node id='1'><instance_attributes id='a'>" of_node1            \
+	"</instance_attributes></node><node id='2'><instance_attributes id='b'>" of_node2          \
+	"</instance_attributes></node></nodes><resources><master id='m'/></resources>"             \
+	"</configuration></cib>"
+#define PRIMARY SCORE("master-pg", "1001")
+#define STANDBY SCORE("master-pg", "1000")
 
 enum { NEVER = 100000, UNTOUCHED = -1 };
 
 /* This is node 2 of three. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_ran, no_qarbd, any;
+	bool pacemaker_ran, no_qarbd, any, qnetd;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s;
 	const char *recorded, *group;
@@ -81,9 +89,11 @@ xmlNode *__wrap_cibxml_read(const char *path)
 
 const struct ipc_status *__wrap_change_ask_qarbd(void)
 {
-	static struct ipc_status s = { .node_count = 3, .arb.adopt_at_ms = 1 };
+	static struct ipc_status s = { .node_count = 3, .arb.node_id = 2 };
 
-	s.arb.policy.cold_start = boot->any ? COLD_START_ANY : COLD_START_LAST;
+	s.arb.adopt_at_ms = boot->qnetd ? 0 : 1;
+	s.arb.policy.qnetd = boot->qnetd;
+	s.arb.policy.cold_start = boot->any || boot->qnetd ? COLD_START_ANY : COLD_START_LAST;
 	s.arb.quorate = boot->quorum_s == 0 || has_passed(boot->quorum_s);
 	s.arb.last_primary = boot->primary;
 	s.arb.view.members = (struct members){ 0 };
@@ -221,6 +231,29 @@ static void the_former_primary_is_awaited_for_five_minutes(void **state)
 	assert_true(joined);
 }
 
+static void with_a_qnetd_the_saved_scores_of_paf_name_the_primary(void **state)
+{
+	static const struct boot cases[] = {
+		{ .qnetd = true, .cib = SCORES(PRIMARY, STANDBY), .quorum_s = 12, .start_s = 300 },
+		{ .qnetd = true, .cib = SCORES(PRIMARY, ""), .primary_back_s = 60, .start_s = 60 },
+		{ .qnetd = true, .cib = SCORES(PRIMARY, STANDBY), .ended_s = 40, .start_s = 40 },
+		{ .qnetd = true,
+		  .cib = SCORES(PRIMARY, STANDBY SCORE("master-other", "1001")),
+		  .start_s = 300 },
+		{ .qnetd = true, .cib = SCORES(STANDBY, PRIMARY), .start_s = 0 },
+		/* This node has taken over from a dead primary. */
+		{ .qnetd = true, .cib = SCORES(PRIMARY, PRIMARY), .start_s = 0 },
+		{ .qnetd = true, .cib = SCORES(SCORE("rack", "1001"), ""), .start_s = 0 },
+		{ .qnetd = true, .cib = SCORES(SCORE("master-pg", "2000"), STANDBY), .start_s = 0 },
+		{ .qnetd = true, .start_s = 0 },
+		/* Other arbiters know better. */
+		{ .cib = SCORES(PRIMARY, STANDBY), .start_s = 0 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -228,6 +261,7 @@ int main(void)
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
+		cmocka_unit_test(with_a_qnetd_the_saved_scores_of_paf_name_the_primary),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
