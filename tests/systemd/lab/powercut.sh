@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Both nodes of the pair of database.sh lose power, while node2 lags behind the primary node1.
+
+: "${lab:?}" "${shared:?}"
+. "${here:?}/lab/database.sh"
+
+sql() { as_postgres "$1" "psql -Atqc '$2'"; }
+# Pacemaker lists a primary that has crashed as promoted, so this asks the database.
+is_writable() { [ "$(sql "$1" 'select pg_is_in_recovery()')" = f ]; }
+has_rows() { [ "$(sql "$1" 'select count(*) from t')" = "$2" ]; }
+has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pacemaker/cib/cib.xml; }
+health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
+nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
+
+# The addresses and the packet filter of a machine outlast its power.
+lose_power() {
+	power_off "$1" || return
+	nsenter --net="$lab/$1/net" sh -c "nft delete table inet lag; ip address del ${address:?}/24 dev eth0" 2>/dev/null || :
+}
+
+start_at_boot() {
+	step "the cluster starts at boot" both on systemctl enable corosync corosync-qdevice pacemaker
+	step "the first election after a boot is short" on node1 crm_attribute --name dc-deadtime --update 8s
+}
+
+standby_waits() {
+	step "node2 boots, and its boot ends" power_on node2
+	step "it gets quorum" within 120 quorate node2
+	step "health names the primary" within 10 health_has node2 'Pacemaker waits until .* former primary.*: node1'
+	step "and the way out" health_has node2 'qarbctl alone --others-are-off'
+	step "so does the log" within 10 logged node2 qarb-wait 'qarbctl alone --others-are-off'
+	step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
+}
+
+power_fails_with_lag() {
+	step "node2 replicates" within 120 is_ready node1
+	step "it may be promoted" within 30 has_saved_score node2 1000
+	step "it begins to lag" on node2 nft \
+		'add table inet lag; add chain inet lag in { type filter hook input priority 0; }; add rule inet lag in tcp sport 5432 drop'
+	step "node1 commits a row" sql node1 'insert into t default values'
+	step "both nodes lose power" both lose_power
+	standby_waits
+}
+
+# primary_returns ROWS
+primary_returns() {
+	step "node1 boots" power_on node1
+	step "it is the primary again" within 180 is_writable node1
+	step "no commit is lost" has_rows node1 "$1"
+	step "no node has fenced itself" nobody_fenced_itself
+}
