@@ -38,17 +38,18 @@ bool sbdcover_is_lacking(const struct sbd_times *sbd, const struct cibfence *cib
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE, "%s", sbd->cure);
 	else if (sbdcover_falls_back(sbd, cib))
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
-			       "delete the cluster property stonith-watchdog-timeout, because sbd "
-			       "has a disk");
+			       "delete the cluster property stonith-watchdog-timeout (or "
+			       "fencing-watchdog-timeout), because sbd has a disk");
 	else if (sbd->has_disk && sbd->msgwait_s < wait_s)
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
-			       "make the cluster property stonith-timeout at least %us, then stop "
-			       "the cluster and raise sbd's msgwait to %u s",
+			       "make the cluster property stonith-timeout (or fencing-timeout) at "
+			       "least %us, then stop the cluster and raise sbd's msgwait to %u s",
 			       timeout_s, wait_s);
 	else if (!sbd->has_disk && cib->watchdog_wait_s < wait_s)
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
-			       "make the cluster property stonith-timeout at least %us, then raise "
-			       "stonith-watchdog-timeout to %us",
+			       "make the cluster property stonith-timeout (or fencing-timeout) at "
+			       "least %us, then raise stonith-watchdog-timeout (or "
+			       "fencing-watchdog-timeout) to %us",
 			       timeout_s, wait_s);
 	else
 		(void)snprintf(

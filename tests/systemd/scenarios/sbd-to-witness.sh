@@ -23,7 +23,7 @@ step "it has no fence device" on node1 crm_resource --delete --resource fence --
 step "a new record of quorum begins" both forget_quorum
 sbd_pids >"$lab/sbd-pids"
 
-step "setup names the value to raise" refuses 'stonith-watchdog-timeout to 70s' setup
+step "setup names the value to raise" refuses 'watchdog-timeout) to 70s' setup
 step "Pacemaker waits for so long" pacemaker_waits 70
 step "setup takes the qnetd over" prints 'keeps quorum for 11' change setup
 step "health shows the cover" within 60 both is_covered
