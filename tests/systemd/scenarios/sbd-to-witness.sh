@@ -11,7 +11,7 @@ sbd_pids() { main_pid node1 sbd && main_pid node2 sbd; }
 same_sbd() { sbd_pids | diff "${lab:?}/sbd-pids" -; }
 pacemaker_waits() { on node1 crm_attribute --name stonith-watchdog-timeout --update "$1" && sleep 3; }
 is_covered() { on "$1" qarbctl health | grep 'sbd covers'; }
-advises_witness() { on "$1" qarbctl health | grep 'do: .*timeout to 70s.*setup witness:HOST'; }
+advises_witness() { on "$1" qarbctl health | grep 'do: .*timeout) to 70s.*setup witness:HOST'; }
 has_no_such_advice() { on "$1" qarbctl health --output-as=json >"$lab/$1.health" && ! grep take-witness "$lab/$1.health"; }
 
 spend_cluster
