@@ -127,10 +127,12 @@ ask_history() {
 }
 
 rejoin() {
+	# The addresses of a test machine outlast its power.
+	step "$1 has forgotten the address" nsenter --net="$lab/$1/net" ip address del "$address/24" dev eth0
 	step "$1 boots" power_on "$1"
 	step "the new primary raises the version of the CIB" \
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
-	step "$1 gets a new copy" copy_to_standby "$1"
+	step "$1 gets a new copy" within 30 copy_to_standby "$1"
 	step "it replicates" within 30 streams "$(other "$1")"
 	# PAF writes this score itself, but only with a monitor, up to 15 s after the join.
 	step "it may be promoted" on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --update 1000
