@@ -275,13 +275,11 @@ static bool away_has_read_others(const struct timeline *t, const struct timeline
 	return true;
 }
 
-/* A node whose log is missing may have run the services meanwhile. Then only a start counts that a
- * survivor has logged as the answer to this loss. */
+/* A node whose log is missing may have run the services meanwhile. */
 static bool away_is_known(const struct timeline *t, const struct timeline_incident *i)
 {
 	if (!away_has_read_others(t, i))
-		return i->away.state == AWAY_BACK && i->loss != NULL &&
-		       i->loss->side == SIDE_STAYS && i->away.to_ms <= away_reaction_ms(i);
+		return false;
 	if (i->away.services != NULL)
 		return true;
 	/* A DC that shuts down is the only one to log the stops. */

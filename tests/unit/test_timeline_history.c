@@ -97,6 +97,21 @@ static bool agrees(const struct timeline_incident *part, const struct timeline_i
 	       (a->at_least || a->from_ms <= b->from_ms + 1000);
 }
 
+/* The third node may have started the services, and stopped them again. */
+static void one_journal_of_three_gives_no_time_away(void **state)
+{
+	static struct timeline t;
+	const struct series three = { "three", SERIES "../corosync.conf", 3 };
+
+	(void)state;
+	for (unsigned int n = 1; n <= three.nodes; n++) {
+		find_incidents(&t, &three, status_text("node%u", n));
+		assert_int_not_equal(t.incident_count, 0);
+		for (size_t i = 0; i < t.incident_count; i++)
+			assert_int_equal(t.incident[i].away.state, AWAY_UNKNOWN);
+	}
+}
+
 static void no_single_journal_gives_a_false_answer(void **state)
 {
 	static struct timeline whole, part;
@@ -329,6 +344,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		MACHINE_TEST(each_series_gives_its_history),
 		MACHINE_TEST(no_single_journal_gives_a_false_answer),
+		MACHINE_TEST(one_journal_of_three_gives_no_time_away),
 		MACHINE_TEST(timeline_shows_where_the_time_went),
 		MACHINE_TEST(corosync_waits_only_from_the_silence_on),
 		MACHINE_TEST(the_vote_is_not_charged_with_the_wait_of_corosync),
