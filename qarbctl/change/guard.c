@@ -61,7 +61,7 @@ static const char *guard_short_sbd(const struct policy *p)
 	return status_text(
 		"with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
 		"and be reset: first %s; or take a witness with 'qarbctl setup "
-		"witness:HOST' (qnetd.md#with-sbd)",
+		"witness:HOST' (sbd.md)",
 		(uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
 }
 

@@ -91,7 +91,7 @@ static void refuse_qdevice_with_sbd(const struct job *job)
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
 			"sync_timeout %u is below the timeout of corosync-qdevice, so sbd could "
-			"reset a node that survives: first restore the longer times (moving.md)",
+			"reset a node that survives: first restore the longer times (sbd.md)",
 			p.sync_timeout_ms);
 	if (!sbdfile_spares(NULL, &p, &problems) || !sbdfile_is_in_force(&p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
