@@ -222,7 +222,7 @@ class Excuse:
     """A line of the file `costs` or `expected`. A qnetd has other rules, so only a line that names it applies."""
     codes: list[str]
     tags: set[str]
-    id: str  # in costs.md
+    id: str  # in safety.md
     seconds: float = math.inf  # the greatest excess that it explains
 
     def covers(self, finding: Finding, story: Story, run: Outcome) -> bool:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Until when the first promise of costs.md lets a node have quorum, and until when it had."""
+"""Until when the first promise of safety.md lets a node have quorum, and until when it had."""
 from __future__ import annotations
 
 from outcome import Outcome
