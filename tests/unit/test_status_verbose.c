@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The manual shows the details of `status` for a healthy node. This test compares it with the real
- * output. */
+/* The details that `status --verbose` prints for a healthy node. */
 #include <ctype.h>
 
 #include "fixture_status.h"
 #include "qarbctl/status/statustext.h"
-
-static const char command[] = "\n    # qarbctl status --verbose\n    …\n";
 
 /* Two nodes with the times that are suggested for corosync's default token. */
 static struct lab *healthy_lab(void)
@@ -28,7 +25,7 @@ static struct lab *healthy_lab(void)
 }
 
 /* Add the parts of the answer that come from the service and Pacemaker, and the names of the
- * page. */
+ * expected output. */
 static void complete(struct ipc_status *s)
 {
 	(void)snprintf(s->cluster_name, sizeof(s->cluster_name), "web");
@@ -42,29 +39,13 @@ static void complete(struct ipc_status *s)
 	s->arb.evict.fencing_enabled = true;
 }
 
-/* in: path, of a page.  out: text, below the command, without its margin, up to an empty line. */
-static void read_page(const char *path, char *text, size_t size)
+static void read_expected(char *text, size_t size)
 {
-	static char page[OUTPUT_SIZE];
-	FILE *f = fopen(path, "re");
-	const char *at;
-	size_t used = 0;
+	FILE *f = fopen("tests/golden/status/verbose", "re");
 
 	assert_non_null(f);
-	page[fread(page, 1, sizeof(page) - 1, f)] = 0;
+	text[fread(text, 1, size - 1, f)] = 0;
 	(void)fclose(f);
-	at = strstr(page, command);
-	if (at == NULL)
-		fail_msg("%s does not show 'qarbctl status'", path);
-	at += sizeof(command) - 1;
-	while (strncmp(at, "    ", 4) == 0) {
-		size_t length = strcspn(at, "\n");
-
-		used += (size_t)snprintf(text + used, size - used, "%.*s\n", (int)length - 4,
-					 at + 4);
-		assert_true(used < size);
-		at += length + (at[length] == '\n' ? 1 : 0);
-	}
 }
 
 /* Numbers differ from run to run, and columns with them. */
@@ -83,26 +64,26 @@ static void even_out(char *text)
 	*to = 0;
 }
 
-static void the_healthy_status_of_the_manual_is_what_is_printed(void **state)
+static void a_healthy_node_prints_the_expected_details(void **state)
 {
-	static char shown_there[OUTPUT_SIZE];
+	static char expected[OUTPUT_SIZE];
 	struct lab *l = healthy_lab();
 
 	(void)state;
 	ask(l, 0, IPC_STATUS);
 	complete(&shown.status);
 	assert_int_equal(call(show, "show", NULL), 0);
-	read_page("doc/reference/glossary.md", shown_there, sizeof(shown_there));
-	even_out(shown_there);
+	read_expected(expected, sizeof(expected));
+	even_out(expected);
 	even_out(out);
-	assert_string_equal(shown_there, out);
+	assert_string_equal(expected, out);
 	free(l);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_healthy_status_of_the_manual_is_what_is_printed),
+		cmocka_unit_test(a_healthy_node_prints_the_expected_details),
 	};
 
 	return cmocka_run_group_tests(tests, make_folder, remove_folder);
