@@ -5,6 +5,7 @@
 
 results=''
 running=()
+comment_filter=drop_comments
 trap 'stop_stages 130' INT
 trap 'stop_stages 143' TERM HUP
 
@@ -13,8 +14,28 @@ show() {
 	if [[ ${V:-} == 1 ]]; then
 		cat
 	else
-		LC_ALL=C sed -u -E '/^(1\.\.[0-9]+$|# failed: )/d; /^ok - /{/ \([0-9.]+ s\)| # SKIP/!d}'
+		"$comment_filter" | LC_ALL=C sed -u -E '/^(1\.\.[0-9]+$|# failed: )/d; /^ok - /{/ \(0 s\)$/d; / \([0-9.]+ s\)| # SKIP/!d}'
 	fi
+}
+
+# Pass on only the comments before and after a failed test, and the last ones of a stage that has no plan.
+drop_comments() {
+	local line held='' failed='' planned=''
+	while IFS= read -r line || [[ -n $line ]]; do
+		case $line in
+		'#'*)
+			if [[ -z $failed ]]; then
+				held+=$line$'\n'
+				continue
+			fi
+			;;
+		'not ok'*) printf %s "$held" && held='' failed=yes ;;
+		'ok '*) held='' failed='' ;;
+		1..*) planned=yes ;;
+		esac
+		printf '%s\n' "$line"
+	done
+	[[ -n $planned ]] || printf %s "$held"
 }
 
 # start_stage STAGE COMMAND...: in the background. There the shell would make the command deaf to Ctrl-C.
