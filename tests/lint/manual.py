@@ -29,7 +29,7 @@ def markdown(page: str) -> str:
     text = read(page)
     if page.endswith(".md"):
         return re.sub(r"^```.*?^```|\\\n +", "", text, flags=re.M | re.S)
-    text = re.sub(r"\\&|\\e\n +", "", text)
+    text = re.sub(r"\\&|\\e\n +", "", text).replace(r"\(aq", "'").replace(r"\e", "\\")
     text = re.sub(r"^\.Bd .*?\n(.*?)^\.Ed$", lambda m: "\n" + textwrap.indent(m[1], "    "), text, flags=re.M | re.S)
     text = re.sub(r"(?:^\.Dl .*\n)+", lambda m: "\n" + re.sub(r"(?m)^\.Dl ", "    ", m[0]) + "\n", text, flags=re.M)
     return re.sub(r"^\.(?:Pq )?(?:Ql|Cm) (.*?)(?: [.,:;](?: .*)?)?$", r"`\1`", text, flags=re.M)

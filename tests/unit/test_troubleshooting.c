@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A user who searches the two pages for a code of `health` or of the log finds it. */
+/* A user who searches codes.md and qarbd(8) for a code of `health` or of the log finds it. */
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -29,17 +30,24 @@ static int read_pages(void **state)
 {
 	(void)state;
 	append_page("doc/reference/codes.md");
-	append_page("doc/reference/log.md");
+	append_page("doc/man/qarbd.8");
 	return 0;
 }
 
+static bool has(const char *before, const char *code, const char *after)
+{
+	char text[100];
+
+	(void)snprintf(text, sizeof(text), "%s%s%s", before, code, after);
+	return strstr(pages, text) != NULL;
+}
+
+/* The manual page has a code as the only, the first or the last word of an item. */
 static void assert_documented(const char *code)
 {
-	char quoted[100];
-
-	(void)snprintf(quoted, sizeof(quoted), "`%s`", code);
-	if (strstr(pages, quoted) == NULL)
-		fail_msg("neither doc/reference/codes.md nor doc/reference/log.md has %s", quoted);
+	if (!has("`", code, "`") && !has(".It Li ", code, "\n") && !has(".It Li ", code, " ,") &&
+	    !has(" , ", code, "\n"))
+		fail_msg("neither doc/reference/codes.md nor qarbd(8) has %s", code);
 }
 
 static void every_problem_is_documented(void **state)
