@@ -119,6 +119,7 @@ static void the_votes_of_the_device_follow_the_nodes_without_a_pause(void **stat
 	demand(node("remove", "node3") == 0 && is_in_force(pair));
 	demand(said("warning: node3 keeps the old corosync.conf"));
 	demand(said("crm_node --remove node3") && said("Keep node3 off"));
+	demand(said("take node3 out of your fence devices"));
 
 	begin(FFSPLIT(PAIR));
 	demand(node("add", "node3", "10.0.0.3") == 0 && is_in_force(FFSPLIT(PAIR PLAIN(3))));
