@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# The cluster gets another name, and then its old name again, as procedures.md says.
+# The cluster gets another name, and then its old name again, as qarbctl-setup(8) says.
 
 for cluster in renamed lab; do
 	step "the cluster stops" pcs cluster stop --all
