@@ -8,16 +8,24 @@
 links=(node3)
 [ "${tool:?}" != pcs ] || links=(10.77.0.7 10.78.0.7)
 is_online() { on node1 crm_mon -1 | grep "Online: .* $1 "; }
+add_fencing() { pcs stonith create fence-node3 fence_lab pcmk_host_list=node3 --force && pcs stonith level add 1 node3 fence-node3; }
+has_fencing() { on node1 cibadmin --query --scope configuration | grep fence-node3; }
 
 set_up_witness
 add_node3 --votes=2 "${links[@]}"
 step "it starts" on node3 systemctl start pacemaker qarbd
 step "it has the vote" within 90 votes node3
 step "Pacemaker takes it" within 120 is_online node3
+[ "$tool" != pcs ] || step "it gets a fence device and a level" add_fencing
 steady
 step "its cluster stops" on node3 sh -c 'systemctl stop pacemaker && systemctl stop qarbd qarb-fence-bridge corosync'
 step "one command removes it" typed doc/operate/procedures.md '^qarbctl node remove '
 step "Pacemaker forgets it" follow doc/operate/procedures.md node1 '^crm_node --remove '
+if [ "$tool" = pcs ]; then
+	step "its fencing levels are deleted" follow doc/operate/procedures.md node1 '^pcs stonith level clear '
+	step "so is its fence device" follow doc/operate/procedures.md node1 '^pcs stonith delete '
+	step "no fencing is left for it" not has_fencing
+fi
 # crm_node disconnects without waiting for the controller. If that misses the request, the next DC adds node3 again.
 spend_cluster
 step "nothing of the change is left over" is_finished
