@@ -3,7 +3,7 @@
 #
 # install-check.sh DIRECTORY: install each package of `make deb` in DIRECTORY into a fresh Debian tree of its own, and let it do
 # its job there: a witness serves, and a node gets its vote. Then the same for a node that is built from a clone, as
-# by-hand.md says. Needs root, debootstrap, and some 2 GiB under TMPDIR (/var/tmp).
+# qarbctl-setup(8) says. Needs root, debootstrap, and some 2 GiB under TMPDIR (/var/tmp).
 
 set -eu
 packages=$(realpath "$1")
@@ -99,10 +99,10 @@ package() {
 	chroot "$work/trees/$name/root" sh -c 'apt-get -q install -y --no-install-recommends /srv/*.deb'
 }
 
-# The commands of by-hand.md, in a clone of what is committed. No systemd runs here.
+# The commands of qarbctl-setup(8), in a clone of what is committed. No systemd runs here.
 build_clone() {
 	local commands
-	commands=$(sed -n '/^## Installing without packages/,/^Do not/s/^    //p' doc/reference/by-hand.md)
+	commands=$(sed -n '/^\.Ss Install without packages/,/^\.Ed/{s/\\e$/\\/;s/^    //p}' doc/man/qarbctl-setup.8)
 	overlay clone
 	git clone -q --bare . "$work/trees/clone/root/srv/qarb.git"
 	chroot "$work/trees/clone/root" sh -e -c "

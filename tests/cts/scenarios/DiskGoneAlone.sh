@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2153
-SCENARIO_TEXT="The only disk is gone for good and one node is left: by the list in doc/reference/by-hand.md it gets quorum by hand, then a new disk and the vote, and its service is stopped once"
+SCENARIO_TEXT="The only disk is gone for good and one node is left: it gets quorum by hand, then a new disk and the vote, and its service is stopped once"
 LAB_DEVICE=qarb
 LAB_DISK=faulty
 LAB_SECTION=deleted

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034
-SCENARIO_TEXT="The quorum disk is replaced by a new one of the same label, by the steps of doc/reference/by-hand.md: disk init on one node is all that is needed"
+SCENARIO_TEXT="The quorum disk is replaced by a new one of the same label, by the steps of qarbctl-setup(8): disk init on one node is all that is needed"
 LAB_DEVICE=qarb
 LAB_ARBITER="label: lab"
 LAB_PACEMAKER=no

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2034,SC2016
-SCENARIO_TEXT="A cluster moves from corosync-qdevice to qarb and back, by the commands of doc/reference/by-hand.md; quorum is never lost"
+SCENARIO_TEXT="A cluster moves from corosync-qdevice to qarb and back, by the commands of qarbctl-setup(8); quorum is never lost"
 LAB_DEVICE=net
 LAB_DEVICE_LINES="        heuristics {
             mode: on
@@ -15,10 +15,10 @@ both_vote()
 	done
 }
 
-# The block of by-hand.md that writes new.conf.
+# The block of qarbctl-setup(8) that writes new.conf.
 commands_of_page()
 {
-	sed -n '\,^ *cd /etc/corosync$,,/^$/p' "$LAB_TOP/doc/reference/by-hand.md"
+	sed -n '\,^ *cd /etc/corosync$,,/^\.Ed/s/^    //p' "$LAB_TOP/doc/man/qarbctl-setup.8"
 }
 
 # The test cluster has a disk and no witness.

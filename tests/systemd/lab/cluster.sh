@@ -60,10 +60,10 @@ both() {
 }
 
 # follow PAGE MACHINE PATTERN [WORD]: run the first command of the page that matches, with WORD at its end.
-# The cluster that the manual calls web is called lab here.
+# The cluster that the manual calls web is called lab here. In a manual page, a line that ends with \e is continued.
 follow() {
 	local command
-	command=$(sed -n 's/^    //p' "$lab/trees/qarb/$1" | grep -m 1 -e "$3") || return 1
+	command=$(sed -z 's/\\e\n *//g' "$lab/trees/qarb/$1" | sed -n 's/^    //p' | grep -m 1 -e "$3") || return 1
 	command=${command//web/lab}
 	echo "$2# $command ${4:-}"
 	on "$2" sh -c "cd && ${command//DEVICE//dev/disk/by-id/san1} ${4:-}"
@@ -186,7 +186,7 @@ steady() {
 
 # ---- changes
 
-# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as by-hand.md says.
+# reconfigure SCRIPT: edit corosync.conf with sed, and reload it as qarbctl-setup(8) says.
 reconfigure() { both on sed -i -e "$1" $conf && on node1 qarbctl check && on node1 corosync-cfgtool -R; }
 
 # set_key KEY VALUE: in the section qarb.
@@ -285,7 +285,7 @@ add_qarb() {
 	step "the third machine becomes a witness" set_up arbiter "$@"
 	step "it makes a key" within 30 on arbiter test -s $key
 	step "qarb is installed on the nodes" both set_up "$@"
-	step "the witness gets a disk" follow doc/reference/by-hand.md node1 '^qarbctl disk init '
-	step "pcs adds the quorum device" follow doc/reference/by-hand.md node1 '^pcs quorum device add '
+	step "the witness gets a disk" follow doc/man/qarbctl-setup.8 node1 '^qarbctl disk init '
+	step "pcs adds the quorum device" follow doc/man/qarbctl-setup.8 node1 '^pcs quorum device add '
 	recovers
 }

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# For scenarios that install Debian packages as by-hand.md says.
+# For scenarios that install Debian packages as BY HAND in qarbctl-setup(8) says.
 
 : "${lab:?}"
 
-manual() { follow doc/reference/by-hand.md "$@"; }
+manual() { follow doc/man/qarbctl-setup.8 "$@"; }
 enabled() { on "$1" systemctl is-enabled "${@:2}" | grep -qx enabled; }
 quorum_is() { on node1 corosync-quorumtool -s | grep "^Quorum: *$1 "; }
 remove_device() { pcs quorum device remove && both stopped qarbd && quorum_is 1; }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# by-hand.md with packages and a disk; the unit lets qarbd use disks and watchdogs, and reboot.
+# BY HAND in qarbctl-setup(8), with packages and a disk; the unit lets qarbd use disks and watchdogs, and reboot.
 # Needs: own-cluster packages
 
 . "${here:?}/lab/packages.sh"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# by-hand.md with packages and a witness; then the packages are updated, in both orders.
+# BY HAND in qarbctl-setup(8), with packages and a witness; then the packages are updated, in both orders.
 # Needs: own-cluster packages
 
 . "${here:?}/lab/packages.sh"
