@@ -59,11 +59,14 @@ both() {
 	wait "$first" && return $result
 }
 
+# The scenarios suit the pages of this tree, also when they test the programs of another commit.
+pages=$(realpath "${BASH_SOURCE[0]%/*}/../../..")
+
 # follow PAGE MACHINE PATTERN [WORD]: run the first command of the page that matches, with WORD at its end.
 # The cluster that the manual calls web is called lab here. In a manual page, a line that ends with \e is continued.
 follow() {
 	local command
-	command=$(sed -z 's/\\e\n *//g' "$lab/trees/qarb/$1" | sed -n 's/^    //p' | grep -m 1 -e "$3") || return 1
+	command=$(sed -z 's/\\e\n *//g' "$pages/$1" | sed -n 's/^    //p' | grep -m 1 -e "$3") || return 1
 	command=${command//web/lab}
 	echo "$2# $command ${4:-}"
 	on "$2" sh -c "cd && ${command//DEVICE//dev/disk/by-id/san1} ${4:-}"
