@@ -80,7 +80,6 @@ bench_options()
 #	@stock    corosync-qdevice as it comes: a timeout of 10 s, a sync_timeout of 30 s
 #	@tuned    corosync-qdevice made as fast as it goes
 #	@dropin   after @stock: qarbd and its fence bridge in place of corosync-qdevice, as after qarbctl setup
-#	@sbd=S    sbd without a disk is the only fencing, with this watchdog timeout
 #	@ping     the time for the links that qarb.conf(5) recommends for a small token
 #	@patient  the profile fast-patient of qarbctl timing
 bench_words()
@@ -114,7 +113,6 @@ bench_words()
 				"LAB_QNETD_OPTIONS=-S heartbeat_interval_min=200"
 			;;
 		@dropin) printf '%s\n' "LAB_NET_QARBD=node1 node2" "LAB_BRIDGE=yes" ;;
-		@sbd=*) printf '%s\n' "LAB_SBD=yes" "LAB_SBD_SECONDS=${word#*=}" "LAB_FENCING=no" "LAB_STONITH_ENABLED=true" ;;
 		@patient) printf '%s\n' "LAB_TOTEM=    consensus: 20000" "LAB_QARB=end_consensus: on" ;;
 		@ping) echo "LAB_KNET_PING_MS=1000" ;;
 		@hb3) echo "LAB_TOTEM=    heartbeat_failures_allowed: 3" ;;
