@@ -158,20 +158,65 @@ static void journal_start(const struct timeline *t, struct journal_reader *r, ch
 	_exit((int)journal_fetch_by_ssh(t, r, command, end_ms));
 }
 
-static void journal_finish(struct timeline *t, const struct journal_reader *r)
+/* Wait for a reader, and add its events.  out: oldest_ms, the time of its oldest line, or 0. */
+static int journal_take(struct timeline *t, const struct journal_reader *r, uint64_t *oldest_ms)
 {
-	const char *name = r->node_id != 0 ? timelinenodes_name(t, r->node_id) : "this node";
-	uint32_t i = timelinenodes_index(t, r->node_id);
 	int result = JOURNAL_NOT_RUN;
-	uint64_t oldest_ms;
 	int status;
 
 	if (waitpid(r->pid, &status, 0) == r->pid && WIFEXITED(status) &&
 	    WEXITSTATUS(status) < JOURNAL_RESULT_COUNT)
 		result = WEXITSTATUS(status);
 	rewind(r->output);
-	oldest_ms = timelinelog_read_node(t, r->output, r->node_id);
+	*oldest_ms = timelinelog_read_node(t, r->output, r->node_id);
 	(void)fclose(r->output);
+	return result;
+}
+
+/* Is there a boot, and no earlier sign of whether Corosync ran?  in: first, of a reader's events.
+ */
+static bool journal_begins_with_boot(const struct timeline *t, size_t first)
+{
+	for (size_t i = t->count; i-- > first;) {
+		if (t->entry[i].fact == FACT_BOOT)
+			return true;
+		if (t->entry[i].kind != TIMELINE_DAEMON)
+			break;
+	}
+	return false;
+}
+
+/* A node that is not the DC can log nothing for months. Its boot is an incident if Corosync ran
+ * until then, and systemd's last line before from_ms tells that. Any other line is dropped, because
+ * it would open an incident whose other lines were not read. */
+static void journal_read_earlier(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
+				 uint64_t end_ms)
+{
+	size_t first = t->count;
+	uint64_t oldest_ms;
+
+	journal_start(t, r,
+		      status_text("journalctl --quiet --all --no-pager --reverse --lines=1 "
+				  "--output=short-unix --until=@%" PRIu64
+				  " _PID=1 UNIT=corosync.service UNIT=sysinit.target",
+				  from_ms / 1000),
+		      end_ms);
+	(void)journal_take(t, r, &oldest_ms);
+	if (t->count != first + 1 || t->entry[first].kind != TIMELINE_RING)
+		t->count = first;
+}
+
+static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
+			   uint64_t end_ms)
+{
+	const char *name = r->node_id != 0 ? timelinenodes_name(t, r->node_id) : "this node";
+	uint32_t i = timelinenodes_index(t, r->node_id);
+	size_t first = t->count;
+	uint64_t oldest_ms;
+	int result = journal_take(t, r, &oldest_ms);
+
+	if (result == JOURNAL_READ && journal_begins_with_boot(t, first))
+		journal_read_earlier(t, r, from_ms, end_ms);
 	if (result == JOURNAL_READ && i < NODES_MAX)
 		t->node[i].read = true;
 	if (result != JOURNAL_READ && oldest_ms == 0)
@@ -199,5 +244,5 @@ void timelinejournal_read(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 	for (size_t i = 0; i < count; i++)
 		journal_start(t, &reader[i], command, end_ms);
 	for (size_t i = 0; i < count; i++)
-		journal_finish(t, &reader[i]);
+		journal_finish(t, &reader[i], from_ms, end_ms);
 }

@@ -155,6 +155,36 @@ static void each_match_of_the_journal_has_a_trusted_field(void **state)
 		assert_non_null(strstr(match, " _"));
 }
 
+/* Only the DC logs regularly. Another node can be silent for months, and then boot. */
+static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void **state)
+{
+	static const struct {
+		bool listed;
+		const char *last_line;
+	} cases[] = {
+		{ true, "Started corosync.service - Corosync Cluster Engine." },
+		{ true, "Started Corosync Cluster Engine." },
+		{ false, "Stopped corosync.service - Corosync Cluster Engine." },
+		{ false, "corosync.service: Main process exited, code=killed, status=9/KILL" },
+		{ false, "Reached target sysinit.target - System Initialization." },
+	};
+
+	(void)state;
+	have_journal("");
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		have_ssh(status_text("case $* in *--until=*) echo '1763000000.0 two systemd[1]: %s';;"
+				     "*) echo '1766100000.0 two systemd[1]: Reached target "
+				     "sysinit.target - System Initialization.';; esac",
+				     cases[i].last_line));
+		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", NULL), 0);
+		expect_not("2025-11-");
+		if (cases[i].listed)
+			expect("before 2025-12-18 23:20:00  two ");
+		else
+			expect_not("2025-12-18");
+	}
+}
+
 static void a_journal_that_is_not_persistent_is_named(void **state)
 {
 	static const char runtime[] = "echo '1766000090.0 two systemd-journald[9]: Runtime Journal "
@@ -276,6 +306,7 @@ int main(void)
 		TEST(of_a_journal_that_takes_too_long_the_newest_lines_count),
 		TEST(a_node_that_is_off_gets_one_short_attempt),
 		TEST(each_match_of_the_journal_has_a_trusted_field),
+		TEST(a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran),
 		TEST(a_journal_that_is_not_persistent_is_named),
 		TEST(causes_obstacles_and_unread_journals_fit_the_schema),
 		TEST(a_fencing_from_before_the_boot_is_no_new_incident),
