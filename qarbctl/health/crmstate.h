@@ -7,6 +7,11 @@
 
 #include "qarbctl/health/health.h"
 
+/* The fencings that have ended, the newest first. Unfencing has the action "on". */
+#define CRMSTATE_FENCINGS "//fence_event[@status!='pending'][@action!='on']"
+/* A condition: this one is `stonith_admin --confirm`, in which no device has a part. */
+#define CRMSTATE_BY_HAND "@delegate='a human'"
+
 /* returns: a context for the caller to free; or NULL if crm_mon or cibadmin has failed. */
 xmlXPathContext *crmstate_open(struct health *h);
 /* Set a variable for later expressions. Unlike a literal, it can hold any name. */

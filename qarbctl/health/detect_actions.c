@@ -7,6 +7,11 @@
 
 /* Unfencing has the action "on". */
 #define PENDING_FENCINGS "//fence_event[@status='pending'][@action!='on'][@target=$node]"
+#define FENCINGS CRMSTATE_FENCINGS "[@target=$node]"
+/* The fence bridge reports a failure only until the next success, also if that is by hand. */
+#define FAILURE_CONFIRMED                                                                          \
+	"(" FENCINGS ")[1][" CRMSTATE_BY_HAND "] and "                                             \
+	"(" FENCINGS "[not(" CRMSTATE_BY_HAND ")])[1][@status='failed']"
 #define NODES_OFFLINE "/*/nodes/node[@online='false'][@unclean='false']"
 /* detect_devices() judges the fence devices. */
 #define INSTANCES                                                                                  \
@@ -84,11 +89,14 @@ static void check_failures(struct health *h, xmlXPathContext *x, const struct ta
 /* A node that has rejoined is fenced all the same. health_foresee() names the missing ones. */
 static void check_fencings(struct health *h, xmlXPathContext *x)
 {
-	FOR_EACH_SLOT (i, h->members) {
+	FOR_EACH_SLOT (i, h->members | h->missing) {
 		const char *path = status_text("/*/nodes/node[@id='%u']/@name", h->node[i].node_id);
 
 		crmstate_set(x, "node", crmstate_text(x, crmstate_root(x), path));
-		if (!crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS))
+		if (crmstate_holds(x, crmstate_root(x), FAILURE_CONFIRMED))
+			health_raise_failed_fencing(h, i, PROBLEM_FENCING_FAILED);
+		if ((h->members & slot_bit(i)) == 0 ||
+		    !crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS))
 			continue;
 		h->node[i].note = "is being fenced";
 		PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);

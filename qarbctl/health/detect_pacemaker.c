@@ -24,24 +24,29 @@ static bool blocks_recovery(const struct health *h, uint32_t i, const struct fai
 	return p->silent_ms >= h->s->arb.now_ms - min_u64(f->at_ms, h->s->arb.now_ms);
 }
 
-static void check_fencing(struct health *h, const struct failed_fencing *f)
+/* The next fencing may fail too, so nothing is promised that needs it. The history does not name
+ * the device, which may be that of the other nodes as well. */
+void health_raise_failed_fencing(struct health *h, uint32_t i, enum problem_id id)
 {
 	/* A cluster that switches fenced nodes off must not get one back by our advice. */
 	const char *option = h->s->arb.policy.evict_action == FENCE_OFF ? "--fence" : "--reboot";
 
-	for (uint32_t i = 0; i < h->s->node_count; i++) {
-		if (h->node[i].node_id != f->node_id)
-			continue;
-		if (blocks_recovery(h, i, f))
-			PROBLEM_RAISE(h, FENCING_FAILS, .node = &h->node[i], .value = option);
-		else
-			PROBLEM_RAISE(h, FENCING_FAILED, .node = &h->node[i]);
-		/* The next fencing may fail too, so nothing is promised that needs it. */
-		if ((h->members & slot_bit(i)) != 0) {
-			verdict_depends_on(h, slot_bit(i));
-			verdict_count_exposed(h);
-		}
+	problem_raise(h, id, &(struct problem_facts){ .node = &h->node[i], .value = option });
+	verdict_count_unchecked(h, h->members);
+	if ((h->members & slot_bit(i)) != 0) {
+		verdict_depends_on(h, slot_bit(i));
+		verdict_count_exposed(h);
 	}
+}
+
+static void check_fencing(struct health *h, const struct failed_fencing *f)
+{
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		if (h->node[i].node_id == f->node_id)
+			health_raise_failed_fencing(h, i,
+						    blocks_recovery(h, i, f)
+							    ? PROBLEM_FENCING_FAILS
+							    : PROBLEM_FENCING_FAILED);
 }
 
 void detect_pacemaker(struct health *h)

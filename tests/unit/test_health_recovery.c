@@ -109,6 +109,8 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
 	assert_int_equal(h->fatal_nodes, 2);
 	assert_false(h->survives_split);
+	/* The history does not name the device, which may be that of node1, too. */
+	assert_int_equal(h->unchecked_nodes, h->members);
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
@@ -129,6 +131,20 @@ static void a_fencing_that_blocks_the_recovery_comes_first(void **state)
 	assert_non_null(strstr(assert_first("node-down", "boot")->next, "will fence node2"));
 	shown.status.arb.evict.maintenance = true;
 	assert_string_equal(health_judge(&shown)->next, "");
+	free(l);
+}
+
+static void no_further_loss_is_called_survived_while_a_fencing_fails(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 3, .arbiters = 1 });
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 5);
+	lab_run(l, 8000);
+	fencing_failed(l, 1000, true);
+	assert_int_equal(assert_first("fencing-fails", "--confirm")->unchecked_nodes, 5);
 	free(l);
 }
 
@@ -185,6 +201,7 @@ int main(void)
 		cmocka_unit_test(the_saved_cib_is_read_once_for_all_missing_nodes),
 		cmocka_unit_test(each_start_of_a_node_has_the_words_for_a_former_primary),
 		cmocka_unit_test(a_fencing_that_blocks_the_recovery_comes_first),
+		cmocka_unit_test(no_further_loss_is_called_survived_while_a_fencing_fails),
 		cmocka_unit_test(a_node_without_corosync_waits_for_its_fencing_too),
 		cmocka_unit_test(a_lost_gateway_comes_before_what_it_may_cause),
 	};

@@ -369,6 +369,36 @@ static void a_member_that_is_being_fenced_counts_as_lost(void **state)
 	free(l);
 }
 
+#define ENDED(status, delegate)                                                                    \
+	"<fence_event action='reboot' target='one' status='" status "' delegate='" delegate "'/>"
+#define CONFIRMED ENDED("success", "a human")
+
+/* crm_mon lists the newest fencing first. */
+static void a_confirmation_by_hand_repairs_no_fence_device(void **state)
+{
+	static const struct {
+		const char *codes, *events;
+	} cases[] = {
+		{ "", CONFIRMED },
+		{ "fencing-failed", CONFIRMED ENDED("failed", "two") },
+		{ "fencing-failed", CONFIRMED CONFIRMED ENDED("failed", "two") },
+		{ "", CONFIRMED ENDED("success", "two") ENDED("failed", "two") },
+		{ "", ENDED("success", "two") CONFIRMED ENDED("failed", "two") },
+	};
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const struct health *h = examine_with(
+			DB, status_text("<fence_history>%s</fence_history>", cases[i].events));
+
+		assert_string_equal(codes_of(h), cases[i].codes);
+		assert_int_equal(h->fatal_nodes, cases[i].codes[0] != 0 ? 1 : 0);
+	}
+	free(l);
+}
+
 static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void **state)
 {
 	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
@@ -446,6 +476,7 @@ int main(void)
 		cmocka_unit_test(a_peer_that_cannot_serve_is_named_without_its_report),
 		cmocka_unit_test(a_failed_action_withdraws_the_failovers_that_would_repeat_it),
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
+		cmocka_unit_test(a_confirmation_by_hand_repairs_no_fence_device),
 		cmocka_unit_test(no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 		cmocka_unit_test(the_table_shows_what_runs_on_each_member),
