@@ -2,12 +2,15 @@
 /* Finds the fence devices that have failed, run nowhere or are not monitored, by what Pacemaker has
  * recorded. A node without any device is an error of the configuration, which detect_cib() finds.
  */
+#include <time.h>
+
 #include "cib/cibactive.h"
 #include "cib/cibfencer.h"
-#include "qarbctl/health/health.h"
+#include "qarbctl/health/crmstate.h"
 
 /* The devices for one node. */
 struct survey {
+	struct health *h;
 	const struct cibusage_cluster *c;
 	const xmlNode *failed; /* one that has failed to start on another member, or NULL */
 };
@@ -36,6 +39,43 @@ static bool failed_anywhere(const struct cibusage_cluster *c, const xmlNode *dev
 	return false;
 }
 
+/* returns: when the device last failed on this node, in seconds since 1970. */
+static long long failed_at_s(const xmlNode *state, const xmlNode *device)
+{
+	const xmlNode *history = cibusage_child_with(cibusage_histories(state), "lrm_resource",
+						     "id", cibxml_id(device));
+	const xmlNode *op = cibusage_child_with(
+		history, "lrm_rsc_op", "id", status_text("%s_last_failure_0", cibxml_id(device)));
+
+	return cibvalue_number(cibxml_attribute(op, "last-rc-change"), INT64_MAX);
+}
+
+/* The fencer also uses a device that has failed to start, and Pacemaker keeps that failure after a
+ * repair. crm_mon gives the local time of a fencing, and not its device. */
+static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, long long since_s)
+{
+	xmlXPathContext *x = crmstate_open(h);
+	xmlXPathObject *found;
+	bool fenced = false;
+	int count;
+
+	if (x == NULL)
+		return false;
+	found = crmstate_select(
+		x, CRMSTATE_FENCINGS "[@status='success'][not(" CRMSTATE_BY_HAND ")]", &count);
+	for (int i = 0; i < count && !fenced; i++) {
+		xmlNode *event = found->nodesetval->nodeTab[i];
+		struct tm end = { .tm_isdst = -1 };
+
+		fenced = strptime(crmstate_text(x, event, "@completed"), "%F %T", &end) != NULL &&
+			 mktime(&end) > since_s &&
+			 cibdevice_covers(d, crmstate_text(x, event, "@target")) != CIBDEVICE_NO;
+	}
+	xmlXPathFreeObject(found);
+	xmlXPathFreeContext(x);
+	return fenced;
+}
+
 static bool device_works(const struct cibdevice *d, const xmlNode *node, void *user)
 {
 	struct survey *s = user;
@@ -47,14 +87,14 @@ static bool device_works(const struct cibdevice *d, const xmlNode *node, void *u
 	if (cibdevice_is_disabled(d) || !cibactive_start_failed(s->c, state, d->rsc))
 		return true;
 	s->failed = d->rsc;
-	return false;
+	return may_have_fenced_since(s->h, d, failed_at_s(state, d->rsc));
 }
 
 static void check_node(struct health *h, const struct cibusage_cluster *c, uint8_t i)
 {
 	const struct health_node *n = &h->node[i];
 	const xmlNode *nodes = cibxml_child(c->configuration, "nodes");
-	struct survey s = { .c = c };
+	struct survey s = { .h = h, .c = c };
 	const struct cibfencer_question q = {
 		.ids = c->ids,
 		.configuration = c->configuration,

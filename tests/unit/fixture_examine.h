@@ -13,7 +13,7 @@
 		"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                       \
 		"<lrm_rsc_op id='" rsc "_last_failure_0' on_node='node" node                       \
 		"' operation='start' call-id='90' op-status='0' interval='0' "                     \
-		"rc-code='1' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+		"rc-code='1' last-rc-change='1766000000' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 #define FAILED_PROBE(node, rsc, code)                                                              \
 	"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']/lrm_rsc_op", "rc-code=" code
 #define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
@@ -25,6 +25,7 @@
 
 static uint64_t skipped_ms;
 static bool fencer_runs;
+static const char *fence_events; /* for the output of crm_mon, which has no fencer to ask */
 
 bool __wrap_health_fencer_runs(void);
 uint64_t __real_clock_now_ms(void);
@@ -65,6 +66,14 @@ char *__wrap_crmcheck_state(uint32_t timeout_ms)
 	state = __real_crmcheck_state(100 * timeout_ms);
 	assert_int_equal(unlink(path) + unsetenv("CIB_file"), 0);
 	assert_non_null(state);
+	if (fence_events != NULL) {
+		const char *end = strstr(state, "<status "), *whole;
+
+		whole = status_text("%.*s<fence_history>%s</fence_history>%s", (int)(end - state),
+				    state, fence_events, end);
+		free(state);
+		state = strdup(whole);
+	}
 	return state;
 }
 
