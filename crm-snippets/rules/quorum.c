@@ -13,9 +13,10 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
 	uint32_t watchdog_ms = cfg->sbd.watchdog_ms;
 
+	sbdwait_check(cfg, out);
 	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
-	/* With a disk, sbd takes its timeout from the disk's header, which we cannot read. */
+	/* With a disk, sbd takes its timeout from the disk's header. */
 	if (cfg->sbd.has_disk)
 		return;
 	/* Pacemaker recommends twice the watchdog's timeout for this property. */
@@ -31,9 +32,9 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	finding_add_id(out, have_id);
 	finding_remedy(out,
 		       "set SBD_WATCHDOG_TIMEOUT above sync_timeout and %s to twice that and at "
-		       "least 15 s, or "
-		       "lower quorum.device.sync_timeout (qarbctl timing suggests one)",
-		       name);
+		       "least 15 s, with %s a fifth longer; or lower quorum.device.sync_timeout "
+		       "(qarbctl timing suggests one)",
+		       name, cluster_property_name(cfg, "stonith-timeout"));
 }
 
 /* With no-quorum-policy=ignore the arbiter has no effect: both halves of a split continue. */

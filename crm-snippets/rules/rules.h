@@ -15,7 +15,7 @@
 	X(fence_qarb_alone_check, "fence-qarb-alone", SEVERITY_WARNING, \
 	  "fence_qarb is a node's only fencing") \
 	X(sbd_timeout_check, "sbd-timeout", SEVERITY_ERROR, \
-	  "sbd's watchdog timeout is not longer than sync_timeout") \
+	  "sbd's times do not fit sync_timeout, or the time for a fencing") \
 	X(end_consensus_check, "end-consensus", SEVERITY_ERROR, \
 	  "end_consensus is on, and a timeout stands in for fencing") \
 	X(end_consensus_timeouts_check, "end-consensus-timeouts", SEVERITY_WARNING, \
@@ -68,6 +68,8 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
  * returns: a remedy that names those services, or NULL. */
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
+/* A part of the rule sbd-timeout: does Pacemaker give a fencing up before sbd's wait is over? */
+void sbdwait_check(struct cluster_config *cfg, struct findings *out);
 /* Is fencing enabled, although no device can fence this node? */
 bool node_is_unfenced(const struct cluster_config *cfg, const struct cluster_node *n);
 

@@ -40,7 +40,7 @@ static struct method cibfencer_watchdog(const struct cibfencer_question *q)
 	const struct cibdevice d = { q->ids, q->configuration, cibxml_find(q->ids, WATCHDOG_ID) };
 	struct method m = { .usable = CIBDEVICE_NO, .effect = CIBDEVICE_LEAVES_RUNNING };
 
-	if (!cibfencer_has_watchdog(q->ids, q->configuration))
+	if (q->without_watchdog || !cibfencer_has_watchdog(q->ids, q->configuration))
 		return m;
 	m.usable = CIBDEVICE_YES;
 	if (cibdevice_is(q->ids, d.rsc) && !cibdevice_is_disabled(&d))

@@ -14,6 +14,7 @@ struct cibfencer_question {
 	 * called for devices that are disabled or banned. */
 	bool (*works)(const struct cibdevice *d, const xmlNode *node, void *user);
 	void *user;
+	bool without_watchdog; /* do not count on Pacemaker's wait for sbd's watchdog */
 };
 
 struct cibfencer_verdict {

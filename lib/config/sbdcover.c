@@ -41,10 +41,12 @@ bool sbdcover_is_lacking(const struct sbd_times *sbd, const struct cibfence *cib
 			       "delete the cluster property stonith-watchdog-timeout (or "
 			       "fencing-watchdog-timeout), because sbd has a disk");
 	else if (sbd->has_disk && sbd->msgwait_s < wait_s)
-		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
-			       "make the cluster property stonith-timeout (or fencing-timeout) at "
-			       "least %us, then stop the cluster and raise sbd's msgwait to %u s",
-			       timeout_s, wait_s);
+		(void)snprintf(
+			cure, SBDCOVER_CURE_SIZE,
+			"make the cluster property stonith-timeout (or fencing-timeout), and any "
+			"pcmk_reboot_timeout or pcmk_off_timeout of sbd's device, at least %us, "
+			"then stop the cluster and raise sbd's msgwait to %u s",
+			timeout_s, wait_s);
 	else if (!sbd->has_disk && cib->watchdog_wait_s < wait_s)
 		(void)snprintf(cure, SBDCOVER_CURE_SIZE,
 			       "make the cluster property stonith-timeout (or fencing-timeout) at "

@@ -6,7 +6,7 @@
 #include "cib/cibfence.h"
 #include "config/config.h"
 
-enum { SBDCOVER_CURE_SIZE = 160 };
+enum { SBDCOVER_CURE_SIZE = 240 };
 
 /* returns: how much longer Pacemaker waits for sbd than sbd's watchdog needs. It is 0 if anything
  * may start without that wait, or if a time is not known. */

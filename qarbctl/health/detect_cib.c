@@ -27,7 +27,8 @@ static const struct {
 static enum problem_id problem_of(const struct crmcheck_finding *f)
 {
 	for (size_t i = 0; i < ARRAY_SIZE(rules); i++)
-		if (strcmp(rules[i].rule, f->rule) == 0)
+		if (strcmp(rules[i].rule, f->rule) == 0 &&
+		    (f->error || rules[i].problem != PROBLEM_CIB_UNSAFE))
 			return rules[i].problem;
 	return f->error ? PROBLEM_CIB_ERROR : PROBLEM_CIB_WARNING;
 }

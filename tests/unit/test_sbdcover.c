@@ -35,7 +35,7 @@ static const struct {
 	{ WATCHDOG(5), { .known = true, .watchdog_wait_s = 90 }, false, "before it starts any" },
 	{ DISK(15, 50), FENCE_SBD, true, NULL },
 	{ DISK(15, 49), FENCE_SBD, false, "msgwait to 50 s" },
-	{ DISK(10, 20), FENCE_SBD, false, "timeout) at least 54s, then stop the cluster" },
+	{ DISK(10, 20), FENCE_SBD, false, "pcmk_off_timeout of sbd's device, at least 54s, then" },
 	{ DISK(15, 90), WAITS(90), false, "delete the cluster property" },
 	{ { .in_use = true, .cure = "repair it" }, WAITS(90), false, "repair it" },
 	{ { .in_use = false }, WAITS(90), false, NULL },
