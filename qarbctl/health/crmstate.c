@@ -5,6 +5,7 @@
 #include <libxml/xpathInternals.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "qarbctl/shared/crmcheck.h"
 #include "sys/clock.h"
@@ -64,6 +65,15 @@ const char *crmstate_text(xmlXPathContext *x, xmlNode *from, const char *path)
 bool crmstate_holds(xmlXPathContext *x, xmlNode *from, const char *condition)
 {
 	return strcmp(crmstate_text(x, from, status_text("boolean(%s)", condition)), "true") == 0;
+}
+
+/* crm_mon gives the local time. What follows the seconds differs between its releases. */
+long long crmstate_end_s(xmlXPathContext *x, xmlNode *from, const char *path)
+{
+	const char *text = crmstate_text(x, from, status_text("%s/@completed", path));
+	struct tm end = { .tm_isdst = -1 };
+
+	return strptime(text, "%F %T", &end) != NULL ? mktime(&end) : 0;
 }
 
 xmlNode *crmstate_root(const xmlXPathContext *x)

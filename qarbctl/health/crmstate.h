@@ -19,6 +19,8 @@ void crmstate_set(xmlXPathContext *x, const char *variable, const char *text);
 /* returns: the value of an expression, as status_text(). */
 const char *crmstate_text(xmlXPathContext *x, xmlNode *from, const char *path);
 bool crmstate_holds(xmlXPathContext *x, xmlNode *from, const char *condition);
+/* in: path, of a fencing.  returns: when it ended, in seconds since 1970; or 0. */
+long long crmstate_end_s(xmlXPathContext *x, xmlNode *from, const char *path);
 xmlNode *crmstate_root(const xmlXPathContext *x);
 /* returns: the elements that a path selects, for the caller to free.  out: count. */
 xmlXPathObject *crmstate_select(xmlXPathContext *x, const char *path, int *count);

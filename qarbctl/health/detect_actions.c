@@ -2,6 +2,7 @@
 /* Finds the failed actions and pending fencings that crm_mon lists. A simulation knows of no
  * fencing that is under way, and lets every action succeed. So these facts outrank it. */
 #include <string.h>
+#include <time.h>
 
 #include "qarbctl/health/services.h"
 
@@ -86,6 +87,16 @@ static void check_failures(struct health *h, xmlXPathContext *x, const struct ta
 	xmlXPathFreeObject(found);
 }
 
+/* The end of a fencing is rounded down to a second. */
+static void check_fenced(struct health *h, xmlXPathContext *x, struct health_node *n)
+{
+	long long end_s = crmstate_end_s(x, crmstate_root(x), FENCINGS "[@status='success']");
+	long long ago_s = time(NULL) - end_s - 1;
+
+	if (end_s != 0)
+		health_note_fenced(h, n, ago_s > 0 ? (uint64_t)ago_s * 1000 : 0);
+}
+
 /* A node that has rejoined is fenced all the same. health_foresee() names the missing ones. */
 static void check_fencings(struct health *h, xmlXPathContext *x)
 {
@@ -95,12 +106,13 @@ static void check_fencings(struct health *h, xmlXPathContext *x)
 		crmstate_set(x, "node", crmstate_text(x, crmstate_root(x), path));
 		if (crmstate_holds(x, crmstate_root(x), FAILURE_CONFIRMED))
 			health_raise_failed_fencing(h, i, PROBLEM_FENCING_FAILED);
-		if ((h->members & slot_bit(i)) == 0 ||
-		    !crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS))
-			continue;
-		h->node[i].note = "is being fenced";
-		PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);
-		verdict_count_leaving(h, slot_bit(i));
+		if ((h->missing & slot_bit(i)) != 0) {
+			check_fenced(h, x, &h->node[i]);
+		} else if (crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS)) {
+			h->node[i].note = "is being fenced";
+			PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);
+			verdict_count_leaving(h, slot_bit(i));
+		}
 	}
 }
 

@@ -2,8 +2,6 @@
 /* Finds the fence devices that have failed, run nowhere or are not monitored, by what Pacemaker has
  * recorded. A node without any device is an error of the configuration, which detect_cib() finds.
  */
-#include <time.h>
-
 #include "cib/cibactive.h"
 #include "cib/cibfencer.h"
 #include "qarbctl/health/crmstate.h"
@@ -51,7 +49,7 @@ static long long failed_at_s(const xmlNode *state, const xmlNode *device)
 }
 
 /* The fencer also uses a device that has failed to start, and Pacemaker keeps that failure after a
- * repair. crm_mon gives the local time of a fencing, and not its device. */
+ * repair. crm_mon does not name the device of a fencing. */
 static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, long long since_s)
 {
 	xmlXPathContext *x = crmstate_open(h);
@@ -65,10 +63,8 @@ static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, l
 		x, CRMSTATE_FENCINGS "[@status='success'][not(" CRMSTATE_BY_HAND ")]", &count);
 	for (int i = 0; i < count && !fenced; i++) {
 		xmlNode *event = found->nodesetval->nodeTab[i];
-		struct tm end = { .tm_isdst = -1 };
 
-		fenced = strptime(crmstate_text(x, event, "@completed"), "%F %T", &end) != NULL &&
-			 mktime(&end) > since_s &&
+		fenced = crmstate_end_s(x, event, ".") > since_s &&
 			 cibdevice_covers(d, crmstate_text(x, event, "@target")) != CIBDEVICE_NO;
 	}
 	xmlXPathFreeObject(found);

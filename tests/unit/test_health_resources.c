@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health` and the services that Pacemaker would not move. */
+#include <time.h>
+
 #include "fixture_cluster.h"
 #include "qarbctl/shared/crmcheck.h"
+#include "qarbctl/shared/ctl.h"
 
 #define RESOURCE(id, agent, more, node)                                                            \
 	"<resource id='" id "' resource_agent='" agent "' " more "><node id='" node "'/></"        \
@@ -417,6 +420,42 @@ static void no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline(void
 	free(l);
 }
 
+/* Its slot tells how its qarbd ended, and not that the machine has lost power since. */
+static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(void **state)
+{
+	static const struct {
+		const char *code;
+		time_t ago_s;
+		bool left;
+	} cases[] = {
+		{ "node-fenced", 1, true },
+		{ "node-fenced", 1, false },
+		{ "node-left", 3600, true },
+		{ "peer-without-corosync", 3600, false },
+	};
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	struct peer_status *node2 = &shown.status.arb.disk[0].peer[1];
+
+	(void)state;
+	l->node[1].up = false;
+	lab_run(l, 7000);
+	cluster_ring(l, 1);
+	lab_run(l, 8000);
+	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
+		const char *event = status_text(
+			"<fence_event action='reboot' target=\"it's\" status='success' "
+			"completed='%s'/>",
+			ctl_local_time(time(NULL) - cases[i].ago_s));
+
+		cluster_ask(l, 0, 0);
+		node2->state = cases[i].left ? SLOT_LEAVING : SLOT_RUNNING;
+		node2->at_work = !cases[i].left;
+		memset(&node2->ring, 0, sizeof(node2->ring));
+		assert_string_equal(codes_of(examine_with(DB, event)), cases[i].code);
+	}
+	free(l);
+}
+
 #define IN_ROLE(id, role, node) RESOURCE(id, "ocf:a:b", "managed='true' role='" role "'", node)
 
 static int show_examined(int argc, char **argv)
@@ -477,6 +516,7 @@ int main(void)
 		cmocka_unit_test(a_failed_action_withdraws_the_failovers_that_would_repeat_it),
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
 		cmocka_unit_test(a_confirmation_by_hand_repairs_no_fence_device),
+		cmocka_unit_test(a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker),
 		cmocka_unit_test(no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 		cmocka_unit_test(the_table_shows_what_runs_on_each_member),
