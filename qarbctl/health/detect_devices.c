@@ -10,7 +10,9 @@
 struct survey {
 	struct health *h;
 	const struct cibusage_cluster *c;
-	const xmlNode *failed; /* one that has failed to start on another member, or NULL */
+	const xmlNode *failed; /* one that has failed on another member, or NULL */
+	const char *failure;   /* how */
+	bool doubtful;	       /* one has failed on any member, and runs nowhere */
 };
 
 static bool runs_anywhere(const struct cibusage_cluster *c, const xmlNode *device)
@@ -29,23 +31,52 @@ static bool runs_anywhere(const struct cibusage_cluster *c, const xmlNode *devic
 	return false;
 }
 
-static bool failed_anywhere(const struct cibusage_cluster *c, const xmlNode *device)
+/* A device may be stopped only because its node is away. Then that node is the problem. */
+static bool pacemaker_may_start(const struct health *h, const struct cibusage_cluster *c,
+				const xmlNode *device)
 {
-	for (CIBXML_EACH(state, c->status, "node_state"))
-		if (cibactive_is_member(state) && cibactive_start_failed(c, state, device))
-			return true;
-	return false;
+	if (h->s->arb.evict.maintenance || cibusage_unmanaged(c, device))
+		return false;
+	/* Pacemaker is still at work. */
+	if (health_has(h, PROBLEM_RESOURCE_STARTING))
+		return false;
+	return h->missing == 0 && h->able == h->members;
 }
 
-/* returns: when the device last failed on this node, in seconds since 1970. */
-static long long failed_at_s(const xmlNode *state, const xmlNode *device)
+/* returns: the last operation of the device that has failed on this node, or NULL. */
+static const xmlNode *last_failure(const xmlNode *state, const xmlNode *device)
 {
 	const xmlNode *history = cibusage_child_with(cibusage_histories(state), "lrm_resource",
 						     "id", cibxml_id(device));
-	const xmlNode *op = cibusage_child_with(
-		history, "lrm_rsc_op", "id", status_text("%s_last_failure_0", cibxml_id(device)));
 
-	return cibvalue_number(cibxml_attribute(op, "last-rc-change"), INT64_MAX);
+	return cibusage_child_with(history, "lrm_rsc_op", "id",
+				   status_text("%s_last_failure_0", cibxml_id(device)));
+}
+
+/* A failed monitor stays in the history after a restart that has cured it.
+ * returns: the words for {value}, or NULL if the device has not failed on this node. */
+static const char *failure_on(const struct health *h, const struct cibusage_cluster *c,
+			      const xmlNode *state, const xmlNode *device)
+{
+	if (!cibactive_is_member(state))
+		return NULL;
+	if (cibactive_start_failed(c, state, device))
+		return "to start";
+	if (cibvalue_number(cibxml_attribute(last_failure(state, device), "interval"), 0) != 0 &&
+	    !runs_anywhere(c, device) && pacemaker_may_start(h, c, device))
+		return "its monitor";
+	return NULL;
+}
+
+static const char *failure_anywhere(const struct health *h, const struct cibusage_cluster *c,
+				    const xmlNode *device)
+{
+	const char *failure = NULL;
+
+	for (CIBXML_EACH(state, c->status, "node_state"))
+		if (failure == NULL)
+			failure = failure_on(h, c, state, device);
+	return failure;
 }
 
 /* The fencer also uses a device that has failed to start, and Pacemaker keeps that failure after a
@@ -77,13 +108,20 @@ static bool device_works(const struct cibdevice *d, const xmlNode *node, void *u
 	struct survey *s = user;
 	const xmlNode *state = cibusage_child_with(s->c->status, "node_state", "id",
 						   cibxml_id(node));
+	const char *failure = failure_on(s->h, s->c, state, d->rsc);
+	const char *at = cibxml_attribute(last_failure(state, d->rsc), "last-rc-change");
 
 	if (!cibactive_is_member(state))
 		return false;
-	if (cibdevice_is_disabled(d) || !cibactive_start_failed(s->c, state, d->rsc))
+	if (cibdevice_is_disabled(d))
+		return true;
+	if (failure_anywhere(s->h, s->c, d->rsc) != NULL && !runs_anywhere(s->c, d->rsc))
+		s->doubtful = true;
+	if (failure == NULL)
 		return true;
 	s->failed = d->rsc;
-	return may_have_fenced_since(s->h, d, failed_at_s(state, d->rsc));
+	s->failure = failure;
+	return may_have_fenced_since(s->h, d, cibvalue_number(at, INT64_MAX));
 }
 
 static void check_node(struct health *h, const struct cibusage_cluster *c, uint8_t i)
@@ -107,13 +145,14 @@ static void check_node(struct health *h, const struct cibusage_cluster *c, uint8
 		verdict_depends_on(h, slot_bit(i));
 		verdict_count_exposed(h);
 		if (s.failed != NULL)
-			PROBLEM_RAISE(
-				h, FENCE_DEVICE_FAILED, .node = n, .what = cibxml_id(s.failed),
-				.detail = status_text("%s has no working fence device", n->name));
+			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = n,
+				      .what = cibxml_id(s.failed), .value = s.failure,
+				      .detail = status_text("%s has no working fence device",
+							    n->name));
 	} else if (fenced != CIBDEVICE_YES) {
 		PROBLEM_RAISE(h, FENCING_UNCHECKED, .node = n, .detail = cibfencer_doubt(fenced));
 		verdict_count_unchecked(h, slot_bit(i));
-	} else if (s.failed != NULL && !runs_anywhere(c, s.failed)) {
+	} else if (s.doubtful) {
 		/* The level that is left may be one that only waits. */
 		verdict_count_unchecked(h, slot_bit(i));
 	}
@@ -144,30 +183,20 @@ static bool lacks_monitor(const struct cibdevice *d)
 	return true;
 }
 
-/* A device may be stopped only because its node is away. Then that node is the problem. */
-static bool pacemaker_may_start(const struct health *h, const struct cibusage_cluster *c,
-				const xmlNode *device)
-{
-	if (h->s->arb.evict.maintenance || cibusage_unmanaged(c, device))
-		return false;
-	/* Pacemaker is still at work. */
-	if (health_has(h, PROBLEM_RESOURCE_STARTING))
-		return false;
-	return h->missing == 0 && h->able == h->members;
-}
-
 static void check_device(struct health *h, const struct cibusage_cluster *c, const xmlNode *rsc)
 {
 	const struct cibdevice d = { c->ids, c->configuration, rsc };
+	const char *failure = failure_anywhere(h, c, rsc);
 
 	if (cibdevice_is_disabled(&d))
 		return;
 	if (runs_anywhere(c, rsc)) {
 		if (lacks_monitor(&d))
 			PROBLEM_RAISE(h, FENCE_UNMONITORED, .what = cibxml_id(rsc));
-	} else if (failed_anywhere(c, rsc)) {
+	} else if (failure != NULL) {
 		if (!health_has(h, PROBLEM_FENCE_DEVICE_FAILED))
-			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .what = cibxml_id(rsc));
+			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .what = cibxml_id(rsc),
+				      .value = failure);
 	} else if (pacemaker_may_start(h, c, rsc)) {
 		PROBLEM_RAISE(h, RESOURCE_STOPPED, .what = cibxml_id(rsc), .value = "started",
 			      .detail = "the cause is not known");

@@ -14,6 +14,12 @@
 		"<lrm_rsc_op id='" rsc "_last_failure_0' on_node='node" node                       \
 		"' operation='start' call-id='90' op-status='0' interval='0' "                     \
 		"rc-code='1' last-rc-change='1766000000' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+/* As Pacemaker records it for a device that stays stopped afterwards. */
+#define FAILED_MONITOR(node, rsc)                                                                  \
+	"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                               \
+		"<lrm_rsc_op id='" rsc "_last_failure_0' on_node='node" node                       \
+		"' operation='monitor' call-id='90' op-status='0' interval='3000' rc-code='1' "    \
+		"transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 #define FAILED_PROBE(node, rsc, code)                                                              \
 	"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']/lrm_rsc_op", "rc-code=" code
 #define WORN_OUT(node, rsc) ON(node, "fail-count-" rsc "#start_0", "INFINITY")
