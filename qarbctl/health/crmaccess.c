@@ -53,9 +53,11 @@ const char *health_cib(const struct health *h)
 {
 	static char *cib;
 	static uint64_t keep_until_ms;
+	static struct ring_id ring;
 	uint64_t now_ms = clock_now_ms();
 
-	if (now_ms >= keep_until_ms) {
+	if (now_ms >= keep_until_ms || !ring_same(&ring, &h->s->arb.view.ring)) {
+		ring = h->s->arb.view.ring;
 		free(cib);
 		cib = crmcheck_cib(health_wait_ms(h));
 		cib_hangs = cib == NULL && clock_now_ms() >= now_ms + health_wait_ms(h);

@@ -10,18 +10,20 @@
 #include "qarbctl/shared/crmcheck.h"
 #include "sys/clock.h"
 
-/* returns: the state of the cluster, or NULL. It is kept for the next calls. */
-static xmlDoc *read_state(uint32_t timeout_ms)
+/* returns: the state of the cluster, or NULL. It is kept for the next calls in this ring. */
+static xmlDoc *read_state(const struct health *h)
 {
 	static xmlDoc *state;
 	static uint64_t keep_until_ms;
+	static struct ring_id ring;
 	char *text;
 
-	if (clock_now_ms() < keep_until_ms)
+	if (clock_now_ms() < keep_until_ms && ring_same(&ring, &h->s->arb.view.ring))
 		return state;
+	ring = h->s->arb.view.ring;
 	xmlFreeDoc(state);
 	state = NULL;
-	text = crmcheck_state(timeout_ms);
+	text = crmcheck_state(health_wait_ms(h));
 	if (text != NULL)
 		state = xmlReadMemory(text, (int)strlen(text), NULL, NULL,
 				      XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
@@ -38,7 +40,7 @@ xmlXPathContext *crmstate_open(struct health *h)
 	/* If the CIB manager hangs, wait for it only once. */
 	if (health_cib(h) == NULL)
 		return NULL;
-	state = read_state(health_wait_ms(h));
+	state = read_state(h);
 	x = state != NULL ? xmlXPathNewContext(state) : NULL;
 	if (x == NULL)
 		health_raise_unchecked(h, "crm_mon has failed");

@@ -33,7 +33,7 @@ static const char monitor_help[] =
 	"  -h, --help            print this and exit\n";
 
 /* returns: the health, or NULL if this user may not ask. */
-static const struct health *look(struct ctl_reply *reply)
+static const struct health *look_once(struct ctl_reply *reply)
 {
 	static struct ipc_response r;
 
@@ -43,6 +43,19 @@ static const struct health *look(struct ctl_reply *reply)
 	if (reply->exit_code == COMMAND_NOT_PERMITTED)
 		return NULL;
 	return health_examine_without_status(reply);
+}
+
+/* Pacemaker's tools wait while a node is lost. Their answers then do not fit the earlier status. */
+static const struct health *look(struct ctl_reply *reply)
+{
+	static struct ipc_response r;
+	const struct health *h = look_once(reply);
+
+	if (reply->exit_code != COMMAND_DONE ||
+	    ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r).exit_code != COMMAND_DONE ||
+	    ring_same(&r.status.arb.view.ring, &h->s->arb.view.ring))
+		return h;
+	return look_once(reply);
 }
 
 static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
