@@ -26,8 +26,8 @@
 #define STARTWAIT_REASON "/run/qarb-wait/reason"
 /* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote. */
 #define STARTWAIT_PRIMARY STATE_DIR "/awaited-primary"
-/* A node that boots later than that learns of the wait from this process group of corosync. */
-#define STARTWAIT_GROUP "qarb-wait"
+/* A node that boots later learns that ID from a process group of corosync: it follows this name. */
+#define STARTWAIT_GROUP "qarb-wait-"
 /* The promotion score that PAF gives its primary, as a permanent node attribute. */
 #define STARTWAIT_PAF_PRIMARY "1001"
 
@@ -44,6 +44,7 @@ struct startwait {
 	uint64_t begin_ms;
 	uint64_t answered_ms; /* the last status of qarbd */
 	uint32_t primary_id;  /* 0: none */
+	uint32_t joined_id;   /* in the name of the group that this process has joined */
 	const char *primary_name;
 	enum awaited held_for;	/* in STARTWAIT_REASON */
 	enum awaited announced; /* in the log */
@@ -119,40 +120,60 @@ static bool startwait_applies(void)
 	       unit_has("pacemaker", "ExecMainStartTimestampMonotonic", "0");
 }
 
-/* Whether a process on any member has joined this group. */
-static bool group_exists(const char *name)
+/* returns: what follows the prefix in the name of a process group of any member, or NULL. */
+static const char *group_find(const char *prefix)
 {
-	const char *line = CHANGE_ASK("corosync-cpgtool") ? strstr(change_output, name) : NULL;
+	const char *line = CHANGE_ASK("corosync-cpgtool") ? strstr(change_output, prefix) : NULL;
 
-	return line != NULL && line > change_output && line[-1] == '\n';
+	if (line == NULL || line == change_output || line[-1] != '\n')
+		return NULL;
+	return line + strlen(prefix);
 }
 
 /* The membership ends with this process. Without it, other nodes only wait less. */
-static void group_join(void)
+static void group_join(struct startwait *w)
 {
-	static const struct cpg_name group = { sizeof(STARTWAIT_GROUP) - 1, STARTWAIT_GROUP };
 	static cpg_callbacks_t none;
 	static cpg_handle_t handle;
-	static bool connected, joined;
+	struct cpg_name group = { 0 };
 
-	connected = connected || cpg_initialize(&handle, &none) == CS_OK;
-	joined = joined || (connected && cpg_join(handle, &group) == CS_OK);
+	if (w->joined_id == w->primary_id)
+		return;
+	(void)cpg_finalize(handle);
+	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), STARTWAIT_GROUP "%u",
+					  w->primary_id);
+	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
+		w->joined_id = w->primary_id;
+}
+
+static uint32_t find_primary(const struct startwait *w, const struct ipc_status *s)
+{
+	const char *awaited_by_others;
+
+	/* That is newer than the record of an earlier boot. */
+	if (s->arb.last_primary != 0)
+		return s->arb.last_primary;
+	if (w->primary_id != 0 || !s->arb.quorate)
+		return w->primary_id;
+	/* A qnetd stores nothing. */
+	if (!policy_has_slots(&s->arb.policy))
+		return cib_primary_of(s->arb.node_id);
+	awaited_by_others = group_find(STARTWAIT_GROUP);
+	return awaited_by_others != NULL ? (uint32_t)strtoul(awaited_by_others, NULL, 10) : 0;
 }
 
 static void note_primary(struct startwait *w, const struct ipc_status *s)
 {
-	/* A qnetd stores nothing. The CIB is read only when its answer matters. */
-	if (w->primary_id == 0 && !policy_has_slots(&s->arb.policy) && s->arb.quorate)
-		w->primary_id = cib_primary_of(s->arb.node_id);
-	if (w->primary_id == 0 && s->arb.last_primary != 0) {
-		w->primary_id = s->arb.last_primary;
-		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", w->primary_id), 0644);
-	}
-	if (w->primary_id == 0)
+	uint32_t primary_id = find_primary(w, s);
+
+	if (primary_id == 0)
 		return;
-	if (w->primary_name == NULL)
-		w->primary_name = status_text("%s", status_node_called(s, w->primary_id));
-	group_join();
+	if (primary_id != w->primary_id && policy_has_slots(&s->arb.policy))
+		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", primary_id), 0644);
+	if (primary_id != w->primary_id || w->primary_name == NULL)
+		w->primary_name = status_text("%s", status_node_called(s, primary_id));
+	w->primary_id = primary_id;
+	group_join(w);
 }
 
 static bool awaits_primary(const struct startwait *w, const struct ipc_status *s)
@@ -167,16 +188,14 @@ static bool awaits_primary(const struct startwait *w, const struct ipc_status *s
 	    waited_ms >= STARTWAIT_PRIMARY_MS)
 		return false;
 	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
-	if (group_exists("crmd"))
+	if (group_find("crmd") != NULL)
 		return false;
 	if (w->primary_id != 0)
 		return !members_contain(&s->arb.view.members, w->primary_id);
 	if (!has_slots)
 		return false;
 	/* Two of three nodes have quorum before they have read the arbiter. */
-	if (s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS)
-		return true;
-	return group_exists(STARTWAIT_GROUP);
+	return s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS;
 }
 
 static enum awaited startwait_look(struct startwait *w)

@@ -26,6 +26,7 @@
 	"</instance_attributes></node><node id='2'><instance_attributes id='b'>" of_node2          \
 	"</instance_attributes></node></nodes><resources><master id='m'/></resources>"             \
 	"</configuration></cib>"
+#define WAITS_FOR(id) "Group Name\nqarb-wait-" id "\n\t\t103\t3 (192.0.2.3)\nqarb"
 #define PRIMARY SCORE("master-pg", "1001")
 #define STANDBY SCORE("master-pg", "1000")
 
@@ -36,13 +37,14 @@ static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
 	bool pacemaker_ran, no_qarbd, any, qnetd;
 	bool crashed; /* an earlier process has left its reason */
-	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s;
+	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	const char *recorded, *group;
 	int start_s; /* the expected start of Pacemaker */
 } * boot;
 static uint64_t now_ms, ready_ms;
 static int started_s;
-static bool has_reason, has_record, joined;
+static bool has_reason, has_record;
+static char record[16], joined[CPG_MAX_NAME_LENGTH];
 
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
@@ -109,7 +111,9 @@ bool __wrap_change_run(const char *const argv[], bool report)
 
 	(void)report;
 	if (strcmp(argv[0], "corosync-cpgtool") == 0) {
-		answer = boot->group != NULL ? boot->group : "Group Name\nqarb";
+		answer = "Group Name\nqarb";
+		if (boot->group != NULL && !has_passed(boot->group_ends_s))
+			answer = boot->group;
 	} else if (strcmp(argv[1], "show") != 0) {
 		assert_string_equal(argv[4], "pacemaker");
 		assert_false(has_reason);
@@ -133,7 +137,7 @@ bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
 {
 	(void)mode;
 	if (strstr(path, "reason") == NULL)
-		assert_string_equal(text, "1\n");
+		(void)snprintf(record, sizeof(record), "%s", text);
 	return __wrap_node_mark(path, true);
 }
 
@@ -159,8 +163,7 @@ cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callback
 cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
 {
 	(void)handle;
-	assert_string_equal(group->value, "qarb-wait");
-	joined = true;
+	(void)snprintf(joined, sizeof(joined), "%.*s", (int)group->length, group->value);
 	return CS_OK;
 }
 
@@ -171,6 +174,7 @@ static void play(const struct boot *cases, size_t count)
 		ready_ms = UINT64_MAX;
 		started_s = UNTOUCHED;
 		has_reason = boot->crashed;
+		record[0] = joined[0] = '\0';
 		assert_true(startwait_run());
 		assert_int_equal(started_s, boot->start_s);
 		assert_true(ready_ms <= 10000);
@@ -223,12 +227,38 @@ static void the_former_primary_is_awaited_for_five_minutes(void **state)
 		{ .primary = 1, .any = true, .start_s = 0 },
 		{ .primary = 1, .group = "Group Name\ncrmd", .start_s = 0 },
 		{ .recorded = "1\n", .start_s = 300 },
-		{ .group = "Group Name\nqarb-wait", .start_s = 300 },
 	};
 
 	(void)state;
 	play(cases, ARRAY_SIZE(cases));
-	assert_true(joined);
+}
+
+static void a_later_standby_learns_the_primary_from_one_that_waits(void **state)
+{
+	static const struct boot cases[] = {
+		{ .group = WAITS_FOR("2"), .start_s = 0 },
+		{ .group = WAITS_FOR("1"), .primary_back_s = 60, .start_s = 60 },
+		{ .group = WAITS_FOR("3"), .primary = 1, .primary_back_s = 60, .start_s = 60 },
+		/* The other standby reboots. */
+		{ .group = WAITS_FOR("1"), .group_ends_s = 40, .start_s = 300 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+	assert_string_equal(record, "1\n");
+	assert_string_equal(joined, "qarb-wait-1");
+}
+
+static void the_arbiter_knows_better_than_the_record_of_an_earlier_wait(void **state)
+{
+	static const struct boot cases[] = {
+		{ .recorded = "1\n", .primary = 3, .primary_back_s = 60, .start_s = 300 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+	assert_string_equal(record, "3\n");
+	assert_string_equal(joined, "qarb-wait-3");
 }
 
 static void with_a_qnetd_the_saved_scores_of_paf_name_the_primary(void **state)
@@ -261,6 +291,8 @@ int main(void)
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
+		cmocka_unit_test(a_later_standby_learns_the_primary_from_one_that_waits),
+		cmocka_unit_test(the_arbiter_knows_better_than_the_record_of_an_earlier_wait),
 		cmocka_unit_test(with_a_qnetd_the_saved_scores_of_paf_name_the_primary),
 	};
 

@@ -13,6 +13,10 @@ has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pace
 health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
 nobody_fenced_itself() { ! grep -E '(node.) fences \1' "$shared/events"; }
 
+lag() {
+	on "$1" nft 'add table inet lag; add chain inet lag in { type filter hook input priority 0; }; add rule inet lag in tcp sport 5432 drop'
+}
+
 # The addresses and the packet filter of a machine outlast its power.
 lose_power() {
 	power_off "$1" || return
@@ -36,8 +40,7 @@ standby_waits() {
 power_fails_with_lag() {
 	step "node2 replicates" within 120 is_ready node1
 	step "it may be promoted" within 30 has_saved_score node2 1000
-	step "it begins to lag" on node2 nft \
-		'add table inet lag; add chain inet lag in { type filter hook input priority 0; }; add rule inet lag in tcp sport 5432 drop'
+	step "it begins to lag" lag node2
 	step "node1 commits a row" sql node1 'insert into t default values'
 	step "both nodes lose power" both lose_power
 	standby_waits
