@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl health`, and `qarbctl monitor`, which repeats it. */
 #include <sys/ioctl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "qarbctl/health/accept.h"
@@ -56,6 +57,23 @@ static const struct health *look(struct ctl_reply *reply)
 	    ring_same(&r.status.arb.view.ring, &h->s->arb.view.ring))
 		return h;
 	return look_once(reply);
+}
+
+/* To wake a cluster takes some heartbeats, and Pacemaker is asked meanwhile. The next look finds
+ * these answers kept. */
+static void wake(void)
+{
+	struct ctl_reply reply;
+	pid_t pid = fork();
+
+	if (pid > 0) {
+		(void)look_once(&reply);
+		(void)waitpid(pid, NULL, 0);
+		return;
+	}
+	ctl_wake();
+	if (pid == 0)
+		_exit(0);
 }
 
 static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
@@ -122,7 +140,7 @@ int health_main(int argc, char **argv)
 	quiet_until_ms = clock_now_ms() + WAIT_QUIET_MS;
 	/* Monitoring calls --check again and again. */
 	if (!check)
-		ctl_wake();
+		wake();
 	h = look(&reply);
 	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
 		if (clock_now_ms() >= quiet_until_ms)
