@@ -262,6 +262,25 @@ static void an_outage_needs_neither_the_scheduler_nor_the_bridge(void **state)
 	free(l);
 }
 
+/* Until a node has joined the DC, its CIB has no status. */
+static void a_node_whose_pacemaker_starts_does_not_know_what_runs(void **state)
+{
+	static const char *const edits[] = { THEN, "//node_state", "", NULL };
+	const struct health *h;
+	struct lab *l;
+
+	(void)state;
+	skip_without_scheduler();
+	l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	cluster_ask(l, 0, 0);
+	cluster_cib = scheduler_text(scheduler_cib(2, edits));
+	h = examine();
+	assert_false(health_has(h, PROBLEM_RESOURCE_STOPPED) && h->down_count != 0);
+	assert_true(health_has(h, PROBLEM_CIB_UNCHECKED));
+	assert_false(h->services_checked);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -271,6 +290,7 @@ int main(void)
 		cmocka_unit_test(an_unmanaged_service_runs_on_a_node_that_has_left),
 		cmocka_unit_test(a_service_without_a_known_obstacle_is_not_blamed),
 		cmocka_unit_test(a_failed_fencing_comes_before_what_the_scheduler_says),
+		cmocka_unit_test(a_node_whose_pacemaker_starts_does_not_know_what_runs),
 		cmocka_unit_test(an_outage_needs_neither_the_scheduler_nor_the_bridge),
 	};
 
