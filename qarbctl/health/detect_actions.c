@@ -125,6 +125,22 @@ static void check_missing(struct health *h, xmlXPathContext *x)
 			verdict_count_offline(h, slot_bit(i));
 }
 
+/* A node that was removed can return to the CIB. It is unclean after the next start of all nodes.
+ */
+static void check_unlisted(struct health *h, xmlXPathContext *x)
+{
+	const char *path = "/*/nodes/node[@type='member'][@unclean='true']", *name;
+
+	for (uint32_t i = 0; i < h->s->node_count; i++)
+		path = status_text("%s[@id!='%u']", path, h->node[i].node_id);
+	name = crmstate_text(x, crmstate_root(x), status_text("%s/@name", path));
+	if (name[0] != 0)
+		PROBLEM_RAISE(h, UNLISTED_UNCLEAN, .what = name,
+			      .value = status_text("make sure that %s runs no service, and run "
+						   "'crm_node --remove %s --force'",
+						   name, name));
+}
+
 void detect_actions(struct health *h)
 {
 	xmlXPathContext *x = health_sees_pacemaker(h) ? crmstate_open(h) : NULL;
@@ -134,6 +150,7 @@ void detect_actions(struct health *h)
 	services_list(h, x);
 	check_fencings(h, x);
 	check_missing(h, x);
+	check_unlisted(h, x);
 	for (size_t i = 0; i < ARRAY_SIZE(actions); i++)
 		check_failures(h, x, &actions[i]);
 	xmlXPathFreeContext(x);

@@ -456,6 +456,27 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 	free(l);
 }
 
+/* `crm_node --remove` can leave a node in the controller's cache, and so it returns to the CIB. */
+static void an_unclean_node_outside_the_nodelist_blocks_every_failover(void **state)
+{
+	struct lab *l = cluster_new((struct shape){ .nodes = 2, .arbiters = 1 });
+	const struct health *h;
+
+	(void)state;
+	cluster_ask(l, 0, 0);
+	crm_mon = STATE("<node id='3' name='old' type='member' unclean='false'/>"
+			"<node id='far' name='far' type='remote' unclean='true'/>",
+			"");
+	assert_string_equal(codes_of(health_examine(&shown)), "");
+	crm_mon = STATE("<node id='3' name='old' type='member' unclean='true'/>", "");
+	h = health_examine(&shown);
+	assert_string_equal(codes_of(h), "unlisted-node-unclean");
+	assert_non_null(strstr(h->advice, "crm_node --remove old --force"));
+	assert_int_equal(h->verdict, HEALTH_UNPROTECTED);
+	assert_int_equal(h->fatal_nodes, h->members);
+	free(l);
+}
+
 #define IN_ROLE(id, role, node) RESOURCE(id, "ocf:a:b", "managed='true' role='" role "'", node)
 
 static int show_examined(int argc, char **argv)
@@ -517,6 +538,7 @@ int main(void)
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
 		cmocka_unit_test(a_confirmation_by_hand_repairs_no_fence_device),
 		cmocka_unit_test(a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker),
+		cmocka_unit_test(an_unclean_node_outside_the_nodelist_blocks_every_failover),
 		cmocka_unit_test(no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),
 		cmocka_unit_test(the_table_shows_what_runs_on_each_member),
