@@ -6,8 +6,9 @@
 . "${here:?}/lab/database.sh"
 
 sql() { as_postgres "$1" "psql -Atqc '$2'"; }
-# Pacemaker lists a primary that has crashed as promoted, so this asks the database.
-is_writable() { [ "$(sql "$1" 'select pg_is_in_recovery()')" = f ]; }
+# Pacemaker lists a primary that has crashed as promoted, so this asks the database. That is also writable for a moment
+# while PAF recovers it, but the address starts only after the promotion.
+is_writable() { on "$1" ip address show dev eth0 | grep -F "${address:?}/" && [ "$(sql "$1" 'select pg_is_in_recovery()')" = f ]; }
 has_rows() { [ "$(sql "$1" 'select count(*) from t')" = "$2" ]; }
 has_saved_score() { on "$1" grep "name=\"master-pg\" value=\"$2\"" /var/lib/pacemaker/cib/cib.xml; }
 health_has() { on "$1" qarbctl health | tr -s ' \n' ' ' | grep -e "$2"; }
