@@ -79,7 +79,7 @@ static void wake(void)
 static int show(const struct health *h, const struct ctl_reply *reply, enum command_form form,
 		uint32_t rows)
 {
-	if (reply->exit_code == COMMAND_DONE) {
+	if (h != NULL && reply->exit_code == COMMAND_DONE) {
 		if (form == FORM_TEXT)
 			health_print(h, rows);
 		else
