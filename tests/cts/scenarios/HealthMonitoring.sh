@@ -56,5 +56,5 @@ scenario()
 	lab_in node1 crm_resource --ban --resource service --node node2 >/dev/null
 	lab_demand 30 reported "a new problem alerts" plugin_says '^QARB CRITICAL - UNPROTECTED: a move or ban' --accept=no-fencing
 	lab_answers node1 12 'problem: a move or ban' "${as_monitor[@]}" /run/counted/qarbctl health --check \
-		--accept=no-fencing,fence-trial-failed
+		--accept=no-fencing,fence-device-failed
 }
