@@ -12,11 +12,15 @@ lab_sbd_only
 scenario_boot() { lab_system_disk node1; }
 
 questions() { lab_in "$1" grep -c 'Current ping state' /var/log/pacemaker/pacemaker.log || :; }
+has_judged_load() { lab_in "$1" grep -q 'New throttle mode: negligible' /var/log/pacemaker/pacemaker.log; }
 
 scenario()
 {
 	local before
 	scene_bridges
+	# The controller logs its first judgement of the load, and a high load every 30 s. That write would hang, too.
+	lab_in node2 crm_attribute --name load-threshold --update 10000%
+	lab_require 75 "the controller of node1 has judged the load" has_judged_load node1
 	lab_in node2 crm_resource --wait --timeout 30s
 	sleep 8 # Pacemaker logs a comparison of the CIBs 5 s after its last change
 	before=$(questions node1)
