@@ -57,6 +57,22 @@ static bool away_is_read(const struct timeline *t, uint32_t node_id)
 	return i < NODES_MAX && t->node[i].read;
 }
 
+/* Pacemaker planned a start without an incident as its reason, and no log has the stop. */
+static bool away_start_is_unexplained(const struct away_outage *o)
+{
+	return o->plan != NULL && o->stop == NULL && !o->provoked;
+}
+
+/* Pacemaker reacts to a silent node, to a fencing, and to a loss of quorum. */
+static bool away_provokes_reaction(const struct timeline_entry *e)
+{
+	if (e->silent != 0)
+		return true;
+	if (e->fact == FACT_FENCED)
+		return e->yes;
+	return e->fact == FACT_QUORUM && !e->yes;
+}
+
 /* ---- whose outage it is ---- */
 
 /* returns: until when Pacemaker's actions are its reaction to the incident. */
@@ -187,7 +203,7 @@ static void away_charge(struct away *a, const struct away_service *s)
 		sum->steps = o->done != NULL ? away_append(sum->steps, away_describe(s))
 					     : sum->steps;
 	}
-	if (o->plan != NULL && o->stop == NULL && !o->provoked && !away_is_read(a->t, i->node_id))
+	if (away_start_is_unexplained(o) && !away_is_read(a->t, i->node_id))
 		sum->doubtful = true;
 	sum->stop = away_older(sum->stop, o->stop);
 	sum->plan = away_older(sum->plan, o->last_plan);
@@ -443,8 +459,7 @@ static void away_follow_all(struct away *a)
 			away_follow(a, away_find(a, e), e);
 		else if (e->fact == FACT_IDLE)
 			away_on_idle(a, e);
-		else if (e->silent != 0 || (e->fact == FACT_FENCED && e->yes) ||
-			 (e->fact == FACT_QUORUM && !e->yes))
+		else if (away_provokes_reaction(e))
 			a->reacting = true;
 	}
 	for (const struct away_service *s = a->service; s < a->service + a->count; s++)

@@ -187,7 +187,7 @@ static bool journal_begins_with_boot(const struct timeline *t, size_t first)
 }
 
 /* A node that is not the DC can log nothing for months. Its boot is an incident if Corosync ran
- * until then, and systemd's last line before from_ms tells that. Any other line is dropped, because
+ * until then, and systemd's last line before from_ms shows that. Any other line is dropped, because
  * it would open an incident whose other lines were not read. */
 static void journal_read_earlier(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
 				 uint64_t end_ms)
