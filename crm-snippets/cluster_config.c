@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/number.h"
-#include "cib/cibproperty.h"
+#include "cib/property.h"
 
 bool cluster_same_name(const char *a, const char *b)
 {

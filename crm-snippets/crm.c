@@ -7,8 +7,8 @@
 
 #include <crm/common/results.h>
 
-#include "cib/cibenv.h"
-#include "config/confile.h"
+#include "cib/programs.h"
+#include "config/corosync_conf.h"
 
 static xmlNode *read_live(void)
 {

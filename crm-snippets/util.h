@@ -6,7 +6,7 @@
 
 #include <glib.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 
 /* returns: zeroed memory. qarb-crm aborts if there is none. */
 void *memory_keep(size_t size);
@@ -56,7 +56,7 @@ bool text_is_usable(const char *name);
  * object. */
 bool text_suits_crmsh(const char *name);
 
-/* dom.c: XML helpers that extend cibxml.h for qarb-crm: lists of elements, searching and editing.
+/* dom.c: XML helpers that extend xml.h for qarb-crm: lists of elements, searching and editing.
  */
 
 bool dom_list_has(xmlNode *const *list, const xmlNode *xml);

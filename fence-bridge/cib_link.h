@@ -5,7 +5,7 @@
 #ifndef QARB_FENCE_BRIDGE_CIB_LINK_H
 #define QARB_FENCE_BRIDGE_CIB_LINK_H
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 
 /* Called after a burst of changes. in: cib, the root of the copy, or NULL if the CIB is gone. */
 typedef void cib_link_reader(const xmlNode *cib);

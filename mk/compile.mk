@@ -80,7 +80,7 @@ pkg-cflags = $(patsubst -I%,-isystem %,$(call pkg-config,--cflags,$1))
 # Functions of a library. The agent's directory lies within the bridge's, but is no part of it.
 directory = $(or $(DIR.$1),lib/$1)
 sources   = $(filter-out %/main.c $(if $(filter bridge,$1),$(DIR.agent)/%), \
-	$(wildcard $(call directory,$1)/*.c $(call directory,$1)/*/*.c))
+	$(wildcard $(call directory,$1)/*.c $(call directory,$1)/*/*.c $(call directory,$1)/*/*/*.c))
 pkgs-of-libraries = $(sort $(foreach l,$1,$(PKGS.$(call module,$(call directory,$l)))))
 
 # Parts of recipes. V=1 shows whole commands, which tools that read a package's build log expect.

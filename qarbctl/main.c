@@ -2,7 +2,7 @@
 /* qarbctl: chooses the command. */
 #include <fcntl.h>
 
-#include "cib/cibenv.h"
+#include "cib/programs.h"
 #include "qarbctl/shared/ctl.h"
 
 static const char main_help[] =

@@ -10,9 +10,9 @@
 
 #include "base/util.h"
 #include "sys/child.h"
-#include "wire/exportname.h"
+#include "wire/witness/exportname.h"
 #include "witness/options.h"
-#include "witness/statedir.h"
+#include "witness/storage/statedir.h"
 #include "witness/unit_options.h"
 
 enum { MAIN_SYSTEMD_MS = 30000 };

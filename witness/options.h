@@ -4,7 +4,7 @@
 #define QARB_WITNESS_OPTIONS_H
 
 #include "cli/command.h"
-#include "witness/service.h"
+#include "witness/server/control_socket.h"
 
 #define WITNESS_STATE "/var/lib/qarb-witness"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Rules about fencing. The vote decides who may continue; only fencing proves that the others have
  * stopped. */
-#include "cib/cibfencer.h"
+#include "cib/fencing/fencer.h"
 #include "crm-snippets/rules/rules.h"
 
 /* How one node can be fenced. */

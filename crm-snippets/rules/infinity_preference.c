@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* No stickiness outweighs a score of INFINITY, and bans on all other nodes prevent a failover. */
-#include "cib/cibobstacle.h"
+#include "cib/scheduler/obstacle.h"
 #include "crm-snippets/rules/rules.h"
 
 static const char *only_node(struct cluster_config *cfg, xmlNode *rsc)

@@ -4,7 +4,7 @@
  * cause them. */
 #include <string.h>
 
-#include "cib/cibscore.h"
+#include "cib/scheduler/score.h"
 #include "crm-snippets/simulate/simulate.h"
 
 /* ---- the cluster in which a handover begins ---- */

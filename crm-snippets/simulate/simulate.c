@@ -5,7 +5,7 @@
 
 #include <crm/common/results.h>
 
-#include "cib/cibscore.h"
+#include "cib/scheduler/score.h"
 
 /* The promotion score that we assume if no agent has set one. */
 static const char simulate_promotion_score[] = "10";

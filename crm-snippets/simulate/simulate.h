@@ -3,7 +3,7 @@
 #ifndef QARB_CRM_SIMULATE_H
 #define QARB_CRM_SIMULATE_H
 
-#include "cib/cibsim.h"
+#include "cib/scheduler/simulate.h"
 #include "crm-snippets/crm.h"
 
 /* Let the scheduler plan one transition. Exits on failure.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/simulate/simulate.h"
 
-#include "cib/cibgraph.h"
+#include "cib/scheduler/graph.h"
 
 static uint64_t timeout_s(const xmlNode *action)
 {

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "crm-snippets/simulate/simulate.h"
 
-#include "cib/cibgraph.h"
+#include "cib/scheduler/graph.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <sys/times.h>
 #include <unistd.h>
 
-#include "cib/cibscore.h"
+#include "cib/scheduler/score.h"
 
 /* Save the CIB as the result of the step so far. returns: the graph of the next transition. */
 static xmlNode *plan_next(const struct cluster_config *cfg, const xmlNode *cib,

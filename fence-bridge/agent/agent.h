@@ -4,7 +4,7 @@
 #define QARB_FENCE_BRIDGE_AGENT_AGENT_H
 
 #include "wire/ipcwire.h"
-#include "model/status.h"
+#include "model/report/status.h"
 
 /* options.c: the parameters. No I/O. */
 

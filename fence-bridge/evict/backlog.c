@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/evict/backlog.h"
 
-#include "cib/cibsim.h"
+#include "cib/scheduler/simulate.h"
 
 enum { BACKLOG_WAIT_MS = 2000 }; /* qarbd gives the bridge up after EVICTWIRE_LOST_MS */
 

@@ -2,7 +2,7 @@
 #include "fence-bridge/evict/probe.h"
 
 #include "base/mutant.h"
-#include "cib/cibfencer.h"
+#include "cib/fencing/fencer.h"
 #include "fence-bridge/evict/fencer.h"
 
 /* With levels, the fencer begins as soon as it has found all their devices. */

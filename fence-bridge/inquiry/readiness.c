@@ -6,8 +6,8 @@
 #include <crm/common/results.h>
 #include <crm/stonith-ng.h>
 
-#include "cib/cibactive.h"
-#include "cib/cibsim.h"
+#include "cib/running.h"
+#include "cib/scheduler/simulate.h"
 #include "client/inquiry.h"
 #include "fence-bridge/inquiry/software.h"
 #include "sys/child.h"

@@ -11,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 #include "client/inquiry.h"
 #include "client/peer.h"
 #include "fence-bridge/inquiry/readiness.h"

@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 
-#include "cib/cibsim.h"
+#include "cib/scheduler/simulate.h"
 #include "client/inquiry.h"
 
 #define OCF_AGENTS "/usr/lib/ocf/resource.d"

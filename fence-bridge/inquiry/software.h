@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "cib/cibusage.h"
+#include "cib/services.h"
 
 /* Print lines of client/inquiry.h. */
 void software_report(const struct cibusage_cluster *c, FILE *out);

@@ -8,7 +8,7 @@
 
 #include <sys/types.h>
 
-#include "cib/cibloss.h"
+#include "cib/scheduler/loss.h"
 #include "cib/cluster_state.h"
 #include "wire/evictwire.h"
 

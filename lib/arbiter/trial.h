@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "model/failure.h"
+#include "model/report/failure.h"
 
 /* Each step with its word in JSON, and what it shows. They run in this order. */
 /* clang-format off */

@@ -11,7 +11,7 @@
 
 #include "model/config.h"
 #include "model/decree.h"
-#include "model/log_event.h"
+#include "model/report/log_event.h"
 
 enum {
 	DECREE_REQUEST_MS = 3000, /* a request lapses unless the command repeats it */

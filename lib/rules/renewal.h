@@ -9,7 +9,7 @@
 
 #include "model/config.h"
 #include "model/renewal.h"
-#include "model/storage_state.h"
+#include "model/report/storage_state.h"
 
 enum {
 	RENEWAL_ASK_MS = 1000,	  /* between two questions; also how long a question is valid */

@@ -5,7 +5,7 @@
 #define QARB_WIRE_BUCKETWIRE_H
 
 #include "base/rc.h"
-#include "wire/delta.h"
+#include "wire/witness/delta.h"
 
 enum {
 	BUCKETWIRE_PAIR_SIZE = 8192,

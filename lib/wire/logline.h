@@ -5,7 +5,7 @@
 #define QARB_WIRE_LOGLINE_H
 
 #include "model/config.h"
-#include "model/log_event.h"
+#include "model/report/log_event.h"
 
 enum { SENTENCE_SIZE = 240, LOGLINE_SIZE = 2 * SENTENCE_SIZE };
 #define SENTENCE_KEY " msg=\""

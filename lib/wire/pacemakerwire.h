@@ -3,7 +3,7 @@
 #ifndef QARB_WIRE_PACEMAKERWIRE_H
 #define QARB_WIRE_PACEMAKERWIRE_H
 
-#include "model/pacemaker.h"
+#include "model/report/pacemaker.h"
 #include "wire/codec.h"
 
 static inline void pacemakerwire_walk(struct codec *l, struct pacemaker_report *r)

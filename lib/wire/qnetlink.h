@@ -19,7 +19,7 @@
 
 #include <string.h>
 
-#include "model/failure.h"
+#include "model/report/failure.h"
 #include "wire/qnetwire.h"
 
 /* in: reply, a QNET_INIT_REPLY or a QNET_SERVER_ERROR.

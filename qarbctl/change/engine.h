@@ -3,7 +3,7 @@
 #ifndef QARBCTL_CHANGE_ENGINE_H
 #define QARBCTL_CHANGE_ENGINE_H
 
-#include "qarbctl/change/task.h"
+#include "qarbctl/change/tasks/task.h"
 
 struct change_node {
 	uint32_t id;

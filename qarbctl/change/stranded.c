@@ -2,7 +2,7 @@
 #include "qarbctl/change/stranded.h"
 
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/limit.h"
+#include "qarbctl/change/tasks/corosync_timeout.h"
 #include "qarbctl/node/unfinished.h"
 
 bool stranded_is_this_node(void)

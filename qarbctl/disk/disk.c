@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "arbiter/access.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 
 const char disk_help[] =
 	"Usage: qarbctl disk init --label NAME [OPTION]... DEVICE\n"

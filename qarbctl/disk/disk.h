@@ -155,7 +155,7 @@ void disk_decode(struct disk_device *dev);
  * returns: RC_OK: there is none | RC_BUSY: there is one | RC_IO. */
 RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, size_t size);
 
-/* ---- disk_latency.c: latencies, and what they mean for dead_ms */
+/* ---- probe.c: latencies, and what they mean for dead_ms */
 
 enum {
 	DISK_LATENCY_FIRST_US = 125,

@@ -13,7 +13,7 @@
 #include "base/crc32c.h"
 #include "protocol/protocol.h"
 #include "qarbctl/shared/ctl.h"
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 static const char replay_help[] =
 	"Usage: qarbctl replay FILE\n"

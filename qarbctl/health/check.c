@@ -9,13 +9,13 @@
 #include "arbiter/disk/blkdev.h"
 #include "base/bytes.h"
 #include "base/number.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "config/harm.h"
 #include "model/config_key.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/check.h"
-#include "qarbctl/node/patient.h"
+#include "qarbctl/node/end_consensus.h"
 #include "sys/child.h"
 
 enum {

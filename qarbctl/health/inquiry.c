@@ -4,7 +4,7 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 #include "client/inquiry.h"
 #include "client/peer.h"
 #include "sys/clock.h"

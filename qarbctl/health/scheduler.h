@@ -3,7 +3,7 @@
 #ifndef QARBCTL_HEALTH_SCHEDULER_H
 #define QARBCTL_HEALTH_SCHEDULER_H
 
-#include "cib/cibloss.h"
+#include "cib/scheduler/loss.h"
 
 enum { SCHEDULER_LIMIT_MS = 15000 }; /* for all simulations of one detector */
 

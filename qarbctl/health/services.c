@@ -4,7 +4,7 @@
 
 #include <ctype.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 
 /* Where a fence device runs does not matter. */
 #define PLACEMENTS "/*/resources//resource[not(starts-with(@resource_agent, 'stonith:'))]/node"

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_HEALTH_SERVICES_H
 #define QARBCTL_HEALTH_SERVICES_H
 
-#include "qarbctl/health/crmstate.h"
+#include "qarbctl/health/crm_mon.h"
 
 /* Set h->running, which is valid until the next call. */
 void services_list(struct health *h, xmlXPathContext *x);

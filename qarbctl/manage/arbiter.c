@@ -3,10 +3,10 @@
 #include <string.h>
 
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/conf_qarb.h"
-#include "qarbctl/change/history.h"
-#include "qarbctl/change/rest.h"
-#include "qarbctl/change/store.h"
+#include "qarbctl/change/edit/device.h"
+#include "qarbctl/change/tasks/past_changes.h"
+#include "qarbctl/change/edit/rest_key.h"
+#include "qarbctl/change/edit/bucket_times.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/manage/sync.h"
 #include "qarbctl/node/unfinished.h"

@@ -6,7 +6,7 @@
 #include "qarbctl/manage/heuristics.h"
 #include "qarbctl/shared/ctl.h"
 #include "qarbctl/show/show.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 #include "rules/fitness.h"
 #include "sys/checkrun.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* qarbctl remove: gives the cluster the quorum device that it had before qarb, or none. */
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/conf_qarb.h"
-#include "qarbctl/change/giveback.h"
-#include "qarbctl/change/revert.h"
+#include "qarbctl/change/edit/device.h"
+#include "qarbctl/change/qdevice/giveback.h"
+#include "qarbctl/change/edit/revert.h"
 #include "qarbctl/node/unfinished.h"
 
 static const char remove_help[] =

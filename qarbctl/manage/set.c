@@ -5,8 +5,8 @@
 
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/conf_qarb.h"
-#include "qarbctl/change/rest.h"
+#include "qarbctl/change/edit/device.h"
+#include "qarbctl/change/edit/rest_key.h"
 #include "qarbctl/health/accept.h"
 #include "qarbctl/manage/settings.h"
 #include "qarbctl/node/node.h"

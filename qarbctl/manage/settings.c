@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "qarbctl/change/cmapview.h"
+#include "qarbctl/change/preflight/conf_view.h"
 #include "qarbctl/node/node.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 /* The keys whose defaults are listed. `qarbctl timing` explains the other times. */
 static const struct {

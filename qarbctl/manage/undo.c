@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "config/confile.h"
-#include "qarbctl/change/revert.h"
+#include "config/corosync_conf.h"
+#include "qarbctl/change/edit/revert.h"
 #include "qarbctl/node/unfinished.h"
 
 static const char undo_help[] =

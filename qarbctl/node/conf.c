@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Sets and removes lines. conf_qarb.c knows what the keys mean. */
+/* Sets and removes lines. device.c knows what the keys mean. */
 #include "qarbctl/node/conf.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 

@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include "base/number.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "qarbctl/disk/disk.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 static char *node_copy(const char *text)
 {

@@ -6,7 +6,7 @@
 #ifndef QARBCTL_PREDICT_PREDICT_H
 #define QARBCTL_PREDICT_PREDICT_H
 
-#include "model/status.h"
+#include "model/report/status.h"
 
 struct predict_split {
 	uint32_t count;

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "base/number.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 
 void ctl_require(int exit_code)
 {

@@ -3,7 +3,7 @@
 #ifndef QARBCTL_SHOW_SHOW_H
 #define QARBCTL_SHOW_SHOW_H
 
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 struct health;
 

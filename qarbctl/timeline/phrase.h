@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "model/limits.h"
-#include "model/log_event.h"
+#include "model/report/log_event.h"
 
 /* What an event means for an incident. The comments name fields of struct timeline_entry. */
 enum timeline_fact {

@@ -10,8 +10,8 @@
 #include <unistd.h>
 
 #include "base/number.h"
-#include "cib/cibfence.h"
-#include "qarbctl/change/ssh.h"
+#include "cib/fencing/fences_first.h"
+#include "qarbctl/change/steps/ssh.h"
 #include "sys/clock.h"
 #include "sys/tracefile.h"
 

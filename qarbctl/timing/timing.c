@@ -6,11 +6,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "model/config_key.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/rest.h"
-#include "qarbctl/change/store.h"
+#include "qarbctl/change/edit/rest_key.h"
+#include "qarbctl/change/edit/bucket_times.h"
 #include "qarbctl/node/totem.h"
 
 static const char timing_help[] =

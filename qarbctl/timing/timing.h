@@ -3,9 +3,9 @@
 #ifndef QARBCTL_TIMING_TIMING_H
 #define QARBCTL_TIMING_TIMING_H
 
-#include "qarbctl/change/outlook.h"
+#include "qarbctl/change/plan/expected_times.h"
 #include "qarbctl/node/conf.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 /* Settings for a kind of cluster. The other times follow from them. */
 struct profile {

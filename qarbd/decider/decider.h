@@ -9,7 +9,7 @@
 
 #include "qarbd/shared/shm.h"
 #include "protocol/protocol.h"
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 /* The main loop. Returns when the process must exit. */
 void decider_run(struct shm *m);

@@ -9,10 +9,10 @@
 #include "base/mutant.h"
 #include "base/util.h"
 #include "sys/clock.h"
-#include "qarbd/service/ipc_server.h"
+#include "qarbd/service/ipc/server.h"
 #include "qarbd/service/log_sink.h"
-#include "qarbd/service/qdevice_socket.h"
-#include "qarbd/service/throttle.h"
+#include "qarbd/service/ipc/qdevice_socket.h"
+#include "qarbd/service/log_throttle.h"
 #include "client/qdevice.h"
 #include "wire/logline.h"
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "config/config.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "rules/timing.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/bytes.h"
-#include "wire/delta.h"
+#include "wire/witness/delta.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

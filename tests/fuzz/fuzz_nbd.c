@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "wire/nbdwire.h"
+#include "wire/witness/nbdwire.h"
 #include "witness/nbd/dialogue.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

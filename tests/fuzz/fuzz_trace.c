@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "wire/exportname.h"
-#include "wire/witnessaddr.h"
+#include "wire/witness/exportname.h"
+#include "wire/witness/witnessaddr.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

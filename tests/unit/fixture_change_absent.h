@@ -5,7 +5,7 @@
 
 #include "fixture_change.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/task.h"
+#include "qarbctl/change/tasks/task.h"
 
 static uint32_t dead;		/* a bit for the number of each witness that does not answer */
 static bool node2_writes;	/* to the old arbiters */

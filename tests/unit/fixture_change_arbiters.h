@@ -6,9 +6,8 @@
 #include "fixture_change_state.h"
 #include "arbiter/access.h"
 #include "arbiter/witness/witness.h"
-#include "arbiter/witness/witness.h"
-#include "qarbctl/change/line.h"
-#include "qarbctl/change/qnetd.h"
+#include "qarbctl/change/preflight/round_trip.h"
+#include "qarbctl/change/preflight/find_qnetd.h"
 
 enum rc __wrap_access_open(struct access *io, const char *path, enum access_mode mode);
 void __wrap_access_use_config(const struct config *c);

@@ -4,7 +4,7 @@
 #define QARB_TESTS_FIXTURE_CHANGE_PROGRAMS_H
 
 #include "sys/parkmark.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "fixture_change_ssh.h"
 
 int __real_child_run(const char *const argv[], const struct child_options *o, char **output);

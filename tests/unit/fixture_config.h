@@ -13,7 +13,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "config/config_parser.h"
+#include "config/parser.h"
 #include "rules/timing.h"
 
 static struct config_items items;

@@ -20,7 +20,7 @@
 
 #include "sys/clock.h"
 #include "sys/smallfile.h"
-#include "wire/windowwire.h"
+#include "wire/witness/windowwire.h"
 #include "witness/nbd/server.h"
 
 enum { NBD_WAIT_MS = 60000 };

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cib/cibsim.h"
+#include "cib/scheduler/simulate.h"
 #include "fixture_cibedit.h"
 #include "fixture_skip.h"
 #include "sys/clock.h"

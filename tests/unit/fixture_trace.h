@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 static struct traceline writer;
 static struct traceline reader;

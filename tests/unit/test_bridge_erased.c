@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "fence-bridge/erased.h"
+#include "fence-bridge/erased_attributes.h"
 
 #define JOINED "in_ccm='true' crmd='online' join='member' expected='member'"
 #define LOST "in_ccm='false' crmd='offline' join='down' expected='member'"

@@ -5,8 +5,8 @@
 
 #include "fixture_change_pair.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/conf_qarb.h"
-#include "qarbctl/change/revert.h"
+#include "qarbctl/change/edit/device.h"
+#include "qarbctl/change/edit/revert.h"
 #include "qarbctl/node/unfinished.h"
 #include "sys/smallfile.h"
 

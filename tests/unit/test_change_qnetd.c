@@ -3,7 +3,7 @@
 #include "fixture_change.h"
 #include "fixture_demand.h"
 #include "qarbctl/change/change.h"
-#include "qarbctl/change/model.h"
+#include "qarbctl/change/edit/device_model.h"
 #include "qarbctl/node/unfinished.h"
 
 #define NODE(id) " node {\n  ring0_addr: 10.0.0." #id "\n  nodeid: " #id "\n }\n"

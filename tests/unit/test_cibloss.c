@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What is lost with node1, according to the real crm_simulate. */
-#include "cib/cibgraph.h"
-#include "cib/cibloss.h"
+#include "cib/scheduler/graph.h"
+#include "cib/scheduler/loss.h"
 #include "fixture_scheduler.h"
 
 #define NO_PING "attribute='ping' operation='eq' value='0'"

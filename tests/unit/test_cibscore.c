@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Whether a saved CIB keeps promotion scores in its configuration. */
 #include "fixture_tool.h"
-#include "cib/cibscore.h"
+#include "cib/scheduler/score.h"
 
 #define IN(element, content) "<" element ">" content "</" element ">"
 #define ATTRIBUTE(name) IN("instance_attributes", "<nvpair name='" name "' value='1001'/>")

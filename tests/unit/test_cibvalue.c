@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 
 #define COUNT(table) (sizeof(table) / sizeof((table)[0]))
 

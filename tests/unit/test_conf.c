@@ -3,10 +3,10 @@
 #include <glob.h>
 
 #include "fixture_tool.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "model/config_key.h"
-#include "qarbctl/change/conf_qarb.h"
-#include "qarbctl/change/rest.h"
+#include "qarbctl/change/edit/device.h"
+#include "qarbctl/change/edit/rest_key.h"
 #include "qarbctl/node/conf.h"
 #include "qarbctl/shared/ctl.h"
 

@@ -5,7 +5,7 @@
 #include "config/config.h"
 #include "fixture_config.h"
 #include "wire/ipcwire.h"
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 enum { PAGE_SIZE_MAX = 65536 };
 

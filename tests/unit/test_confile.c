@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 
 static struct config_items items;
 static char error[200];

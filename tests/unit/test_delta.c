@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "wire/delta.h"
+#include "wire/witness/delta.h"
 
 enum { SIZE = 20000 };
 

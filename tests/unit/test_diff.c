@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "qarbctl/change/diff.h"
+#include "qarbctl/change/edit/diff.h"
 
 static void assert_diff(const char *old, const char *new, const char *expected)
 {

@@ -2,7 +2,7 @@
 #include "fixture_tool.h"
 #include "base/util.h"
 #include "qarbctl/show/show.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 static const char *shown;
 

@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "wire/exportname.h"
+#include "wire/witness/exportname.h"
 
 static const char longest[] = "a23456789012345678901234567890123456789012345678901234567890123";
 

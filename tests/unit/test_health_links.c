@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "client/peer.h"
-#include "config/confile.h"
+#include "config/corosync_conf.h"
 #include "fixture_cluster.h"
 #include "qarbctl/health/health.h"
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/ipc_server.h"
+#include "qarbd/service/ipc/server.h"
 #include "sys/clock.h"
 
 enum { HOLD_MS = 3000, MINUTE_MS = 60000 };

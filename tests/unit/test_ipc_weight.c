@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/ipc_server.h"
+#include "qarbd/service/ipc/server.h"
 #include "qarbd/service/service.h"
 #include "rules/weight.h"
 

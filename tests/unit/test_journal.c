@@ -15,7 +15,7 @@
 #include "fixture_witness.h"
 #include "base/bytes.h"
 #include "base/crc32c.h"
-#include "witness/store.h"
+#include "witness/storage/store.h"
 
 enum { SLOTS = 6, RECORD_MAX = 30000, LIVES = 40 };
 

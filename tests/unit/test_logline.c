@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "wire/logline.h"
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 static char line[LOGLINE_SIZE];
 static struct config config;

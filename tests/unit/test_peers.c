@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "qarbctl/change/peers.h"
+#include "qarbctl/change/steps/cpg_barrier.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/child.h"
 

@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/qdevice_socket.h"
+#include "qarbd/service/ipc/qdevice_socket.h"
 #include "client/qdevice.h"
 #include "qarbd/voter/voter.h"
 #include "sys/clock.h"

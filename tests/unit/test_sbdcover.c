@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "config/sbdcover.h"
+#include "config/sbd_cover.h"
 #include "rules/timing.h"
 
 /* clang-format off */

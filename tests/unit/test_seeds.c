@@ -18,7 +18,7 @@
 #include "wire/ipcwire.h"
 #include "wire/slotwire.h"
 #include "tests/layout/slot.h"
-#include "wire/traceline.h"
+#include "wire/trace/line.h"
 
 enum { SEED_SIZE_MAX = 128 * 1024 };
 

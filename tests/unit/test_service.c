@@ -19,7 +19,7 @@
 #include "base/util.h"
 #include "qarbd/service/service.h"
 #include "sys/clock.h"
-#include "qarbd/service/ipc_server.h"
+#include "qarbd/service/ipc/server.h"
 #include "qarbd/service/log_sink.h"
 
 static struct shm *m;

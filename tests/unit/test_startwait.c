@@ -9,9 +9,9 @@
 
 #include <cmocka.h>
 
-#include "cib/cibxml.h"
+#include "cib/xml.h"
 #include "qarbctl/node/node.h"
-#include "qarbctl/node/startwait.h"
+#include "qarbctl/node/boot_wait.h"
 
 #define CIB(properties, resources)                                                                 \
 	"<cib><configuration><crm_config><cluster_property_set id='p'>" properties                 \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl status --output-as=prometheus` for real states. */
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 /* name{label="value",...} number: every line, and every name is described once before it is used.
  */

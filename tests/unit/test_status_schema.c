@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The generated schemas are strict. */
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 /* Spoil one answer for each row. The validator must name each of these files. */
 static void assert_all_refused(const char *form, const char *const (*table)[2], size_t count)

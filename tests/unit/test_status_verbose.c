@@ -3,7 +3,7 @@
 #include <ctype.h>
 
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 /* Two nodes with the times that are suggested for corosync's default token. */
 static struct lab *healthy_lab(void)

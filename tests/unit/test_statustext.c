@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "qarbctl/shared/ctl.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 static void a_text_outlasts_any_number_of_later_ones(void **state)
 {

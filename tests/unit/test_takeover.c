@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "qarbctl/change/takeover.h"
-#include "qarbctl/change/task.h"
+#include "qarbctl/change/qdevice/takeover.h"
+#include "qarbctl/change/tasks/task.h"
 #include "qarbctl/shared/quorumstate.h"
 
 static struct ipc_status status;

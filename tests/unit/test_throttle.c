@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "qarbd/service/throttle.h"
+#include "qarbd/service/log_throttle.h"
 
 static struct throttle t;
 

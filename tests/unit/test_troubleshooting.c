@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "model/log_event.h"
+#include "model/report/log_event.h"
 #include "qarbctl/health/health.h"
 
 static char pages[1 << 18];

@@ -91,7 +91,7 @@ struct weather {
 	bool poison_works;
 };
 
-/* What the agent's daemon knows about one disk (lib/core/liveness.c). */
+/* What the agent's daemon knows about one disk (lib/core/paxos/liveness.c). */
 struct seen {
 	bool path, read, alive;
 	struct image image;

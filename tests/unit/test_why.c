@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* `qarbctl why`: what the last decision was based on, for real decisions, on all nodes. */
 #include "fixture_status.h"
-#include "qarbctl/status/statustext.h"
+#include "qarbctl/status/text.h"
 
 static void weigh(struct lab *l, uint32_t i, uint32_t weight)
 {

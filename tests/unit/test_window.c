@@ -13,8 +13,8 @@
 #include "arbiter/witness/mirror.h"
 #include "base/bytes.h"
 #include "wire/slotwire.h"
-#include "witness/clusters.h"
-#include "witness/session.h"
+#include "witness/storage/clusters.h"
+#include "witness/server/session.h"
 
 enum { PAIR = 2 * SLOTWIRE_SIZE };
 

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "fixture_witness_disk.h"
-#include "witness/clusters.h"
+#include "witness/storage/clusters.h"
 
 static void a_name_that_is_none_is_refused(void **state)
 {

@@ -13,7 +13,7 @@
 #include "arbiter/renewal_record.h"
 #include "base/bytes.h"
 #include "rules/renewal.h"
-#include "witness/parcel.h"
+#include "witness/commands/export_file.h"
 
 #define old_witness(words) run("\"$W\" --state=\"$T/old\" " words " 2>&1")
 #define EXPORT "export \"$T/file\""

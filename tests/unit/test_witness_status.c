@@ -9,10 +9,10 @@
 #include <cmocka.h>
 
 #include "fixture_witness_command.h"
-#include "witness/journal.h"
+#include "witness/storage/journal.h"
 #include "witness/options.h"
-#include "witness/service.h"
-#include "witness/statedir.h"
+#include "witness/server/control_socket.h"
+#include "witness/storage/statedir.h"
 
 enum { SLOT0 = HEADWIRE_SLOT_OFFSET, NOBODY = 65534 };
 

@@ -9,8 +9,8 @@
 
 #include "fixture_witness_disk.h"
 #include "sys/clock.h"
-#include "witness/write_check.h"
-#include "witness/statedir.h"
+#include "witness/storage/write_check.h"
+#include "witness/storage/statedir.h"
 
 /* A node with this interval is not silent for long enough to be saved during a test. */
 enum { SLOW_MS = 60000 };

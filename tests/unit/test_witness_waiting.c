@@ -2,7 +2,7 @@
 /* How many connections a witness lets wait for their handshake. */
 #include "fixture_witness_keys.h"
 #include "sys/smallfile.h"
-#include "witness/waiting.h"
+#include "witness/server/handshake_limit.h"
 
 static void silent_connections_do_not_keep_a_node_out(void **state)
 {

@@ -10,9 +10,9 @@
 
 #include "fixture_witness_disk.h"
 #include "base/bytes.h"
-#include "wire/windowwire.h"
-#include "witness/clusters.h"
-#include "witness/storage_watch.h"
+#include "wire/witness/windowwire.h"
+#include "witness/storage/clusters.h"
+#include "witness/storage/watch.h"
 
 enum { HANG = -1, PATIENCE_MS = 60000 };
 

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "base/util.h"
-#include "wire/witnessaddr.h"
+#include "wire/witness/witnessaddr.h"
 
 static void what_is_wrong_is_explained(void **state)
 {

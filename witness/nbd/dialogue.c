@@ -6,7 +6,7 @@
 
 #include "base/util.h"
 #include "sys/clock.h"
-#include "wire/nbdwire.h"
+#include "wire/witness/nbdwire.h"
 
 #define NOT_NBD "refused: the client does not speak NBD"
 #define NO_TLS "refused: the client does not use TLS"

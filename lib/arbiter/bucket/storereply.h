@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "model/failure.h"
+#include "model/report/failure.h"
 
 enum { STOREREPLY_ETAG_SIZE = 128, STOREREPLY_WORD_SIZE = 64, STOREREPLY_BODY_SIZE = 9000 };
 

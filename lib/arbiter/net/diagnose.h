@@ -3,7 +3,7 @@
 #ifndef QARB_ARBITER_NET_DIAGNOSE_H
 #define QARB_ARBITER_NET_DIAGNOSE_H
 
-#include "model/failure.h"
+#include "model/report/failure.h"
 
 struct diagnosis {
 	enum arbiter_failure failure;

@@ -4,7 +4,7 @@
 #define QARB_ARBITER_NET_HOSTS_H
 
 #include "model/config.h"
-#include "model/failure.h"
+#include "model/report/failure.h"
 
 enum { NET_ADDRESSES_MAX = 8, NET_ADDRESS_SIZE = 64, NET_WHY_SIZE = 400 };
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The address of a witness. wire/witnessaddr.h has its syntax. */
+/* The address of a witness. wire/witness/witnessaddr.h has its syntax. */
 #include "arbiter/address.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "wire/exportname.h"
-#include "wire/witnessaddr.h"
+#include "wire/witness/exportname.h"
+#include "wire/witness/witnessaddr.h"
 
 static enum address_fault witness_parse(const char *text, const char *cluster, struct address *a)
 {

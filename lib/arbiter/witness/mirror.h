@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The node's end of a witness's window (wire/windowwire.h). */
+/* The node's end of a witness's window (wire/witness/windowwire.h). */
 #ifndef QARB_ARBITER_WITNESS_MIRROR_H
 #define QARB_ARBITER_WITNESS_MIRROR_H
 
 #include "arbiter/transfer.h"
 #include "base/rc.h"
-#include "wire/windowwire.h"
+#include "wire/witness/windowwire.h"
 
 /* All zero for a new connection. It is large, but only the parts for slots in use are touched. */
 struct mirror {

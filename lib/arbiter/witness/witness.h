@@ -8,11 +8,11 @@
 
 #include "arbiter/net/hosts.h"
 #include "arbiter/witness/mirror.h"
-#include "model/failure.h"
-#include "model/storage_state.h"
+#include "model/report/failure.h"
+#include "model/report/storage_state.h"
 #include "sys/keyfile.h"
-#include "wire/exportname.h"
-#include "wire/witnessaddr.h"
+#include "wire/witness/exportname.h"
+#include "wire/witness/witnessaddr.h"
 
 #define CREDENTIALS_DIR "/etc/qarb/tls"
 

@@ -28,7 +28,7 @@ struct step {
 /* Append an action. s is the arbiter that the action is for, or NULL. */
 struct action *step_action(struct step *st, const struct arbiter *s, enum action_type type);
 void step_log_event(struct step *st, const struct arbiter *s, const struct log_event *event);
-/* Log an event. The arguments are its id and up to four values (model/log_event.h). */
+/* Log an event. The arguments are its id and up to four values (model/report/log_event.h). */
 #define step_log_arbiter(st, s, ...) step_log_event(st, s, &(struct log_event){ .id = __VA_ARGS__ })
 #define step_log(st, ...) step_log_arbiter(st, NULL, __VA_ARGS__)
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sim: the storage of a witness, which rests while only heartbeats arrive. The arbiter's copies are
- * the witness's memory. Its own code, witness/rest.c, gives the times and raises a lost slot.
+ * the witness's memory. Its own code, witness/storage/rest.c, gives the times and raises a lost slot.
  */
 #include <string.h>
 
 #include "base/check.h"
 #include "base/mutant.h"
 #include "tests/sim/world/world.h"
-#include "witness/write_check.h"
+#include "witness/storage/write_check.h"
 
 enum { SETTLE_CHANCE = 7500 }; /* of 10000; otherwise settling has failed, or is late */
 

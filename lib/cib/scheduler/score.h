@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What promotion scores mean, and their correction for a simulation, in which no agent runs. */
+#ifndef QARB_CIB_SCHEDULER_SCORE_H
+#define QARB_CIB_SCHEDULER_SCORE_H
+
+#include "cib/running.h"
+
+/* Which copies of a promotable resource are good enough to take over. */
+enum cibscore_copies {
+	COPIES_CURRENT = 0,
+	COPIES_DISCONNECTED, /* also one that has lost its link, as is normal if the primary hangs
+			      */
+	COPIES_ALL,
+};
+
+/* Set the score of a primitive in a node_state. */
+void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score);
+/* Set the scores that the agents would set, or that they mean.
+ * in: live, the cluster before a loss; c, a copy of its CIB after the loss, which is changed. */
+void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
+		      enum cibscore_copies copies);
+/* returns: how long the scores of a primitive may hide a broken link; 0 unless it is DRBD. */
+uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc);
+/* Let all nodes promote a primitive. returns: whether a member had no such score. */
+bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
+/* Does the CIB in this file have a score in its configuration, where PAF keeps them? */
+bool cibscore_any_is_permanent(const char *path);
+bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);
+/* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
+ * in: primary, a node_state. returns: the node_state of the only such peer, or NULL. */
+const xmlNode *cibscore_data_source(const struct cibusage_cluster *c, const xmlNode *primary,
+				    const xmlNode *rsc);
+
+#endif

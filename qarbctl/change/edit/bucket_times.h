@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Tests the stores of the buckets in a new file, and fits the times to what it measures. */
+#ifndef QARBCTL_CHANGE_EDIT_BUCKET_TIMES_H
+#define QARBCTL_CHANGE_EDIT_BUCKET_TIMES_H
+
+#include "qarbctl/node/options.h"
+
+enum store_scope { STORE_NEW_BUCKETS, STORE_ALL_BUCKETS };
+
+/* Call this after all other edits of arbiters and times. It only raises times, and adds notes. If
+ * a store fails its trial, it ends the program.  in: f, from change_begin(). */
+void store_fit(struct conf *f, const struct change_options *o, enum store_scope scope);
+
+#endif

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/plan/gains_and_costs.h"
+
+#include "cib/fencing/fences_first.h"
+#include "config/sbd_cover.h"
+#include "model/kind.h"
+#include "qarbctl/predict/times.h"
+#include "rules/cutoff.h"
+
+/* A smaller difference is lost in the noise of a failover. */
+enum { GAIN_LEAST_MS = 2000 };
+
+/* With a watchdog of 5 s, sbd can need 10 s from the loss of quorum to the reset, and a node that
+ * is cut off loses quorum later than its peer begins to wait. */
+enum { GAIN_FENCING_WAIT_LEAST_S = 15 };
+
+/* The short lease, without the time for the clocks and the last poll. */
+enum { GAIN_SBD_OUTAGE_MS = QNETD_SBD_LEASE_MS - 1000 };
+
+static double gain_seconds(uint64_t ms)
+{
+	return (double)ms / 1000;
+}
+
+struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook)
+{
+	const struct policy *p = &file->config.policy;
+	uint64_t ms = timing_detection_ms(&file->cluster.policy);
+
+	/* The heartbeat of corosync-qdevice is 0.8 of its timeout. The qnetd waits for 1.5 of them,
+	 * of which up to one has passed when the node dies. */
+	if (file->device == NODE_QDEVICE) {
+		uint64_t timeout_ms = node_time_ms(file, KEY_timeout_ms);
+
+		return (struct gain_failover){ max_u64(ms, timeout_ms * 2 / 5),
+					       max_u64(ms, timeout_ms * 6 / 5) };
+	}
+	if (file->device == NODE_QARB && policy_has_slots(p))
+		ms = outlook_advance(outlook, p, timing_own_takeover_ms(p)).failover_ms;
+	else if (file->device == NODE_QARB)
+		ms = max_u64(timing_detection_ms(p), timing_qnetd_takeover_ms(p));
+	return (struct gain_failover){ ms, ms };
+}
+
+static uint64_t gain_most_ms(const struct node_file *file)
+{
+	return gain_failover(file, &(struct outlook){ 0 }).most_ms;
+}
+
+static bool gain_is_faster(const struct job *job)
+{
+	return job->before.device == NODE_QDEVICE &&
+	       gain_most_ms(&job->after) + GAIN_LEAST_MS <= gain_most_ms(&job->before);
+}
+
+static bool gain_sbd_covers(const struct policy *p)
+{
+	struct sbd_times sbd;
+	struct cibfence cib;
+
+	if (policy_has_slots(p))
+		return false;
+	sbd = sbdfile_times(NULL);
+	cib = cibfence_decide(CIBFENCE_SAVED);
+	return timing_sbd_covers(p, sbdcover_spare_s(&sbd, &cib));
+}
+
+uint32_t gain_outage_ms(const struct policy *p)
+{
+	return gain_sbd_covers(p) ? min_u32(p->outage_ms, GAIN_SBD_OUTAGE_MS) : p->outage_ms;
+}
+
+static uint32_t gain_lease_ms(const struct policy *p)
+{
+	if (policy_has_slots(p))
+		return timing_long_lease_ms(p);
+	return max_u32(gain_outage_ms(p), p->hold_ms);
+}
+
+static void gain_print_over_qdevice(const struct job *job)
+{
+	const struct policy *p = &job->after.config.policy;
+
+	if (gain_is_faster(job))
+		(void)printf("gain: a failover begins within about %.1f s of a death (now up to "
+			     "%.1f s). Fencing and the start of the services come on top.\n",
+			     gain_seconds(gain_most_ms(&job->after)),
+			     gain_seconds(gain_most_ms(&job->before)));
+	if (p->outage_ms != 0 && job->after.cluster.nodes.count == 2)
+		(void)printf(
+			"gain: a node that already serves alone keeps quorum through an outage "
+			"of the arbiter of %.0f s.\n",
+			gain_seconds(gain_outage_ms(p)));
+}
+
+/* With a qnetd, shorter times of sbd would bring the long wait for the vote back. */
+static bool gain_shortens_sbd(const struct job *job)
+{
+	bool had_qnetd = job->before.device == NODE_QDEVICE || job->before.suits_qdevice;
+
+	return had_qnetd && policy_has_slots(&job->after.config.policy) &&
+	       sbdfile_least_timeout_s(&job->after.config.policy) < sbdfile_diskless_timeout_s();
+}
+
+/* Pacemaker must never wait for less than a watchdog needs, so its property comes last. */
+static void gain_print_sbd(const struct job *job)
+{
+	const struct policy *p = &job->after.config.policy;
+	uint32_t now_s = sbdfile_diskless_timeout_s(), least_s = sbdfile_least_timeout_s(p);
+	uint32_t wait_s = max_u32(2 * least_s, GAIN_FENCING_WAIT_LEAST_S);
+
+	(void)printf("gain: sbd without a disk needs a watchdog of only %u s (now %u s), and "
+		     "Pacemaker a fencing wait of %u s. Afterwards, in this order (sbd.md):\n",
+		     least_s, now_s, wait_s);
+	(void)printf("  do: set SBD_WATCHDOG_TIMEOUT=%u on all nodes\n"
+		     "  do: stop and start the cluster on one node after the other\n"
+		     "  do: set the cluster property stonith-watchdog-timeout (or "
+		     "fencing-watchdog-timeout) to %u\n",
+		     least_s, wait_s);
+}
+
+static void gain_print_eviction(const struct cibfence *fence)
+{
+	if (cibfence_evicts_hangs(fence))
+		(void)puts("gain: a node whose Pacemaker stops answering is fenced, if its "
+			   "services can run elsewhere.");
+}
+
+static void gain_print_gains(const struct job *job, const struct cibfence *fence)
+{
+	const struct policy *p = &job->after.config.policy;
+
+	if (job->before.device == NODE_QDEVICE)
+		gain_print_over_qdevice(job);
+	if (gain_shortens_sbd(job))
+		gain_print_sbd(job);
+	if (job->before.device == NODE_NO_DEVICE &&
+	    config_total_votes(&job->after.cluster) % 2 == 0)
+		(void)puts("gain: after a split into halves, the arbiter gives quorum to one of "
+			   "them.");
+	if (p->cold_start != COLD_START_ANY)
+		(void)puts(
+			"gain: after the whole cluster was down, a node that was off longer does "
+			"not start alone.");
+	if (p->evict)
+		gain_print_eviction(fence);
+}
+
+/* The provider of a metered store answers for its state. */
+static bool gain_needs_state_of_a_machine(const struct config *c)
+{
+	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
+		const struct arbiter_kind *kind = kind_of(c->arbiter[i].device);
+
+		if (kind->has_slots && kind->is_remote && !kind->is_metered)
+			return true;
+	}
+	return false;
+}
+
+static void gain_print_cost(const char *id, const char *text)
+{
+	(void)printf("cost: %s (costs.md#%s).\n", text, id);
+}
+
+static void gain_print_isolation(const struct policy *p)
+{
+	double seconds = gain_seconds(timing_detection_ms(p) + cutoff_wait_ms(p));
+
+	gain_print_cost("isolated-waits",
+			status_text("a node that is cut off serves until it is fenced, or begins "
+				    "to stop after %.0f s",
+				    seconds));
+}
+
+static void gain_print_eviction_cost(const struct cibfence *fence)
+{
+	if (fence->hang_obstacle[0] == 0)
+		gain_print_cost("eviction",
+				"a node can be evicted although its services still work");
+}
+
+static void gain_print_costs(const struct job *job, const struct cibfence *fence)
+{
+	const struct policy *p = &job->after.config.policy;
+	bool has_weights = p->workload_auto && fence->known;
+
+	if (gain_needs_state_of_a_machine(&job->after.config))
+		gain_print_cost("witness-state",
+				"a witness that has lost its state heals only with all nodes up");
+	if (p->cold_start != COLD_START_ANY)
+		gain_print_cost("newest-data",
+				"a node that may have older data waits for the node that served");
+	else if (has_weights)
+		gain_print_cost("newest-data",
+				"after an outage of the arbiter, an idle node waits some seconds");
+	if (gain_is_faster(job) && !p->end_consensus)
+		gain_print_cost("early-failover",
+				status_text("a pause of over %.1f s counts as a death",
+					    gain_seconds(timing_detection_ms(p))));
+	if (p->outage_ms != 0)
+		gain_print_cost("holder-lease",
+				status_text("if a node fails while it serves alone, another one "
+					    "waits %.0f s or more",
+					    gain_seconds(gain_lease_ms(p))));
+	if (fence->fences_first || gain_sbd_covers(p))
+		gain_print_isolation(p);
+	if (p->evict)
+		gain_print_eviction_cost(fence);
+	gain_print_cost("resources", "qarbd locks memory, and needs some traffic and CPU time");
+}
+
+static bool gain_is_new_setup(const struct job *job)
+{
+	bool leaves_qnetd = job->before.suits_qdevice && !job->after.suits_qdevice;
+
+	return job->after.device == NODE_QARB && (job->before.device != NODE_QARB || leaves_qnetd);
+}
+
+static bool gain_begins_to_evict(const struct job *job)
+{
+	return job->after.config.policy.evict && !job->before.config.policy.evict;
+}
+
+static void gain_print_first_eviction(void)
+{
+	struct cibfence fence = cibfence_decide(CIBFENCE_SAVED);
+
+	if (fence.hang_obstacle[0] != 0)
+		(void)printf("note: a node that hangs is not evicted, because %s.\n",
+			     fence.hang_obstacle);
+	else
+		(void)puts("note: make sure that each fence device hits the right node.");
+}
+
+/* crm writes a token of 5000, with which qarbd is hardly faster than corosync-qdevice. */
+static void gain_print_long_token(const struct node_file *file)
+{
+	uint32_t token_ms = node_time_ms(file, KEY_token);
+	uint32_t usual_ms = config_keys[KEY_token].fallback;
+
+	if (token_ms > usual_ms)
+		(void)printf(
+			"note: Corosync's token of %u ms makes every failover slow. To see what a\n"
+			"  shorter one gives, run afterwards: qarbctl timing --token=%u\n",
+			token_ms, usual_ms);
+}
+
+static void gain_print_qnetd_wait(const struct policy *p)
+{
+	(void)printf(
+		"warning: with this fencing and a qnetd, a healthy node can wait %.0f s for the\n"
+		"  vote. Its services stop meanwhile, and sbd without a disk resets it.\n"
+		"  Take a witness instead, or keep corosync-qdevice (sbd.md).\n",
+		gain_seconds(timing_qnetd_wait_ms(p)));
+}
+
+static bool gain_ends_sbd_cover(const struct job *job)
+{
+	const struct policy *new = &job->after.config.policy;
+
+	if (job->before.device != NODE_QARB || job->after.device != NODE_QARB || !job->before.valid)
+		return false;
+	return gain_sbd_covers(&job->before.config.policy) && !policy_has_slots(new) &&
+	       !gain_sbd_covers(new);
+}
+
+void gain_print_advice(const struct job *job)
+{
+	const struct config *new = &job->after.config;
+	struct cibfence fence;
+
+	if (!job->after.valid)
+		return;
+	if (gain_needs_state_of_a_machine(new) &&
+	    !gain_needs_state_of_a_machine(&job->before.config))
+		(void)puts("note: a witness records who has the vote: restore it from a backup or "
+			   "snapshot only while all nodes are up.");
+	if (new->policy.end_consensus && !job->before.config.policy.end_consensus)
+		gain_print_cost("early-failover", "a lasting split is decided late, and a short "
+						  "pause can count as a death");
+	if (gain_ends_sbd_cover(job))
+		gain_print_qnetd_wait(&new->policy);
+	if (!gain_is_new_setup(job)) {
+		if (gain_begins_to_evict(job))
+			gain_print_first_eviction();
+		return;
+	}
+	gain_print_long_token(&job->after);
+	if (new->policy.cold_start == COLD_START_LAST)
+		(void)puts("note: with shared data, a wait at boot gains nothing. Run afterwards: "
+			   "qarbctl set cold_start=any");
+	if (gain_shortens_sbd(job))
+		(void)puts("note: afterwards sbd can have a shorter watchdog timeout (sbd.md).");
+	if (gain_sbd_covers(&new->policy)) {
+		(void)puts("note: qarb relies on sbd's times, so do not shorten them "
+			   "(sbd.md).");
+		return;
+	}
+	fence = cibfence_decide(CIBFENCE_SAVED);
+	if (!fence.fences_first)
+		gain_print_cost("without-fencing",
+				status_text("in doubt a node stops or waits, because Pacemaker "
+					    "does not fence first: %s",
+					    fence.reason));
+	if (fence.leaves_running && !policy_has_slots(&new->policy))
+		gain_print_qnetd_wait(&new->policy);
+}
+
+void gain_print_all(const struct job *job)
+{
+	struct cibfence fence;
+
+	if (!job->after.valid)
+		return;
+	fence = cibfence_decide(CIBFENCE_SAVED);
+	if (gain_is_new_setup(job)) {
+		gain_print_gains(job, &fence);
+		gain_print_costs(job, &fence);
+	} else if (gain_begins_to_evict(job)) {
+		gain_print_eviction(&fence);
+		gain_print_eviction_cost(&fence);
+	}
+}

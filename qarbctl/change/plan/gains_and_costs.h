@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a cluster gains by its move to qarb, and which costs of costs.md it accepts with that.
+ */
+#ifndef QARBCTL_CHANGE_PLAN_GAINS_AND_COSTS_H
+#define QARBCTL_CHANGE_PLAN_GAINS_AND_COSTS_H
+
+#include "qarbctl/change/tasks/job.h"
+#include "qarbctl/change/plan/expected_times.h"
+
+/* From the death of a node until the others have quorum without it. */
+struct gain_failover {
+	uint64_t least_ms, most_ms;
+};
+
+struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook);
+
+/* How long a node that serves alone keeps quorum without its arbiter. sbd can shorten that. */
+uint32_t gain_outage_ms(const struct policy *p);
+
+/* Both print only what the job brings that is new, such as qarb, a witness or evictions. */
+/* Print what every plan has: the costs that call for an action. */
+void gain_print_advice(const struct job *job);
+/* Print the gains and the other costs. */
+void gain_print_all(const struct job *job);
+
+#endif

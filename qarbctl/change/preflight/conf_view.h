@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The sections totem, nodelist and quorum, of the running corosync or of a file, in one form. */
+#ifndef QARBCTL_CHANGE_PREFLIGHT_CONF_VIEW_H
+#define QARBCTL_CHANGE_PREFLIGHT_CONF_VIEW_H
+
+#include "config/config.h"
+
+#define CMAPVIEW_LINK "totem.interface."
+
+/* Both leave out the keys that corosync writes itself. */
+/* out: items.  returns: whether this node's corosync has answered. */
+bool cmapview_ask(struct config_items *items);
+void cmapview_parse(const char *text, struct config_items *items);
+
+#endif

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Asks systemd for what a copy of a unit cannot show: how the unit itself stops and starts. */
+#ifndef QARBCTL_CHANGE_PREFLIGHT_UNIT_CHECK_H
+#define QARBCTL_CHANGE_PREFLIGHT_UNIT_CHECK_H
+
+#include "qarbctl/change/tasks/job.h"
+
+/* End the program unless the device of this node can be stopped, and the new one started. */
+void unitcheck_require(const struct job *job);
+/* End the program if corosync-qdevice runs again with the old file, and the change can go back. */
+void unitcheck_refuse_restarted(const struct job *job);
+
+#endif

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* systemd itself reads the copy, so this file needs to know no setting that it keeps. */
+#include "qarbctl/change/preflight/unit_copy.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "qarbctl/node/unit.h"
+
+#define UNITCOPY_PATH UNIT_RUNTIME "/" UNITCOPY ".service"
+/* systemd ignores a section with such a name. */
+#define UNITCOPY_IGNORED "[X-Ignored]"
+
+/* Exit codes of systemd.exec(5). */
+enum { EXIT_STDIN = 208, EXIT_STDOUT = 209 };
+
+/* These lines take back whatever would run another program, or act beyond the copy. For example,
+ * systemd removes a RuntimeDirectory when the copy ends. */
+static const char unitcopy_reset[] =
+	"[Unit]\n"
+	"Description=Rehearsal of qarbctl\n"
+	"DefaultDependencies=no\n"
+	"FailureAction=none\nStartLimitAction=none\nStartLimitIntervalSec=0\n"
+	"[Service]\n"
+	"Type=oneshot\nRemainAfterExit=no\nPIDFile=\n"
+	"Restart=no\nRestartForceExitStatus=\nWatchdogSec=0\n"
+	"ExecCondition=\nExecStartPre=\nExecStart=\nExecStartPost=\nExecStop=\nExecStopPost=\n"
+	"RuntimeDirectory=\nStateDirectory=\nCacheDirectory=\nLogsDirectory=\nRemoveIPC=no\n"
+	"KillMode=mixed\nTimeoutStartSec=300\nTimeoutStopSec=5\n"
+	"SuccessExitStatus=1 4\n"
+	"StandardError=inherit\n";
+
+static bool unitcopy_begins(const char *line, const char *word)
+{
+	return strncmp(line + strspn(line, " \t"), word, strlen(word)) == 0;
+}
+
+/* Keep the sections Service and the conditions. Dependencies would start or stop other units.
+ * in: rest, the output of `systemctl cat`. */
+static const char *unitcopy_filter(char *rest)
+{
+	const char *section = UNITCOPY_IGNORED, *text = UNITCOPY_IGNORED "\n";
+
+	for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
+		if (unitcopy_begins(line, "[Service]"))
+			section = line;
+		else if (unitcopy_begins(line, "[Unit]") || unitcopy_begins(line, "[Install]"))
+			section = line = UNITCOPY_IGNORED;
+		else if (unitcopy_begins(line, "Condition") || unitcopy_begins(line, "Assert"))
+			line = status_text("[Unit]\n%s\n\n%s", line, section);
+		text = status_text("%s%s\n", text, line);
+	}
+	return text;
+}
+
+static void unitcopy_write(const char *unit, const char *arguments, int input_fd,
+			   const char *output)
+{
+	char self[PATH_MAX] = "";
+	const char *text;
+
+	if (readlink("/proc/self/exe", self, sizeof(self) - 1) < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "/proc/self/exe: %s", strerror(errno));
+	if (!CHANGE_RUN("systemctl", "cat", unit))
+		command_exit(COMMAND_FAILED);
+	text = status_text("%s\n%sStandardInput=file:/proc/%d/fd/%d\nStandardOutput=file:%s\n"
+			   "ExecStart=\"%s\" %s\n",
+			   unitcopy_filter(change_output), unitcopy_reset, getpid(), input_fd,
+			   output, self, arguments);
+	/* A drop-in may have a password among its variables. */
+	if (!change_write(UNITCOPY_PATH, text, 0600))
+		command_exit(COMMAND_FAILED);
+}
+
+char *unitcopy_run(const char *unit, const char *arguments, int input_fd)
+{
+	const char *output, *printed;
+	long status = 0;
+	bool started;
+
+	if (!unit_has_systemd() || !unit_has(unit, "LoadState", "loaded"))
+		return NULL;
+	/* An earlier command was killed. */
+	if (access(UNITCOPY_PATH, F_OK) == 0) {
+		(void)CHANGE_ASK("systemctl", "stop", UNITCOPY);
+		(void)CHANGE_ASK("systemctl", "reset-failed", UNITCOPY);
+	}
+	output = ctl_memory_file("");
+	unitcopy_write(unit, arguments, input_fd, output);
+	started = CHANGE_ASK("systemctl", "start", UNITCOPY);
+	if (!started) {
+		status = strtol(unit_property(UNITCOPY, "ExecMainStatus"), NULL, 10);
+		(void)CHANGE_ASK("systemctl", "reset-failed", UNITCOPY);
+	}
+	(void)unlink(UNITCOPY_PATH);
+	if (status == EXIT_STDIN || status == EXIT_STDOUT)
+		return NULL;
+	printed = node_load(output);
+	if (!started || printed == NULL || printed[0] == 0)
+		COMMAND_FAIL(COMMAND_FAILED,
+			     "a program does not run with the settings of %s.service: see "
+			     "'journalctl -u " UNITCOPY "' and 'systemctl cat %s'",
+			     unit, unit);
+	return status_text("%s", printed);
+}

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/tasks/key_files.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "qarbctl/node/local.h"
+
+/* The directory of the borrowed files, or NULL. */
+static char *borrowed;
+
+const char *storefiles_load(const struct arbiter_config *a, enum access_file file)
+{
+	const struct access_ops *ops = access_ops_of(a->device);
+
+	return ops->key_dir != NULL ? ops->key_text(a, file, node_load) : NULL;
+}
+
+const char *storefiles_path(const char *dir, const char *device, enum access_file file)
+{
+	const struct access_ops *ops = access_ops_of(device);
+	char path[ACCESS_PATH_SIZE];
+
+	if (dir == NULL)
+		dir = ops->key_dir;
+	if (ops->key_dir == NULL || !ops->key_path(device, file, dir, path))
+		return "";
+	return status_text("%s", path);
+}
+
+static void storefiles_put(const char *device, enum access_file file, const char *text)
+{
+	if (text != NULL && !change_write(storefiles_path(borrowed, device, file), text, 0600))
+		command_exit(COMMAND_FAILED);
+}
+
+void storefiles_borrow(const struct job *job, uint32_t arbiter)
+{
+	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
+
+	borrowed = mkdtemp(status_text("/run/qarbctl.XXXXXX"));
+	if (borrowed == NULL || atexit(storefiles_return) != 0)
+		COMMAND_FAIL(COMMAND_FAILED, "no directory in /run: %s", strerror(errno));
+	storefiles_put(a->device, ACCESS_KEY, job->key[arbiter]);
+	storefiles_put(a->device, ACCESS_CA,
+		       job->ca[arbiter] != NULL ? job->ca[arbiter] : storefiles_load(a, ACCESS_CA));
+	access_use_keys(borrowed);
+}
+
+void storefiles_return(void)
+{
+	if (borrowed == NULL)
+		return;
+	access_use_keys(NULL);
+	(void)CHANGE_RUN("rm", "-rf", borrowed);
+	borrowed = NULL;
+}

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/change/tasks/park.h"
+
+#include "qarbctl/change/tasks/corosync_timeout.h"
+#include "qarbctl/change/tasks/task.h"
+#include "qarbctl/node/declare.h"
+#include "qarbctl/node/votes.h"
+#include "rules/decree.h"
+#include "rules/timing.h"
+#include "sys/clock.h"
+#include "sys/parkmark.h"
+
+enum {
+	PARK_POLL_MS = 500, /* by then qarbd has noticed a reload */
+	PARK_GRACE_MS = DECREE_SETTLE_MS / 2,
+};
+
+bool park_is_needed(const struct job *job)
+{
+	struct members present = job_present(job);
+
+	return job->absent.count != 0 && !votes_suffice(&job->before.config, &present, false);
+}
+
+/* Without a grace, a restart has only quorum.device.timeout. Without qarbd, the quorum is that of
+ * `alone` on a stranded node, and the reload ends it. */
+bool park_may_drop_quorum(const struct job *job)
+{
+	if (!park_is_needed(job) || !limit_ask_quorum().quorate)
+		return false;
+	return timing_grace_ms(job->before.config.policy.outage_ms) == 0 || !declare_is_possible();
+}
+
+static bool park_looks_like_a_fault(const struct policy *p)
+{
+	bool has_disk = (uint32_t)__builtin_popcount(policy_remote(p)) < p->arbiter_count;
+
+	return p->evict && (has_disk || p->evict_cut_off == CUT_OFF_ON);
+}
+
+bool park_may_evict(const struct job *job)
+{
+	if (!park_is_needed(job) || job_present(job).count == 1)
+		return false;
+	return park_looks_like_a_fault(&job->before.config.policy) ||
+	       park_looks_like_a_fault(&job->after.config.policy);
+}
+
+void park_keep_quorum(const struct job *job)
+{
+	struct members present = job_present(job);
+	const char *failure;
+
+	/* Nobody has declared that a node is off which has dropped out of this run. */
+	if (!park_is_needed(job) || job->flags.node_lost)
+		return;
+	if (!limit_ask_quorum().quorate || !declare_is_possible())
+		return;
+	failure = declare_others_off(&present);
+	if (failure != NULL && !job->flags.back)
+		COMMAND_FAIL(COMMAND_FAILED, "%s: see 'qarbctl status'", failure);
+}
+
+/* The grace carries the vote through a restart. qarbd sets it a moment after a decree has begun,
+ * and again after each reload. */
+static void park_await_grace(void)
+{
+	for (uint32_t ms = 0; ms < PARK_GRACE_MS; ms += PARK_POLL_MS) {
+		const struct ipc_status *s;
+
+		clock_sleep_ms(PARK_POLL_MS);
+		s = change_ask_qarbd();
+		if (s == NULL || !s->arb.alone || s->arb.policy.grace_ms != 0)
+			return;
+	}
+}
+
+bool park_begin(const struct job *job)
+{
+	park_keep_quorum(job);
+	park_await_grace();
+	if (!change_write(PARKMARK, "", 0600))
+		return false;
+	/* An earlier run may have masked qarbd. */
+	return !CHANGE_ASK("systemctl", "is-active", "qarbd") ||
+	       CHANGE_RUN("systemctl", "restart", "qarbd");
+}
+
+bool park_end(const struct job *job)
+{
+	/* On the way back, this node may not have been parked yet. */
+	if (job->flags.back)
+		park_keep_quorum(job);
+	park_await_grace();
+	return CHANGE_RUN("rm", "-f", PARKMARK) && CHANGE_RUN("systemctl", "restart", "qarbd");
+}
+
+/* The next command would take that decree for the administrator's. */
+void park_await_usual_vote(const struct job *job)
+{
+	if (job->flags.too_few || (job->flags.back && job->flags.unretired))
+		return;
+	for (uint32_t ms = 0; ms < DECREE_SETTLE_MS + TASK_SPARE_MS; ms += PARK_POLL_MS) {
+		const struct ipc_status *s = change_ask_qarbd();
+
+		if (s == NULL || !s->arb.alone)
+			return;
+		clock_sleep_ms(PARK_POLL_MS);
+	}
+}

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Reads and judges this node's corosync.conf for the detectors, and finds Pacemaker's files. */
+#include "qarbctl/health/files.h"
+
+#include <unistd.h>
+
+#include "cib/fencing/fences_first.h"
+#include "cib/scheduler/score.h"
+#include "qarbctl/shared/ctl.h"
+
+static bool is_read, scores_are_read;
+
+static struct health_file read_file(void)
+{
+	static struct config_problems problems;
+	static struct config_items items;
+	static struct config config;
+	static char error[CONFIG_LINE_SIZE];
+	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
+	struct health_file file = { .items = &items };
+
+	/* That this user may not read the file is no fault of the file. */
+	if (rc != RC_OK)
+		return (struct health_file){ .error = rc == RC_SYNTAX ? error : NULL };
+	file.has_qarb = config_model_is_supported(&items);
+	problems.count = problems.votes = 0;
+	if (config_parse(&items, &config, &problems) == RC_OK)
+		file.config = &config;
+	else if (file.has_qarb && !config_only_votes(&problems))
+		file.error = problems.line[0];
+	return file;
+}
+
+const struct health_file *health_file(void)
+{
+	static struct health_file file;
+
+	if (!is_read)
+		file = read_file();
+	is_read = true;
+	return &file;
+}
+
+bool health_pacemaker_is_installed(void)
+{
+	return access("/usr/sbin/pacemakerd", F_OK) == 0;
+}
+
+/* Pacemaker writes a digest with each CIB that it saves. */
+bool health_pacemaker_is_configured(void)
+{
+	return health_pacemaker_is_installed() && access(CIBFENCE_SAVED ".sig", F_OK) == 0;
+}
+
+bool health_pacemaker_keeps_scores(void)
+{
+	static bool keeps_scores;
+
+	if (!scores_are_read)
+		keeps_scores = cibscore_any_is_permanent(CIBFENCE_SAVED);
+	scores_are_read = true;
+	return keeps_scores;
+}
+
+void health_file_forget(void)
+{
+	is_read = scores_are_read = false;
+}

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* This node's corosync.conf, and the files of Pacemaker. Each is read at most once for a verdict,
+ * so all detectors see the same. */
+#ifndef QARBCTL_HEALTH_FILES_H
+#define QARBCTL_HEALTH_FILES_H
+
+#include "config/corosync_conf.h"
+
+struct health_file {
+	const struct config_items *items; /* NULL if it cannot be read, or has a syntax error */
+	const struct config *config;	  /* NULL unless qarbd finds no fault in it */
+	bool has_qarb;			  /* its quorum device has a model that qarbd accepts */
+	const char *error;		  /* why qarbd would refuse it, or NULL */
+};
+
+/* returns: the file, which is valid until the next health_file_forget(). */
+const struct health_file *health_file(void);
+void health_file_forget(void);
+bool health_pacemaker_is_installed(void);
+/* Whether it has also saved a CIB on this node. */
+bool health_pacemaker_is_configured(void);
+/* Whether that CIB has permanent promotion scores. It is read once, like corosync.conf. */
+bool health_pacemaker_keeps_scores(void);
+
+#endif

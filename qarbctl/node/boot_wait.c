@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Without quorum, Pacemaker can only stop what it finds. A database that has crashed fails that
+ * stop, so its node would fence itself at each boot. And after a power cut, a standby that lagged
+ * must not be promoted only because it boots faster than the primary.
+ *
+ * Only the first seconds of the wait block Pacemaker's start job. Then systemd skips that job, so
+ * that the boot or `pcs cluster start` can end, and this process starts Pacemaker later.
+ */
+#include "qarbctl/node/boot_wait.h"
+
+#include <corosync/cpg.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "cib/fencing/fences_first.h"
+#include "cib/property.h"
+#include "qarbctl/node/unit.h"
+#include "qarbctl/status/text.h"
+#include "sys/clock.h"
+#include "sys/notify.h"
+#include "sys/smallfile.h"
+
+/* pacemaker.service has the condition that this file does not exist. */
+#define STARTWAIT_REASON "/run/qarb-wait/reason"
+/* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote. */
+#define STARTWAIT_PRIMARY STATE_DIR "/awaited-primary"
+/* A node that boots later learns that ID from a process group of corosync: it follows this name. */
+#define STARTWAIT_GROUP "qarb-wait-"
+/* The promotion score that PAF gives its primary, as a permanent node attribute. */
+#define STARTWAIT_PAF_PRIMARY "1001"
+
+enum {
+	STARTWAIT_BLOCK_MS = 10000,
+	STARTWAIT_PRIMARY_MS = 300000,
+	STARTWAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
+	STARTWAIT_POLL_MS = 500,
+};
+
+enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY };
+
+struct startwait {
+	uint64_t begin_ms;
+	uint64_t answered_ms; /* the last status of qarbd */
+	uint32_t primary_id;  /* 0: none */
+	uint32_t joined_id;   /* in the name of the group that this process has joined */
+	const char *primary_name;
+	enum awaited held_for;	/* in STARTWAIT_REASON */
+	enum awaited announced; /* in the log */
+};
+
+static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
+{
+	const xmlNode *resources = cibxml_child(configuration, "resources");
+
+	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
+		if (cibxml_is(n, "master") ||
+		    cibvalue_number(cibxml_attribute(n, "promoted-max"), 0) > 0)
+			return true;
+		if (cibxml_is(n, "clone") &&
+		    cibvalue_truth(cibxml_meta(ids, configuration, n, "promotable", NULL)) == 1)
+			return true;
+	}
+	return false;
+}
+
+static bool cib_needs_the_wait(void)
+{
+	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	const xmlNode *configuration = cibxml_child(cib, "configuration");
+	xmlHashTable *ids = cibxml_index(configuration);
+	const char *policy = cibproperty_get(ids, configuration, "no-quorum-policy").value;
+	bool needed = cib_has_roles(ids, configuration) && !cibvalue_is(policy, "ignore");
+
+	xmlHashFree(ids, NULL);
+	cibxml_free(cib);
+	return needed;
+}
+
+/* A dead primary keeps its score, so after a failover both nodes have it. */
+static bool cib_is_standby_of(const xmlNode *own, const xmlNode *other)
+{
+	for (const xmlNode *n = other; n != NULL; n = cibxml_walk(other, n)) {
+		const char *name = cibxml_attribute(n, "name");
+
+		if (cibvalue_after(name, "master-") != NULL &&
+		    cibxml_has(n, "value", STARTWAIT_PAF_PRIMARY) &&
+		    !cibvalue_is(cibxml_property(own, "instance_attributes", name),
+				 STARTWAIT_PAF_PRIMARY))
+			return true;
+	}
+	return false;
+}
+
+/* returns: the node whose standby this node was when it last saved the CIB, or 0. */
+static uint32_t cib_primary_of(uint32_t own_id)
+{
+	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
+	const xmlNode *own = NULL;
+	uint32_t primary_id = 0;
+
+	for (CIBXML_EACH(node, nodes, "node")) {
+		if (cibvalue_number(cibxml_id(node), 0) == own_id)
+			own = node;
+	}
+	for (CIBXML_EACH(node, nodes, "node")) {
+		if (own != NULL && cib_is_standby_of(own, node))
+			primary_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
+	}
+	cibxml_free(cib);
+	return primary_id;
+}
+
+/* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
+static bool startwait_applies(void)
+{
+	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
+	       unit_has("pacemaker", "ExecMainStartTimestampMonotonic", "0");
+}
+
+/* returns: what follows the prefix in the name of a process group of any member, or NULL. */
+static const char *group_find(const char *prefix)
+{
+	const char *line = CHANGE_ASK("corosync-cpgtool") ? strstr(change_output, prefix) : NULL;
+
+	if (line == NULL || line == change_output || line[-1] != '\n')
+		return NULL;
+	return line + strlen(prefix);
+}
+
+/* The membership ends with this process. Without it, other nodes only wait less. */
+static void group_join(struct startwait *w)
+{
+	static cpg_callbacks_t none;
+	static cpg_handle_t handle;
+	struct cpg_name group = { 0 };
+
+	if (w->joined_id == w->primary_id)
+		return;
+	(void)cpg_finalize(handle);
+	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), STARTWAIT_GROUP "%u",
+					  w->primary_id);
+	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
+		w->joined_id = w->primary_id;
+}
+
+static uint32_t find_primary(const struct startwait *w, const struct ipc_status *s)
+{
+	const char *awaited_by_others;
+
+	/* That is newer than the record of an earlier boot. */
+	if (s->arb.last_primary != 0)
+		return s->arb.last_primary;
+	if (w->primary_id != 0 || !s->arb.quorate)
+		return w->primary_id;
+	/* A qnetd stores nothing. */
+	if (!policy_has_slots(&s->arb.policy))
+		return cib_primary_of(s->arb.node_id);
+	awaited_by_others = group_find(STARTWAIT_GROUP);
+	return awaited_by_others != NULL ? (uint32_t)strtoul(awaited_by_others, NULL, 10) : 0;
+}
+
+static void note_primary(struct startwait *w, const struct ipc_status *s)
+{
+	uint32_t primary_id = find_primary(w, s);
+
+	if (primary_id == 0)
+		return;
+	if (primary_id != w->primary_id && policy_has_slots(&s->arb.policy))
+		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", primary_id), 0644);
+	if (primary_id != w->primary_id || w->primary_name == NULL)
+		w->primary_name = status_text("%s", status_node_called(s, primary_id));
+	w->primary_id = primary_id;
+	group_join(w);
+}
+
+static bool awaits_primary(const struct startwait *w, const struct ipc_status *s)
+{
+	uint64_t waited_ms = clock_now_ms() - w->begin_ms;
+	bool has_slots = policy_has_slots(&s->arb.policy);
+
+	/* With a qnetd, nobody has chosen that value: there is no other. */
+	if (has_slots && s->arb.policy.cold_start == COLD_START_ANY)
+		return false;
+	if (s->arb.alone || s->arb.view.members.count >= s->node_count ||
+	    waited_ms >= STARTWAIT_PRIMARY_MS)
+		return false;
+	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
+	if (group_find("crmd") != NULL)
+		return false;
+	if (w->primary_id != 0)
+		return !members_contain(&s->arb.view.members, w->primary_id);
+	if (!has_slots)
+		return false;
+	/* Two of three nodes have quorum before they have read the arbiter. */
+	return s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS;
+}
+
+static enum awaited startwait_look(struct startwait *w)
+{
+	const struct ipc_status *s = change_ask_qarbd();
+
+	if (s == NULL)
+		return clock_now_ms() < w->answered_ms + STARTWAIT_SILENCE_MS ? AWAITS_QUORUM
+									      : AWAITS_NOTHING;
+	w->answered_ms = clock_now_ms();
+	note_primary(w, s);
+	if (!s->arb.quorate)
+		return AWAITS_QUORUM;
+	return awaits_primary(w, s) ? AWAITS_PRIMARY : AWAITS_NOTHING;
+}
+
+static const char *startwait_sentence(const struct startwait *w, enum awaited awaited)
+{
+	uint64_t left_ms = w->begin_ms + STARTWAIT_PRIMARY_MS - clock_now_ms();
+	time_t end = time(NULL) + (time_t)(left_ms / 1000);
+	char until[16] = "";
+	struct tm local;
+
+	if (awaited == AWAITS_QUORUM)
+		return "Pacemaker starts when this node has quorum, which the recovery of a "
+		       "database needs";
+	if (localtime_r(&end, &local) != NULL)
+		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
+	return status_text(
+		"Pacemaker waits until %s for the former primary, which may have newer data: %s",
+		until, w->primary_name != NULL ? w->primary_name : "a missing node");
+}
+
+static bool startwait_holds(void)
+{
+	return access(STARTWAIT_REASON, F_OK) == 0;
+}
+
+/* The file outlasts a crash of this process, so that Pacemaker does not start then. */
+static bool startwait_hold(struct startwait *w, enum awaited awaited)
+{
+	w->held_for = awaited;
+	return change_write(STARTWAIT_REASON, status_text("%s\n", startwait_sentence(w, awaited)),
+			    0644);
+}
+
+static void startwait_announce(struct startwait *w, enum awaited awaited)
+{
+	(void)printf("%s: see 'qarbctl health'. If the missing nodes are off and stay off, "
+		     "'qarbctl alone --others-are-off' ends the wait\n",
+		     startwait_sentence(w, awaited));
+	(void)fflush(stdout);
+	w->announced = awaited;
+}
+
+static void startwait_release_job(void)
+{
+	while (!notify_ready())
+		clock_sleep_ms(STARTWAIT_POLL_MS);
+}
+
+static void startwait_wait(void)
+{
+	struct startwait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
+	char *recorded = node_load(STARTWAIT_PRIMARY);
+	enum awaited awaited;
+
+	w.primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
+	free(recorded);
+	while ((awaited = startwait_look(&w)) != AWAITS_NOTHING) {
+		/* Somebody has called startwait_end(). */
+		if (w.held_for != AWAITS_NOTHING && !startwait_holds())
+			return;
+		if (awaited != w.held_for && !startwait_hold(&w, awaited))
+			return;
+		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + STARTWAIT_BLOCK_MS) {
+			startwait_announce(&w, awaited);
+			startwait_release_job();
+		}
+		clock_sleep_ms(STARTWAIT_POLL_MS);
+	}
+}
+
+bool startwait_run(void)
+{
+	bool good = true;
+
+	if (startwait_holds() || startwait_applies()) {
+		startwait_wait();
+		/* That mode lets a stop win which has just been ordered. */
+		good = startwait_end() && CHANGE_RUN("systemctl", "--no-block", "--job-mode=fail",
+						     "start", "pacemaker");
+	}
+	(void)node_mark(STARTWAIT_PRIMARY, false);
+	startwait_release_job();
+	return good;
+}
+
+const char *startwait_reason(void)
+{
+	static char line[256];
+
+	return smallfile_read_line(STARTWAIT_REASON, line, sizeof(line)) ? line : NULL;
+}
+
+bool startwait_end(void)
+{
+	return node_mark(STARTWAIT_REASON, false);
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The process of qarb-wait.service. With promoted roles, it holds back the first start of Pacemaker
+ * after a boot (pacemaker.md#the-wait-after-a-boot).
+ */
+#ifndef QARBCTL_NODE_BOOT_WAIT_H
+#define QARBCTL_NODE_BOOT_WAIT_H
+
+#include <stdbool.h>
+
+/* Wait, and then start Pacemaker.  returns: false, after printing the reason, if that fails. */
+bool startwait_run(void);
+
+/* For other processes.  returns: what Pacemaker waits for, as a sentence; NULL if it does not. */
+const char *startwait_reason(void);
+/* Let Pacemaker start now.  returns: false, after printing the reason, if that fails. */
+bool startwait_end(void);
+
+#endif

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "qarbctl/timeline/answer.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static const char *const answer_away_words[AWAY_STATE_COUNT] = { "unknown", "none", "back",
+								 "not-back" };
+
+const char *timelineanswer_source(const struct timeline *t, const struct timeline_entry *e)
+{
+	return e->host != NULL ? e->host : timelinenodes_name(t, e->node_id);
+}
+
+static const char *answer_value(const struct timeline *t, const struct timeline_cause *c,
+				char placeholder)
+{
+	const struct timeline_entry *e = c->detail != NULL ? c->detail : c->line;
+
+	if (placeholder == 'o')
+		return timelinenodes_names(t, c->others);
+	if (placeholder == 'r')
+		return e->resource;
+	if (placeholder == 'm')
+		return status_seconds(e->span_ms);
+	return timelinenodes_name(t, c->node_id);
+}
+
+const char *timelineanswer_fill(const struct timeline *t, const struct timeline_cause *c,
+				const char *text)
+{
+	const char *done = "";
+
+	for (const char *mark; (mark = strchr(text, '%')) != NULL; text = mark + 2)
+		done = status_text("%s%.*s%s", done, (int)(mark - text), text,
+				   answer_value(t, c, mark[1]));
+	return status_text("%s%s", done, text);
+}
+
+const struct timeline_entry *timelineanswer_onset(const struct timeline_incident *i)
+{
+	if (i->before)
+		return i->boot;
+	if (i->first->fact == FACT_DECISION)
+		return i->request != NULL ? i->request : i->result;
+	if (i->first->fact == FACT_REQUEST || i->first->fact == FACT_FENCED || i->loss == NULL)
+		return i->first;
+	return i->loss;
+}
+
+const char *timelineanswer_zone(uint64_t at_ms)
+{
+	time_t at = (time_t)(at_ms / 1000);
+	struct tm tm;
+
+	return status_text("%s", localtime_r(&at, &tm) != NULL ? tm.tm_zone : "UTC");
+}
+
+bool timelineanswer_has_unasked(const struct timeline *t)
+{
+	for (uint32_t i = 0; i < t->names.nodes.count; i++)
+		if (!t->node[i].read && !t->all_nodes)
+			return true;
+	return false;
+}
+
+bool timelineanswer_is_asked(const struct timeline_question *q, const struct timeline_incident *i)
+{
+	return i->begin_ms >= q->since_ms && i->begin_ms <= q->until_ms;
+}
+
+const char *timelineanswer_advice(const struct timeline *t, const struct timeline_cause *c,
+				  const struct timeline_incident *i)
+{
+	const struct timeline_entry *onset = i != NULL ? timelineanswer_onset(i) : c->line;
+	bool dc_decided = c->line == NULL && onset->kind == TIMELINE_FENCING;
+
+	if (!c->group->symptom)
+		return "";
+	return status_text(
+		"%sread the journal of %s%s: journalctl --since=@%" PRIu64 " --until=@%" PRIu64,
+		timelineanswer_has_unasked(t) ? "run 'qarbctl timeline --all-nodes', or " : "",
+		timelinenodes_names(t, c->others | timelinenodes_bit(t, c->node_id)),
+		dc_decided ? ", and of the node that was the DC" : "",
+		timeline_earlier(onset->at_ms, TIMELINE_PAUSE_MS) / 1000,
+		(onset->at_ms + TIMELINE_PAUSE_MS) / 1000);
+}
+
+void timelineanswer_print_gaps(const struct timeline *t)
+{
+	for (const struct timeline_gap *g = t->gap; g < t->gap + t->gap_count; g++)
+		(void)printf("not read: the journal of %s: %s\n", g->node, g->reason);
+}
+
+/* ---- JSON and XML ---- */
+
+void timelineanswer_emit_gaps(struct emit *e, const struct timeline *t)
+{
+	field_open(e, FIELD_LIST, "not_read", "The journals that could not be read.");
+	for (const struct timeline_gap *g = t->gap; g < t->gap + t->gap_count; g++) {
+		field_open(e, FIELD_OBJECT, "journal",
+			   "A journal that is missing, in whole or in part.");
+		FIELD(e, "node", g->node, "Name of its node.");
+		FIELD(e, "reason", g->reason, "Why not, as free text.");
+		field_close(e);
+	}
+	field_close(e);
+}
+
+static void answer_emit_quote(struct emit *e, const struct timeline *t,
+			      const struct timeline_entry *line)
+{
+	if (line == NULL)
+		return;
+	field_open(e, FIELD_OBJECT, "line", "A line of a log.");
+	FIELD(e, "unix_ms", line->at_ms, "When it was logged.");
+	FIELD(e, "node", timelineanswer_source(t, line), "Name of the node that logged it.");
+	FIELD(e, "program", line->phrase->program, "The program that logged it.");
+	FIELD(e, "text", line->text, "The message, up to 1000 bytes of it.");
+	field_close(e);
+}
+
+void timelineanswer_emit_cause(struct emit *e, const struct timeline *t,
+			       const struct timeline_cause *c, const struct timeline_incident *i)
+{
+	FIELD(e, "node_id", c->node_id, "ID of the node.");
+	FIELD(e, "node", timelinenodes_name(t, c->node_id), "Name of the node.");
+	FIELD(e, "code", field_name(c->group->code),
+	      "The kind of cause, as qarbctl(8) lists them. Later releases may add codes.");
+	FIELD(e, "known", (bool)!c->group->symptom,
+	      "Whether the lines say why. If not, they show only what other nodes saw.");
+	FIELD(e, "brief", timelineanswer_fill(t, c, c->group->brief),
+	      "The cause in a few words, as free text.");
+	FIELD(e, "meaning", timelineanswer_fill(t, c, c->group->meaning),
+	      "What the lines mean, as free text.");
+	FIELD(e, "advice", timelineanswer_advice(t, c, i),
+	      "Which journal to read. Empty if known.");
+	field_open(e, FIELD_LIST, "lines", "The quoted lines, oldest first. Empty for unknown.");
+	answer_emit_quote(e, t, c->detail);
+	answer_emit_quote(e, t, c->line);
+	field_close(e);
+}
+
+static void answer_emit_away(struct emit *e, const struct timeline_away *away)
+{
+	uint64_t from_ms = away->from_ms;
+
+	field_open(e, FIELD_OBJECT, "away", "The services that the incident has interrupted.");
+	FIELD(e, "state", FIELD_WORD(answer_away_words, away->state),
+	      "Whether the lines do not say, no service was interrupted, all are back, or not.");
+	FIELD(e, "services", away->services != NULL ? away->services : "",
+	      "Their names, as free text.");
+	FIELD(e, "from_unix_ms", FIELD_UNLESS(0, from_ms),
+	      "When the first of them was interrupted.");
+	FIELD(e, "ms", FIELD_IF(away->state == AWAY_BACK, away->to_ms - from_ms),
+	      "The time until the last of them was started or promoted, if all are back.");
+	FIELD(e, "at_least", away->at_least, "Whether the fault came at an unknown earlier time.");
+	field_open(e, FIELD_LIST, "parts", "Where that time went, in order.");
+	for (const struct timeline_part *p = away->part; p < away->part + away->part_count; p++) {
+		field_open(e, FIELD_OBJECT, "part", "A part of the time.");
+		FIELD(e, "ms", p->to_ms - from_ms, "Its length.");
+		FIELD(e, "text", p->text, "What happened, as free text.");
+		field_close(e);
+		from_ms = p->to_ms;
+	}
+	field_close(e);
+	field_close(e);
+}
+
+void timelineanswer_emit_incident(struct emit *e, const struct timeline *t,
+				  const struct timeline_incident *i)
+{
+	bool fenced = timelinecut_is_fenced(i);
+
+	FIELD(e, "number", (uint64_t)(i - t->incident) + 1, "Its number. The newest has 1.");
+	FIELD(e, "begin_unix_ms", i->begin_ms, "Its first sign.");
+	FIELD(e, "began_earlier", i->before, "Whether it began at an unknown time before that.");
+	FIELD(e, "left_unix_ms", FIELD_UNLESS(0, timeline_time(i->loss)),
+	      "When it left the ring, if it did.");
+	FIELD(e, "fenced_unix_ms", FIELD_IF(fenced, timeline_time(i->result)),
+	      "When it was fenced, if it was.");
+	FIELD(e, "not_fenced_unix_ms",
+	      FIELD_IF(i->result != NULL && !fenced, timeline_time(i->result)),
+	      "When its last fencing failed, if it did.");
+	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, timeline_time(i->back)),
+	      "When it was back, if it is.");
+	timelineanswer_emit_cause(e, t, &i->cause, i);
+	answer_emit_away(e, &i->away);
+}

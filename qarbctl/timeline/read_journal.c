@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Reads the journals of this node and, by ssh, of the others. Each has its own process, so a node
+ * that hangs does not use up the time of the others. */
+#include <errno.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "qarbctl/change/steps/ssh.h"
+#include "qarbctl/timeline/timeline.h"
+#include "sys/child.h"
+#include "sys/clock.h"
+
+enum {
+	JOURNAL_SIZE_MAX = 128 << 20,
+	JOURNAL_WORDS_MAX = 64,
+	/* If ssh fails within this time, it has not waited for a node that is off. */
+	JOURNAL_AT_ONCE_MS = 500,
+};
+
+/* The exit code of a reader. */
+enum journal_result {
+	JOURNAL_READ = 0,
+	JOURNAL_NOT_RUN,
+	JOURNAL_NO_LOGIN,
+	JOURNAL_TOO_SLOW,
+	JOURNAL_TOO_LARGE,
+	JOURNAL_RESULT_COUNT
+};
+
+static const char *const journal_reasons[JOURNAL_RESULT_COUNT] = {
+	[JOURNAL_NOT_RUN] = "journalctl or ssh does not run, or sudo does not allow it",
+	[JOURNAL_NO_LOGIN] = "ssh cannot connect, or cannot log in (see --ssh-user)",
+	[JOURNAL_TOO_SLOW] = "no complete answer within 20 s",
+	[JOURNAL_TOO_LARGE] = "the cluster's lines have more than 128 MiB",
+};
+_Static_assert(TIMELINE_JOURNALS_MS == 20000, "the reason above names this time");
+
+/* Any user can log under the name of a daemon, so a line must come from root or from a unit of the
+ * cluster. Some daemons run as hacluster, whose id can differ between the nodes. */
+static const char journal_units[] =
+	"_SYSTEMD_UNIT=pacemaker.service _SYSTEMD_UNIT=corosync.service "
+	"_SYSTEMD_UNIT=qarbd.service "
+	"_SYSTEMD_UNIT=qarb-fence-bridge.service";
+/* systemd and the kernel log much else. So only their lines about our units and the boot, their
+ * errors, and journald's line about its files are read. */
+static const char journal_system[] =
+	"_PID=1 UNIT=corosync.service UNIT=pacemaker.service UNIT=sbd.service UNIT=sysinit.target "
+	"+ _TRANSPORT=kernel PRIORITY=3 "
+	"+ _TRANSPORT=driver MESSAGE_ID=ec387f577b844b8fa948f33cad9a75e6";
+
+struct journal_reader {
+	uint32_t node_id;
+	const struct timeline_node *remote; /* NULL: this node */
+	const char *name;		    /* of the remote node; may be empty */
+	pid_t pid;
+	FILE *output;
+};
+
+/* Without --boot, journalctl also reads the earlier boots. Without --all, it hides a message that
+ * has a byte which is not UTF-8. With --reverse, a journal that is cut short has the newest lines.
+ * returns: the command line, with blanks between words that need no quotes. */
+static char *journal_command(uint64_t from_ms)
+{
+	const char *programs = "";
+
+	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
+		const char *match;
+
+		if (p->program == NULL || strncmp(p->program, "systemd", strlen("systemd")) == 0 ||
+		    strcmp(p->program, "kernel") == 0)
+			continue;
+		match = status_text("SYSLOG_IDENTIFIER=%s ", p->program);
+		if (strstr(programs, match) == NULL)
+			programs = status_text("%s%s", programs, match);
+	}
+	return status_text("journalctl --quiet --all --no-pager --reverse --output=short-unix "
+			   "--since=@%" PRIu64 " %s_UID=0 + %s%s + %s",
+			   from_ms / 1000, programs, programs, journal_units, journal_system);
+}
+
+static enum journal_result journal_run(const char *const argv[], uint64_t end_ms, FILE *output)
+{
+	uint64_t now_ms = clock_now_ms();
+	struct child_options o = { .drop_stderr = true, .output_max = JOURNAL_SIZE_MAX };
+	enum journal_result result = JOURNAL_NOT_RUN;
+	char *text;
+	int code;
+
+	if (now_ms >= end_ms)
+		return JOURNAL_TOO_SLOW;
+	o.timeout_ms = (uint32_t)(end_ms - now_ms);
+	code = child_run(argv, &o, &text);
+	if (code == CHILD_TIMED_OUT)
+		result = JOURNAL_TOO_SLOW;
+	else if (code == SSH_FAILED)
+		result = JOURNAL_NO_LOGIN;
+	else if (code == 0)
+		result = strlen(text) == JOURNAL_SIZE_MAX ? JOURNAL_TOO_LARGE : JOURNAL_READ;
+	if ((code == 0 || code == CHILD_TIMED_OUT) &&
+	    (fputs(text, output) < 0 || fflush(output) != 0))
+		result = JOURNAL_NOT_RUN;
+	free(text);
+	return result;
+}
+
+static enum journal_result journal_fetch_here(char *command, uint64_t end_ms, FILE *output)
+{
+	const char *argv[JOURNAL_WORDS_MAX + 1] = { NULL };
+
+	for (size_t i = 0; command != NULL; i++) {
+		if (i == JOURNAL_WORDS_MAX)
+			abort();
+		argv[i] = strsep(&command, " ");
+	}
+	return journal_run(argv, end_ms, output);
+}
+
+/* As for `setup`, the node's name is tried first, and then its first address. */
+static enum journal_result journal_fetch_by_ssh(const struct timeline *t,
+						const struct journal_reader *r, const char *command,
+						uint64_t end_ms)
+{
+	const char *const hosts[] = { r->name, r->remote->address[0] };
+	const char *const words[] = { command, NULL };
+	enum journal_result result = JOURNAL_NO_LOGIN;
+	uint64_t began_ms = clock_now_ms();
+
+	for (size_t i = 0; i < ARRAY_SIZE(hosts) && result == JOURNAL_NO_LOGIN; i++) {
+		struct ssh_login login;
+
+		if (hosts[i] == NULL || hosts[i][0] == 0)
+			continue;
+		login = ssh_login_to(r->name, hosts[i], t->ssh_user);
+		login.hurried = !t->patient;
+		result = journal_run(ssh_command(&login, words), end_ms, r->output);
+		if (login.hurried && clock_now_ms() > began_ms + JOURNAL_AT_ONCE_MS)
+			break;
+	}
+	return result;
+}
+
+static void journal_start(const struct timeline *t, struct journal_reader *r, char *command,
+			  uint64_t end_ms)
+{
+	r->output = fdopen(memfd_create("journal", MFD_CLOEXEC), "w+");
+	r->pid = r->output != NULL ? fork() : -1;
+	if (r->pid < 0)
+		COMMAND_FAIL(COMMAND_FAILED, "cannot start a process: %s", strerror(errno));
+	if (r->pid != 0)
+		return;
+	if (r->remote == NULL)
+		_exit((int)journal_fetch_here(command, end_ms, r->output));
+	_exit((int)journal_fetch_by_ssh(t, r, command, end_ms));
+}
+
+/* Wait for a reader, and add its events.  out: oldest_ms, the time of its oldest line, or 0. */
+static int journal_take(struct timeline *t, const struct journal_reader *r, uint64_t *oldest_ms)
+{
+	int result = JOURNAL_NOT_RUN;
+	int status;
+
+	if (waitpid(r->pid, &status, 0) == r->pid && WIFEXITED(status) &&
+	    WEXITSTATUS(status) < JOURNAL_RESULT_COUNT)
+		result = WEXITSTATUS(status);
+	rewind(r->output);
+	*oldest_ms = timelinelog_read_node(t, r->output, r->node_id);
+	(void)fclose(r->output);
+	return result;
+}
+
+/* Is there a boot, and no earlier sign of whether Corosync ran?  in: first, of a reader's events.
+ */
+static bool journal_begins_with_boot(const struct timeline *t, size_t first)
+{
+	for (size_t i = t->count; i-- > first;) {
+		if (t->entry[i].fact == FACT_BOOT)
+			return true;
+		if (t->entry[i].kind != TIMELINE_DAEMON)
+			break;
+	}
+	return false;
+}
+
+/* A node that is not the DC can log nothing for months. Its boot is an incident if Corosync ran
+ * until then, and systemd's last line before from_ms shows that. Any other line is dropped, because
+ * it would open an incident whose other lines were not read. */
+static void journal_read_earlier(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
+				 uint64_t end_ms)
+{
+	size_t first = t->count;
+	uint64_t oldest_ms;
+
+	journal_start(t, r,
+		      status_text("journalctl --quiet --all --no-pager --reverse --lines=1 "
+				  "--output=short-unix --until=@%" PRIu64
+				  " _PID=1 UNIT=corosync.service UNIT=sysinit.target",
+				  from_ms / 1000),
+		      end_ms);
+	(void)journal_take(t, r, &oldest_ms);
+	if (t->count != first + 1 || t->entry[first].kind != TIMELINE_RING)
+		t->count = first;
+}
+
+static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
+			   uint64_t end_ms)
+{
+	const char *name = r->node_id != 0 ? timelinenodes_name(t, r->node_id) : "this node";
+	uint32_t i = timelinenodes_index(t, r->node_id);
+	size_t first = t->count;
+	uint64_t oldest_ms;
+	int result = journal_take(t, r, &oldest_ms);
+
+	if (result == JOURNAL_READ && journal_begins_with_boot(t, first))
+		journal_read_earlier(t, r, from_ms, end_ms);
+	if (result == JOURNAL_READ && i < NODES_MAX)
+		t->node[i].read = true;
+	if (result != JOURNAL_READ && oldest_ms == 0)
+		timelinemerge_add_gap(t, name, journal_reasons[result]);
+	else if (result != JOURNAL_READ)
+		timelinemerge_add_gap(t, name,
+				      status_text("its lines before %s: %s",
+						  ctl_local_time((time_t)(oldest_ms / 1000)),
+						  journal_reasons[result]));
+}
+
+void timelinejournal_read(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
+{
+	struct journal_reader reader[NODES_MAX + 1] = { { .node_id = t->own_id } };
+	char *command = journal_command(from_ms);
+	size_t count = 1;
+
+	for (uint32_t i = 0; i < t->names.nodes.count && t->all_nodes; i++)
+		if (t->node[i].id != t->own_id)
+			reader[count++] = (struct journal_reader){ .node_id = t->node[i].id,
+								   .remote = &t->node[i],
+								   .name = t->names.node_name[i] };
+	/* If SIGCHLD is ignored, waitpid() returns no status. */
+	(void)signal(SIGCHLD, SIG_DFL);
+	for (size_t i = 0; i < count; i++)
+		journal_start(t, &reader[i], command, end_ms);
+	for (size_t i = 0; i < count; i++)
+		journal_finish(t, &reader[i], from_ms, end_ms);
+}
