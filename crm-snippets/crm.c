@@ -69,8 +69,8 @@ static const struct corosync_conf *read_config(const char *path)
 	static struct config_problems ignored; /* "qarbctl check" reports them */
 	static struct corosync_conf file;
 	char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(path ? path : "/etc/corosync/corosync.conf", &file.items, error,
-				  sizeof(error));
+	enum rc rc = corosync_conf_read(path ? path : "/etc/corosync/corosync.conf", &file.items,
+					error, sizeof(error));
 
 	if (rc == RC_NOTFOUND && path == NULL)
 		return NULL;
@@ -107,7 +107,7 @@ static void check_names(const struct cluster_config *cfg)
 struct cluster_config *crm_open(const char *cib, const char *config, bool newest)
 {
 	struct cluster_config *cfg = memory_keep(sizeof(*cfg));
-	const char *variable = cibenv_clear();
+	const char *variable = cibprograms_clear();
 
 	/* Whoever has set such a variable does not expect the live CIB to change. */
 	if (cib == NULL && variable != NULL)

@@ -7,7 +7,7 @@
 #define ERASED_SOME_NAMES UINT64_MAX
 
 /* returns: whether the node is back without the attributes that it had. */
-static bool erased_follow_node(struct erased_node *e, const struct cibnode *n, uint64_t now_ms)
+static bool follow_node(struct erased_node *e, const struct cibnode *n, uint64_t now_ms)
 {
 	bool joined = n->serving.phase >= CIBNODE_UNPROBED;
 
@@ -33,15 +33,15 @@ static bool erased_follow_node(struct erased_node *e, const struct cibnode *n, u
 	return false;
 }
 
-void erased_follow(struct erased *e, const struct cluster_state *cib, uint64_t now_ms,
-		   bool (*refresh)(void))
+void erased_attributes_follow(struct erased_attributes *e, const struct cluster_state *cib,
+			      uint64_t now_ms, bool (*refresh)(void))
 {
 	if (!cib->known)
 		memset(e, 0, sizeof(*e));
 	for (uint32_t i = 0; i < cib->node_count; i++) {
 		struct erased_node *n = &e->node[i];
 
-		if (!erased_follow_node(n, &cib->node[i], now_ms))
+		if (!follow_node(n, &cib->node[i], now_ms))
 			continue;
 		n->settled_ms = now_ms + ERASED_SETTLE_MS;
 		if (refresh())

@@ -16,7 +16,7 @@
 enum { ERASED_SETTLE_MS = 5000 }; /* for Pacemaker's own writes after a join */
 
 /* Initialise it to zero. The names are digests, as in struct cibnode. */
-struct erased {
+struct erased_attributes {
 	struct erased_node {
 		uint32_t node_id;
 		uint64_t names;		/* now */
@@ -28,7 +28,7 @@ struct erased {
 
 /* Call this after each reading of the CIB, and about twice a second.
  * in: refresh, which has the attributes written. If it returns false, it is called again later. */
-void erased_follow(struct erased *e, const struct cluster_state *cib, uint64_t now_ms,
-		   bool (*refresh)(void));
+void erased_attributes_follow(struct erased_attributes *e, const struct cluster_state *cib,
+			      uint64_t now_ms, bool (*refresh)(void));
 
 #endif

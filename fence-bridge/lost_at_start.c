@@ -32,7 +32,7 @@ static struct {
 } unseen;
 
 /* Only a DC writes in_ccm. */
-static bool unseen_is_unrecorded(uint32_t node_id)
+static bool is_unrecorded(uint32_t node_id)
 {
 	const xmlNode *cib = cib_link_copy();
 	char id[sizeof("4294967295")];
@@ -46,7 +46,7 @@ static bool unseen_is_unrecorded(uint32_t node_id)
 
 /* returns: the nodes whose controller is in its process group; none if corosync does not say.
  * out: self, the id of this node. */
-static struct members unseen_find_controllers(unsigned int *self)
+static struct members find_controllers(unsigned int *self)
 {
 	struct cpg_name group = { sizeof(CRM_SYSTEM_CRMD), CRM_SYSTEM_CRMD };
 	struct cpg_address list[CPG_MEMBERS_MAX];
@@ -66,7 +66,7 @@ static struct members unseen_find_controllers(unsigned int *self)
 	return found;
 }
 
-static void unseen_forget_lost(void)
+static void forget_lost(void)
 {
 	for (uint32_t i = 0; i < unseen.lost.count; i++) {
 		uint32_t node_id = unseen.lost.node_id[i];
@@ -82,17 +82,17 @@ static void unseen_forget_lost(void)
 /* If dc-deadtime ends before corosync has its next ring, the election follows the loss at once. But
  * while the ring is broken, the new controller is not in its group yet, and corosync holds its
  * messages back. So a request that is made now arrives after the loss, and before the election. */
-static void unseen_forget_ahead(const GList *nodes)
+static void forget_ahead(const GList *nodes)
 {
 	unsigned int self = 0;
-	struct members controllers = unseen_find_controllers(&self);
+	struct members controllers = find_controllers(&self);
 
 	if (controllers.count != 1 || controllers.node_id[0] == self)
 		return;
 	for (; nodes != NULL; nodes = nodes->next) {
 		const pcmk_controld_api_node_t *n = nodes->data;
 
-		if (n->id != controllers.node_id[0] || !unseen_is_unrecorded(n->id))
+		if (n->id != controllers.node_id[0] || !is_unrecorded(n->id))
 			continue;
 		if (pcmk_ipc_purge_node(unseen.api, n->uname, n->id) == pcmk_rc_ok)
 			unseen.log(LOG_NOTICE,
@@ -103,7 +103,7 @@ static void unseen_forget_ahead(const GList *nodes)
 }
 
 /* A controller that cannot be asked leaves its ping open, so nothing is forgotten. */
-static void unseen_ping(const GList *nodes, const struct members *controllers)
+static void lost_at_start_ping(const GList *nodes, const struct members *controllers)
 {
 	unseen.pings_open = controllers->count;
 	unseen.all_wait_for_dc = true;
@@ -115,7 +115,7 @@ static void unseen_ping(const GList *nodes, const struct members *controllers)
 	}
 }
 
-static void unseen_take_state(const char *state)
+static void take_state(const char *state)
 {
 	if (unseen.pings_open == 0)
 		return;
@@ -123,36 +123,36 @@ static void unseen_take_state(const char *state)
 	if (!cibvalue_is(state, "S_STARTING") && !cibvalue_is(state, "S_PENDING"))
 		unseen.all_wait_for_dc = false;
 	if (unseen.pings_open == 0 && unseen.all_wait_for_dc)
-		unseen_forget_lost();
+		forget_lost();
 }
 
-static void unseen_take_list(const GList *nodes)
+static void lost_at_start_take_list(const GList *nodes)
 {
 	struct members controllers;
 	unsigned int self;
 
 	if (!unseen.has_listed && RULE(a_broken_ring_is_anticipated))
-		unseen_forget_ahead(nodes);
+		forget_ahead(nodes);
 	unseen.has_listed = true;
 	unseen.list_awaited = false;
 	unseen.lost = (struct members){ 0 };
 	for (const GList *item = nodes; item != NULL; item = item->next) {
 		const pcmk_controld_api_node_t *n = item->data;
 
-		if (cibvalue_is(n->state, "lost") && unseen_is_unrecorded(n->id))
+		if (cibvalue_is(n->state, "lost") && is_unrecorded(n->id))
 			(void)members_add(&unseen.lost, n->id);
 	}
 	if (unseen.lost.count == 0)
 		return;
-	controllers = unseen_find_controllers(&self);
+	controllers = find_controllers(&self);
 	if (controllers.count == 1 || !RULE(a_joined_controller_forgets_nothing))
-		unseen_forget_lost();
+		forget_lost();
 	else if (unseen.pings_open == 0)
-		unseen_ping(nodes, &controllers);
+		lost_at_start_ping(nodes, &controllers);
 }
 
-static void unseen_on_event(pcmk_ipc_api_t *api, enum pcmk_ipc_event event, crm_exit_t status,
-			    void *data, void *user)
+static void on_event(pcmk_ipc_api_t *api, enum pcmk_ipc_event event, crm_exit_t status, void *data,
+		     void *user)
 {
 	const pcmk_controld_api_reply_t *reply = data;
 
@@ -161,39 +161,39 @@ static void unseen_on_event(pcmk_ipc_api_t *api, enum pcmk_ipc_event event, crm_
 	if (event != pcmk_ipc_event_reply || status != CRM_EX_OK)
 		return;
 	if (reply->reply_type == pcmk_controld_reply_nodes)
-		unseen_take_list(reply->data.nodes);
+		lost_at_start_take_list(reply->data.nodes);
 	else if (reply->reply_type == pcmk_controld_reply_ping)
-		unseen_take_state(reply->data.ping.fsa_state);
+		take_state(reply->data.ping.fsa_state);
 }
 
-static void unseen_disconnect(void)
+static void lost_at_start_disconnect(void)
 {
 	g_clear_pointer(&unseen.api, pcmk_free_ipc_api);
 	unseen.list_awaited = unseen.has_listed = false;
 	unseen.pings_open = 0;
 }
 
-static bool unseen_connect(void)
+static bool lost_at_start_connect(void)
 {
 	if (unseen.api != NULL && pcmk_ipc_is_connected(unseen.api))
 		return true;
-	unseen_disconnect();
+	lost_at_start_disconnect();
 	if (pcmk_new_ipc_api(&unseen.api, pcmk_ipc_controld) != pcmk_rc_ok)
 		return false;
-	pcmk_register_ipc_callback(unseen.api, unseen_on_event, NULL);
+	pcmk_register_ipc_callback(unseen.api, on_event, NULL);
 	return pcmk_connect_ipc(unseen.api, pcmk_ipc_dispatch_main) == pcmk_rc_ok;
 }
 
 /* More requests to a controller that hangs would fill its queue, and then block. */
-static gboolean unseen_on_tick(gpointer user)
+static gboolean on_tick(gpointer user)
 {
 	(void)user;
-	if (unseen_connect() && !unseen.list_awaited)
+	if (lost_at_start_connect() && !unseen.list_awaited)
 		unseen.list_awaited = pcmk_controld_api_list_nodes(unseen.api) == pcmk_rc_ok;
 	return G_SOURCE_CONTINUE;
 }
 
-static bool unseen_is_starting(const struct cluster_state *cib)
+static bool is_starting(const struct cluster_state *cib)
 {
 	if (!cib->known)
 		return false;
@@ -203,13 +203,13 @@ static bool unseen_is_starting(const struct cluster_state *cib)
 	return RULE(a_node_lost_in_the_start_is_unseen);
 }
 
-void unseen_follow(const struct cluster_state *cib, unseen_logger *log)
+void lost_at_start_follow(const struct cluster_state *cib, unseen_logger *log)
 {
 	unseen.log = log;
-	if (!unseen_is_starting(cib)) {
+	if (!is_starting(cib)) {
 		g_clear_handle_id(&unseen.timer, g_source_remove);
-		unseen_disconnect();
+		lost_at_start_disconnect();
 	} else if (unseen.timer == 0) {
-		unseen.timer = g_timeout_add(UNSEEN_TICK_MS, unseen_on_tick, NULL);
+		unseen.timer = g_timeout_add(UNSEEN_TICK_MS, on_tick, NULL);
 	}
 }

@@ -14,6 +14,6 @@ typedef __attribute__((format(printf, 2, 3))) void unseen_logger(int level, cons
 								 ...);
 
 /* Call this after each reading of the CIB. The work is done in GLib's default main loop. */
-void unseen_follow(const struct cluster_state *cib, unseen_logger *log);
+void lost_at_start_follow(const struct cluster_state *cib, unseen_logger *log);
 
 #endif

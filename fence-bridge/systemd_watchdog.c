@@ -11,7 +11,7 @@ enum {
 	ALIVE_FEED_MS = 2000,
 };
 
-static gpointer alive_run(gpointer user)
+static gpointer systemd_watchdog_run(gpointer user)
 {
 	for (;;) {
 		(void)!notify_watchdog(ALIVE_TIMEOUT_MS);
@@ -20,9 +20,9 @@ static gpointer alive_run(gpointer user)
 	return user;
 }
 
-void alive_start(void)
+void systemd_watchdog_start(void)
 {
-	GThread *thread = g_thread_try_new("alive", alive_run, NULL, NULL);
+	GThread *thread = g_thread_try_new("alive", systemd_watchdog_run, NULL, NULL);
 
 	if (thread != NULL)
 		g_thread_unref(thread);

@@ -7,6 +7,6 @@
 #define FENCE_BRIDGE_SYSTEMD_WATCHDOG_H
 
 /* If the thread cannot be created, the watchdog stays off. */
-void alive_start(void);
+void systemd_watchdog_start(void);
 
 #endif

@@ -26,13 +26,13 @@ static const struct command_choice main_commands[] = {
 #include "qarbctl/commands.def"
 	{ "own-problems", own_problems_main }, { "rehearse", rehearse_main },
 	{ "standin", standin_main },	       { "step", step_main },
-	{ "unit-hook", unithook_main },	       { NULL, NULL },
+	{ "unit-hook", unit_hook_main },       { NULL, NULL },
 };
 
 int main(int argc, char **argv)
 {
 	if (!command_fill_stdfds(O_RDONLY))
 		return COMMAND_FAILED;
-	(void)cibenv_clear();
+	(void)cibprograms_clear();
 	return command_end(command_choose(main_commands, "", main_help, argc, argv));
 }

@@ -74,7 +74,7 @@ struct status_cluster {
 /* What `qarb-witness status` shows. */
 struct status {
 	const char *directory;
-	struct service service;
+	struct control_socket service;
 	bool space_known;
 	uint64_t free_bytes;
 	uint32_t count;

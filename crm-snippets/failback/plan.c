@@ -34,13 +34,13 @@ static struct trial_step simulate_until_idle(const struct failback *b, xmlNode *
 }
 
 /* Many agents give the higher score to whichever instance is promoted. DRBD's is about the data. */
-static void swap_scores(struct failback *b, const struct cibusage_cluster *c,
+static void swap_scores(struct failback *b, const struct cibservices_cluster *c,
 			const struct operation *demote, const struct operation *promote)
 {
 	xmlNode *from = cluster_node_element(c->status, "uname", demote->node);
 	xmlNode *to = cluster_node_element(c->status, "uname", promote->node);
-	int old = cibusage_score(c, from, cibxml_id(demote->primitive));
-	int new = cibusage_score(c, to, cibxml_id(demote->primitive));
+	int old = cibservices_score(c, from, cibxml_id(demote->primitive));
+	int new = cibservices_score(c, to, cibxml_id(demote->primitive));
 
 	if (old <= new)
 		return;
@@ -59,10 +59,10 @@ static void swap_scores(struct failback *b, const struct cibusage_cluster *c,
 static xmlNode *cib_after(struct failback *b, const struct trial_step *move)
 {
 	xmlNode *cib = scratch_read(move->cib);
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 
 	failback_end_in(b, cib);
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	for (ARRAY_EACH(demote, move->operation)) {
 		if (demote->primitive == NULL || !text_is_one_of(demote->task, "demote"))
 			continue;
@@ -71,7 +71,7 @@ static xmlNode *cib_after(struct failback *b, const struct trial_step *move)
 			    text_is_one_of(op->task, "promote"))
 				swap_scores(b, &c, demote, op);
 	}
-	cibusage_close(&c);
+	cibservices_close(&c);
 	return cib;
 }
 

@@ -57,7 +57,7 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 void infinity_preference_check(struct cluster_config *cfg, struct findings *out)
 {
 	const struct trial *trial = trial_of(cfg);
-	const struct cibusage_cluster cluster = { .configuration = cfg->configuration };
+	const struct cibservices_cluster cluster = { .configuration = cfg->configuration };
 
 	for (size_t i = 0; i < array_count(cfg->service); i++) {
 		xmlNode *rsc = cfg->service[i];

@@ -13,7 +13,7 @@ void sbd_timeout_check(struct cluster_config *cfg, struct findings *out)
 	long long fencing_ms = text ? cibvalue_ms(text) : 0;
 	uint32_t watchdog_ms = cfg->sbd.watchdog_ms;
 
-	sbdwait_check(cfg, out);
+	sbd_wait_check(cfg, out);
 	if (cfg->model == NULL || (!armed && fencing_ms == 0))
 		return;
 	/* With a disk, sbd takes its timeout from the disk's header. */

@@ -69,7 +69,7 @@ const char *infinity_wanted_node(struct cluster_config *cfg, xmlNode *rsc);
 const char *stickiness_of_others(struct cluster_config *cfg, const xmlNode *service);
 
 /* A part of the rule sbd-timeout: does Pacemaker give a fencing up before sbd's wait is over? */
-void sbdwait_check(struct cluster_config *cfg, struct findings *out);
+void sbd_wait_check(struct cluster_config *cfg, struct findings *out);
 /* Is fencing enabled, although no device can fence this node? */
 bool node_is_unfenced(const struct cluster_config *cfg, const struct cluster_node *n);
 

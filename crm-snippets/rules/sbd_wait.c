@@ -7,8 +7,8 @@
 #define PACEMAKER_2_1_8 "3.19.5"
 
 enum {
-	SBDWAIT_DEFAULT_S = 60, /* of stonith-timeout */
-	SBDWAIT_AGENT_S = 1,	/* what an agent needs at least, in addition to msgwait */
+	SBD_WAIT_DEFAULT_S = 60, /* of stonith-timeout */
+	SBD_WAIT_AGENT_S = 1,	 /* what an agent needs at least, in addition to msgwait */
 };
 
 /* How long Pacemaker lets a fencing take, and the setting that says so. */
@@ -22,7 +22,7 @@ static struct limit limit_of_cluster(const struct cluster_config *cfg)
 	struct limit l = { .name = cluster_property_name(cfg, "stonith-timeout") };
 	long long ms = cibvalue_ms(cluster_property(cfg, l.name, &l.xml_id));
 
-	l.seconds = ms > 0 ? ms / 1000 : SBDWAIT_DEFAULT_S;
+	l.seconds = ms > 0 ? ms / 1000 : SBD_WAIT_DEFAULT_S;
 	return l;
 }
 
@@ -52,7 +52,7 @@ static bool device_times_out(const struct cluster_config *cfg, const struct cibd
 	if (cfg->sbd.msgwait_s == 0 || cibdevice_is_disabled(d))
 		return false;
 	return limit_of_device(cfg, d->rsc).seconds <=
-	       wait_of_device_s(cfg, d->rsc) + SBDWAIT_AGENT_S;
+	       wait_of_device_s(cfg, d->rsc) + SBD_WAIT_AGENT_S;
 }
 
 /* With a negative value, Pacemaker waits for twice the watchdog's timeout. */
@@ -106,10 +106,10 @@ static void report(struct findings *out, bool fatal, const char *means, long lon
 		    means, wait_s, l.name, l.seconds,
 		    fatal ? ", and the services of a lost node are never recovered" : "");
 	finding_remedy(out, "set %s to at least %llds", l.name,
-		       wait_s + MAX(wait_s / 5, 5 * SBDWAIT_AGENT_S));
+		       wait_s + MAX(wait_s / 5, 5 * SBD_WAIT_AGENT_S));
 }
 
-void sbdwait_check(struct cluster_config *cfg, struct findings *out)
+void sbd_wait_check(struct cluster_config *cfg, struct findings *out)
 {
 	if (cibvalue_truth(cluster_property(cfg, "stonith-enabled", NULL)) == 0)
 		return;

@@ -136,17 +136,17 @@ static void swap_reports(const struct cluster_config *cfg, xmlNode *cib, const s
 {
 	xmlNode *from = simulate_state(cib, t->from), *to = simulate_state(cib, t->to);
 	xmlNode *clone = cluster_resource(cfg, t->service);
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	for (DOM_EACH(x, clone, "primitive")) {
-		int primary = cibusage_score(&c, from, cibxml_id(x));
-		int secondary = cibusage_score(&c, to, cibxml_id(x));
+		int primary = cibservices_score(&c, from, cibxml_id(x));
+		int secondary = cibservices_score(&c, to, cibxml_id(x));
 
 		cibscore_set(from, x, cluster_score_text(secondary));
 		cibscore_set(to, x, cluster_score_text(primary));
 	}
-	cibusage_close(&c);
+	cibservices_close(&c);
 	swap_attributes(from, to);
 }
 

@@ -41,7 +41,7 @@ static void add_state(const struct cluster_config *cfg, const struct cluster_nod
 	xmlNode *state = dom_add(status, "node_state", "id", cibxml_id(n->xml), "uname", n->name,
 				 NULL);
 
-	cibsim_set_state(state, true);
+	cibsimulate_set_state(state, true);
 	for (DOM_EACH(x, cfg->resources, "primitive")) {
 		const char *kept;
 

@@ -118,11 +118,11 @@ bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_ste
 	bool settled;
 
 	if (state != NULL && s->event == TRIAL_LOST)
-		cibsim_replace_dc(cib, state);
+		cibsimulate_replace_dc(cib, state);
 	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(cfg, state);
 	else if (state != NULL)
-		cibsim_set_state(state, s->event == TRIAL_RETURNS);
+		cibsimulate_set_state(state, s->event == TRIAL_RETURNS);
 	settled = settle(cfg, cib, s);
 	if (state != NULL && s->event == TRIAL_RETURNS && add_attributes_of_peers(state))
 		settled = settle(cfg, cib, s);

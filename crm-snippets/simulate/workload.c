@@ -112,15 +112,15 @@ bool workload_follows(struct cluster_config *cfg, xmlNode *service)
 /* Weigh the service with the fence bridge's code. */
 enum workload_auto workload_auto_of(const struct cluster_config *cfg, xmlNode *service)
 {
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 	struct cibweight_scale scale;
 	int weight = -1;
 
-	cibusage_open(&c, cfg->cib);
+	cibservices_open(&c, cfg->cib);
 	scale = cibweight_scale_of(&c);
 	for (xmlNode *x = service; x != NULL; x = cibxml_walk(service, x))
 		weight = MAX(weight, cibweight_of_service(&scale, x));
-	cibusage_close(&c);
+	cibservices_close(&c);
 	if (!cfg->qarb || weight < 0)
 		return WORKLOAD_NEVER;
 	return weight != 0 ? WORKLOAD_COUNTS : WORKLOAD_NEEDS_PRIORITY;

@@ -246,8 +246,8 @@ int main(int argc, char **argv)
 	struct arb_status *a = &r->status.arb;
 	struct timing_view timing = { .source = "", .live = &r->status, .suggest = true };
 	static struct status_cluster cluster;
-	static struct service_connection client;
-	static struct service_key key;
+	static struct control_socket_connection client;
+	static struct control_socket_key key;
 	struct status witness = { .service = { .connection = &client,
 					       .count = 1,
 					       .key = &key,
@@ -275,9 +275,9 @@ int main(int argc, char **argv)
 	else if (strstr(file, "qarbctl-timing.") != NULL)
 		timing_emit(&timing, form);
 	else if (strstr(file, "qarbctl-timeline.") != NULL)
-		sample_incident(timelinetext_show, form);
+		sample_incident(print_timeline, form);
 	else if (strstr(file, "qarbctl-history.") != NULL)
-		sample_incident(timelinehistory_show, form);
+		sample_incident(print_history, form);
 	else if (strstr(file, "qarb-witness-status.schema.json") != NULL)
 		status_print_json(&witness);
 	else

@@ -8,7 +8,7 @@ enum { BACKLOG_WAIT_MS = 2000 }; /* qarbd gives the bridge up after EVICTWIRE_LO
 static bool backlog_pacemaker_stops(void)
 {
 	const char *const ask[] = { "crmadmin", "--pacemakerd", "--output-as=xml", NULL };
-	char *text = cibsim_output_of(ask, BACKLOG_WAIT_MS);
+	char *text = cibsimulate_output_of(ask, BACKLOG_WAIT_MS);
 	xmlNode *result = text != NULL ? cibxml_parse(text) : NULL;
 	bool stops = cibxml_has(cibxml_child(result, "pacemakerd"), "state", "shutting_down");
 
@@ -20,7 +20,7 @@ static bool backlog_pacemaker_stops(void)
 bool backlog_refresh(void)
 {
 	const char *const refresh[] = { "attrd_updater", "--refresh", NULL };
-	char *text = cibsim_output_of(refresh, BACKLOG_WAIT_MS);
+	char *text = cibsimulate_output_of(refresh, BACKLOG_WAIT_MS);
 	bool done = text != NULL;
 
 	free(text);

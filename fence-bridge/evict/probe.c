@@ -35,8 +35,8 @@ uint32_t probe_devices(const xmlNode *cib, const struct bridge_action *a)
 	struct cibfencer_question q = { .configuration = cibxml_child(cib, "configuration") };
 	uint32_t count = 0;
 
-	q.target = cibusage_child_with(cibxml_child(q.configuration, "nodes"), "node", "uname",
-				       a->name);
+	q.target = cibservices_child_with(cibxml_child(q.configuration, "nodes"), "node", "uname",
+					  a->name);
 	q.ids = cibxml_index(q.configuration);
 	if (q.target != NULL && !probe_has_levels(&q) && RULE(the_fencer_needs_no_hung_node))
 		count = probe_each(&q, a);

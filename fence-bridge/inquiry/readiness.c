@@ -36,27 +36,27 @@ static void readiness_ask_qarbctl(FILE *out)
 
 	if (child_find_sibling(argv[0], path) && access(path, X_OK) == 0)
 		argv[0] = path;
-	lines = cibsim_output_of(argv, READINESS_WAIT_MS);
+	lines = cibsimulate_output_of(argv, READINESS_WAIT_MS);
 	(void)fputs(lines != NULL ? lines : "unchecked its qarbctl gets no status\n", out);
 	free(lines);
 }
 
 static void readiness_check(const xmlNode *cib, FILE *out)
 {
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 
 	readiness_ask_qarbctl(out);
 	/* These lines come last, because a message that is too long is cut off. */
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	software_report(&c, out);
-	cibusage_close(&c);
+	cibservices_close(&c);
 }
 
 char *readiness_answer(const char *question, uint32_t own_node_id)
 {
 	static const char *const query[] = { "cibadmin", "--query", NULL };
 	int tag_length = (int)strcspn(question, " ");
-	char *text = cibsim_output_of(query, READINESS_WAIT_MS), *answer;
+	char *text = cibsimulate_output_of(query, READINESS_WAIT_MS), *answer;
 	xmlNode *cib = cibxml_parse(text != NULL ? text : "");
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);

@@ -30,7 +30,7 @@ static const char *software_unit_fault(const char *unit)
 {
 	const char *const argv[] = { "systemctl", "show", "--property=LoadState", "--value", "--",
 				     unit,	  NULL };
-	char *state = cibsim_output_of(argv, INQUIRY_WAIT_MS);
+	char *state = cibsimulate_output_of(argv, INQUIRY_WAIT_MS);
 	const char *fault = NULL;
 
 	if (cibvalue_is(state, "not-found\n"))
@@ -58,7 +58,7 @@ static void software_print(const char *fault, const xmlNode *rsc, FILE *out)
 		(void)fprintf(out, "%s %s\n", fault, cibxml_id(rsc));
 }
 
-void software_report(const struct cibusage_cluster *c, FILE *out)
+void software_report(const struct cibservices_cluster *c, FILE *out)
 {
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 

@@ -9,6 +9,6 @@
 #include "cib/services.h"
 
 /* Print lines of client/inquiry.h. */
-void software_report(const struct cibusage_cluster *c, FILE *out);
+void software_report(const struct cibservices_cluster *c, FILE *out);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "base/util.h"
 
-const char *cibenv_clear(void)
+const char *cibprograms_clear(void)
 {
 	/* They choose a shadow copy, a file, another cluster, and the view of another user.
 	 * CIB_server and the other variables for a remote CIB count only with CIB_port. */

@@ -5,6 +5,6 @@
 
 /* Remove them from this process, and so from its children. Call this before any use of Pacemaker.
  * returns: the name of one that had a value, or NULL. */
-const char *cibenv_clear(void);
+const char *cibprograms_clear(void);
 
 #endif

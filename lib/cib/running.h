@@ -15,34 +15,34 @@ struct cibinstance {
 	bool unseen;	      /* likewise */
 };
 
-struct cibactive {
+struct cibrunning {
 	xmlNode *cib;
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 	size_t count;
 	struct cibinstance *instance;
 };
 
-/* for (CIBACTIVE_EACH(i, a)) points i to each instance. */
-#define CIBACTIVE_EACH(i, a)                                                                       \
+/* for (CIBRUNNING_EACH(i, a)) points i to each instance. */
+#define CIBRUNNING_EACH(i, a)                                                                      \
 	const struct cibinstance *i = (a)->instance;                                               \
 	(i) != NULL && (i) < (a)->instance + (a)->count;                                           \
 	(i)++
 
-/* in: cib, or NULL. cibactive_close() frees it. */
-void cibactive_open(struct cibactive *a, xmlNode *cib);
+/* in: cib, or NULL. cibrunning_close() frees it. */
+void cibrunning_open(struct cibrunning *a, xmlNode *cib);
 /* Call this after a change of a->cib. */
-void cibactive_reread(struct cibactive *a);
-void cibactive_close(struct cibactive *a);
+void cibrunning_reread(struct cibrunning *a);
+void cibrunning_close(struct cibrunning *a);
 /* How many instances of a resource have at least this role? rsc may be from another CIB. */
-uint32_t cibactive_count(const struct cibactive *a, const xmlNode *rsc, enum role role);
+uint32_t cibrunning_count(const struct cibrunning *a, const xmlNode *rsc, enum role role);
 /* Is this the node_state of a cluster node in corosync's membership? */
-bool cibactive_is_member(const xmlNode *state);
+bool cibrunning_is_member(const xmlNode *state);
 /* returns: the ID of a cluster node, or 0 for a remote or guest node. */
-uint32_t cibactive_node_id(const xmlNode *state);
+uint32_t cibrunning_node_id(const xmlNode *state);
 /* Has a start of the primitive failed on this node, without a successful one since? */
-bool cibactive_start_failed(const struct cibusage_cluster *c, const xmlNode *state,
-			    const xmlNode *rsc);
+bool cibrunning_start_failed(const struct cibservices_cluster *c, const xmlNode *state,
+			     const xmlNode *rsc);
 /* Would its instances be in the list?  in: rsc, any element or NULL. */
-bool cibactive_is_listed(const struct cibactive *a, const xmlNode *rsc);
+bool cibrunning_is_listed(const struct cibrunning *a, const xmlNode *rsc);
 
 #endif

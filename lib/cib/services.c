@@ -7,23 +7,24 @@
 
 /* ---- the configuration ---- */
 
-const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
+const char *cibservices_meta(const struct cibservices_cluster *c, const xmlNode *rsc,
+			     const char *name)
 {
 	return cibxml_meta(c->ids, c->configuration, rsc, name, NULL);
 }
 
-bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name)
+bool cibservices_is_set(const struct cibservices_cluster *c, const xmlNode *rsc, const char *name)
 {
-	return cibvalue_truth(cibusage_meta(c, rsc, name)) == 1;
+	return cibvalue_truth(cibservices_meta(c, rsc, name)) == 1;
 }
 
-bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc)
+bool cibservices_unmanaged(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	return cibvalue_truth(cibusage_meta(c, rsc, "is-managed")) == 0 ||
-	       cibusage_is_set(c, rsc, "maintenance");
+	return cibvalue_truth(cibservices_meta(c, rsc, "is-managed")) == 0 ||
+	       cibservices_is_set(c, rsc, "maintenance");
 }
 
-const xmlNode *cibusage_container(const xmlNode *bundle)
+const xmlNode *cibservices_container(const xmlNode *bundle)
 {
 	const xmlNode *container = cibxml_child(bundle, "podman");
 
@@ -33,9 +34,9 @@ const xmlNode *cibusage_container(const xmlNode *bundle)
 }
 
 /* The service of a bundle is its primitive, or its container if it has no primitive. */
-static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xmlNode *bundle)
+static enum role bundle_role(const struct cibservices_cluster *c, const xmlNode *bundle)
 {
-	const xmlNode *container = cibusage_container(bundle);
+	const xmlNode *container = cibservices_container(bundle);
 	const char *promoted = cibxml_attribute(container, "promoted-max");
 
 	if (cibvalue_number(promoted != NULL ? promoted : cibxml_attribute(container, "masters"),
@@ -48,12 +49,12 @@ static enum role cibusage_bundle_role(const struct cibusage_cluster *c, const xm
 }
 
 /* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
-enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc)
+enum role cibservices_service_role(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *agent = cibxml_agent(c->ids, rsc), *top = rsc->parent;
 
 	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
-		return cibusage_bundle_role(c, rsc);
+		return bundle_role(c, rsc);
 	if (!cibxml_is(rsc, "primitive"))
 		return ROLE_UNKNOWN;
 	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
@@ -63,23 +64,23 @@ enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode 
 	if (cibxml_is(top, "resources"))
 		return ROLE_STARTED;
 	if (cibxml_is(top, "bundle"))
-		return cibusage_bundle_role(c, top);
-	if (cibxml_is(top, "master") || cibusage_is_set(c, top, "promotable"))
+		return bundle_role(c, top);
+	if (cibxml_is(top, "master") || cibservices_is_set(c, top, "promotable"))
 		return ROLE_PROMOTED;
-	if (cibusage_is_set(c, top, "globally-unique") ||
-	    cibvalue_number(cibusage_meta(c, top, "clone-node-max"), 1) > 1 ||
-	    cibvalue_number(cibusage_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
+	if (cibservices_is_set(c, top, "globally-unique") ||
+	    cibvalue_number(cibservices_meta(c, top, "clone-node-max"), 1) > 1 ||
+	    cibvalue_number(cibservices_meta(c, top, "clone-max"), INT_MAX) < c->node_count)
 		return ROLE_STARTED;
 	return ROLE_UNKNOWN;
 }
 
-const xmlNode *cibusage_clone_of(const xmlNode *rsc)
+const xmlNode *cibservices_clone_of(const xmlNode *rsc)
 {
 	return cibxml_is(rsc->parent, "group") ? rsc->parent->parent : rsc->parent;
 }
 
 /* Is rsc the connection to a remote node? That node has the resource's id as its name. */
-static bool cibusage_is_connection(const struct cibusage_cluster *c, const xmlNode *rsc)
+static bool is_connection(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const xmlNode *agent = cibxml_agent(c->ids, rsc);
 
@@ -89,11 +90,11 @@ static bool cibusage_is_connection(const struct cibusage_cluster *c, const xmlNo
 /* in: id, from the history. A clone instance may end in ":N", and the containers of a bundle are
  * called "BUNDLE-podman-N". out: guest, the name of the resource's guest node, or empty.
  * returns: the primitive or the bundle; NULL if it is not configured. */
-const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
-				 char guest[CIBUSAGE_ID_SIZE])
+const xmlNode *cibservices_resource(const struct cibservices_cluster *c, const char *id,
+				    char guest[CIBSERVICES_ID_SIZE])
 {
 	const xmlNode *rsc;
-	char name[CIBUSAGE_ID_SIZE];
+	char name[CIBSERVICES_ID_SIZE];
 	char *number, *kind;
 
 	guest[0] = 0;
@@ -102,9 +103,9 @@ const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *i
 	(void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(id, ":"), id);
 	rsc = cibxml_find(c->ids, name);
 	if (cibxml_is(rsc, "primitive")) {
-		const char *node = cibusage_meta(c, rsc, "remote-node");
+		const char *node = cibservices_meta(c, rsc, "remote-node");
 
-		(void)snprintf(guest, CIBUSAGE_ID_SIZE, "%s", node != NULL ? node : "");
+		(void)snprintf(guest, CIBSERVICES_ID_SIZE, "%s", node != NULL ? node : "");
 		return rsc;
 	}
 	number = strrchr(name, '-');
@@ -113,15 +114,15 @@ const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *i
 		return NULL;
 	*kind++ = *number++ = 0;
 	rsc = cibxml_find(c->ids, name);
-	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibusage_container(rsc), kind))
+	if (!cibxml_is(rsc, "bundle") || !cibxml_is(cibservices_container(rsc), kind))
 		return NULL;
-	(void)snprintf(guest, CIBUSAGE_ID_SIZE, "%.200s-%.20s", name, number);
+	(void)snprintf(guest, CIBSERVICES_ID_SIZE, "%.200s-%.20s", name, number);
 	return rsc;
 }
 
 /* in: op, from the history. returns: its configured on-fail, or "". */
-static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlNode *rsc,
-				    const xmlNode *op)
+static const char *cibservices_on_fail(const struct cibservices_cluster *c, const xmlNode *rsc,
+				       const xmlNode *op)
 {
 	const xmlNode *owners[] = { rsc, cibxml_template(c->ids, rsc) };
 	long long interval_ms = cibvalue_number(cibxml_attribute(op, "interval"), 0);
@@ -148,12 +149,12 @@ static const char *cibusage_on_fail(const struct cibusage_cluster *c, const xmlN
 
 /* ---- the history ---- */
 
-bool cibusage_pending(const xmlNode *op)
+bool cibservices_pending(const xmlNode *op)
 {
 	return cibxml_has(op, "op-status", "-1");
 }
 
-static enum role cibusage_monitored(const xmlNode *op, long long rc)
+static enum role cibservices_monitored(const xmlNode *op, long long rc)
 {
 	const char *key = cibxml_attribute(op, "transition-key"); /* ACTION:GRAPH:EXPECTED:UUID */
 	enum role role = rc == OCF_OK	      ? ROLE_STARTED
@@ -172,19 +173,19 @@ static enum role cibusage_monitored(const xmlNode *op, long long rc)
 
 /* The role after one operation. A pending one counts as if it had succeeded, but a resource that
  * migrates stays on its source until it has left. */
-static enum role cibusage_role_after(const xmlNode *op)
+static enum role role_after(const xmlNode *op)
 {
 	long long rc = cibvalue_number(cibxml_attribute(op, "rc-code"), -1);
-	bool pending = cibusage_pending(op);
+	bool pending = cibservices_pending(op);
 
 	if (rc == OCF_DEGRADED || rc == OCF_DEGRADED_PROMOTED)
 		rc = rc == OCF_DEGRADED ? OCF_OK : OCF_PROMOTED;
 	if (cibxml_has(op, "op-status", "1") || cibxml_has(op, "operation", "notify"))
 		return ROLE_UNKNOWN; /* cancelled, or without effect */
 	if (cibxml_has(op, "operation", "monitor"))
-		return pending ? ROLE_UNKNOWN : cibusage_monitored(op, rc);
+		return pending ? ROLE_UNKNOWN : cibservices_monitored(op, rc);
 	/* graph.c records a simulated promotion as an asynchronous monitor. */
-	if (cibvalue_after(cibxml_id(op), CIBUSAGE_SIMULATED) != NULL && rc == OCF_PROMOTED)
+	if (cibvalue_after(cibxml_id(op), CIBSERVICES_SIMULATED) != NULL && rc == OCF_PROMOTED)
 		return ROLE_PROMOTED;
 	if (!pending && rc != OCF_OK)
 		return ROLE_FAILED;
@@ -196,21 +197,21 @@ static enum role cibusage_role_after(const xmlNode *op)
 
 /* The role after the newest operation. out: failed, set if an operation with on-fail=standby
  * failed. */
-enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
-			const xmlNode *history, bool *failed)
+enum role cibservices_role(const struct cibservices_cluster *c, const xmlNode *rsc,
+			   const xmlNode *history, bool *failed)
 {
 	long long newest_call = -1, newest_s = 0;
 	enum role role = ROLE_STOPPED;
 
 	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
-		long long call = cibusage_pending(op)
+		long long call = cibservices_pending(op)
 					 ? LLONG_MAX
 					 : cibvalue_number(cibxml_attribute(op, "call-id"), 0);
 		long long at_s = cibvalue_number(cibxml_attribute(op, "last-rc-change"), 0);
-		enum role after = cibusage_role_after(op);
-		const char *on_fail = after == ROLE_FAILED ? cibusage_on_fail(c, rsc, op) : "";
+		enum role after = role_after(op);
+		const char *on_fail = after == ROLE_FAILED ? cibservices_on_fail(c, rsc, op) : "";
 
-		if (strcasecmp(on_fail, "standby") == 0 && !cibusage_unmanaged(c, rsc))
+		if (strcasecmp(on_fail, "standby") == 0 && !cibservices_unmanaged(c, rsc))
 			*failed = true;
 		/* All results of a recurring monitor have the same call-id. */
 		if (after == ROLE_UNKNOWN || strcasecmp(on_fail, "ignore") == 0 ||
@@ -225,7 +226,7 @@ enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
 	return role;
 }
 
-const xmlNode *cibusage_histories(const xmlNode *state)
+const xmlNode *cibservices_histories(const xmlNode *state)
 {
 	return cibxml_child(cibxml_child(state, "lrm"), "lrm_resources");
 }
@@ -233,8 +234,8 @@ const xmlNode *cibusage_histories(const xmlNode *state)
 /* ---- remote and guest nodes ---- */
 
 /* The first child of parent with this element name and this value of an attribute, or NULL. */
-xmlNode *cibusage_child_with(const xmlNode *parent, const char *element, const char *attribute,
-			     const char *value)
+xmlNode *cibservices_child_with(const xmlNode *parent, const char *element, const char *attribute,
+				const char *value)
 {
 	for (CIBXML_EACH(n, parent, element))
 		if (cibxml_has(n, attribute, value))
@@ -244,14 +245,14 @@ xmlNode *cibusage_child_with(const xmlNode *parent, const char *element, const c
 
 /* The history of a guest stays as it was when its connection failed. The connection has the
  * guest's name, and does not always run on the guest's host. */
-static bool cibusage_guest_is_connected(const struct cibusage_cluster *c, const char *guest)
+static bool guest_is_connected(const struct cibservices_cluster *c, const char *guest)
 {
 	for (CIBXML_EACH(state, c->status, "node_state")) {
-		const xmlNode *history = cibusage_child_with(cibusage_histories(state),
-							     "lrm_resource", "id", guest);
+		const xmlNode *history = cibservices_child_with(cibservices_histories(state),
+								"lrm_resource", "id", guest);
 		bool failed = false;
 
-		if (cibusage_role(c, NULL, history, &failed) == ROLE_STARTED)
+		if (cibservices_role(c, NULL, history, &failed) == ROLE_STARTED)
 			return true;
 	}
 	return false;
@@ -259,27 +260,27 @@ static bool cibusage_guest_is_connected(const struct cibusage_cluster *c, const 
 
 /* in: history, of one resource on one node.
  * returns: the node_state of the remote or guest node that this resource keeps online, or NULL. */
-const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history)
+const xmlNode *cibservices_attached(const struct cibservices_cluster *c, const xmlNode *history)
 {
-	char guest[CIBUSAGE_ID_SIZE];
-	const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), guest);
-	bool remote = cibusage_is_connection(c, rsc), failed = false;
+	char guest[CIBSERVICES_ID_SIZE];
+	const xmlNode *rsc = cibservices_resource(c, cibxml_id(history), guest);
+	bool remote = is_connection(c, rsc), failed = false;
 
 	if (!remote && guest[0] == 0)
 		return NULL;
-	if (cibusage_role(c, rsc, history, &failed) != ROLE_STARTED)
+	if (cibservices_role(c, rsc, history, &failed) != ROLE_STARTED)
 		return NULL;
-	if (!remote && !cibusage_guest_is_connected(c, guest))
+	if (!remote && !guest_is_connected(c, guest))
 		return NULL;
-	return cibusage_child_with(c->status, "node_state", "uname",
-				   remote ? cibxml_id(rsc) : guest);
+	return cibservices_child_with(c->status, "node_state", "uname",
+				      remote ? cibxml_id(rsc) : guest);
 }
 
 /* ---- promotion scores ---- */
 
 /* The nvpair of the node attribute "master-ID", or "master-ID:N" for a numbered instance.
  * in: owner, the parent of the sets of attributes. */
-xmlNode *cibusage_score_in(const xmlNode *owner, const char *id)
+xmlNode *cibservices_score_in(const xmlNode *owner, const char *id)
 {
 	for (xmlNode *n = cibxml_walk(owner, owner); n != NULL; n = cibxml_walk(owner, n)) {
 		const char *rsc = cibvalue_after(cibxml_attribute(n, "name"), "master-");
@@ -293,32 +294,33 @@ xmlNode *cibusage_score_in(const xmlNode *owner, const char *id)
 
 /* returns: the promotion score of a node, or -1 if it has none. A transient attribute overrides a
  * permanent one. */
-int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
+int cibservices_score(const struct cibservices_cluster *c, const xmlNode *state, const char *id)
 {
-	const xmlNode *node = cibusage_child_with(cibxml_child(c->configuration, "nodes"), "node",
-						  "id", cibxml_id(state));
+	const xmlNode *node = cibservices_child_with(cibxml_child(c->configuration, "nodes"),
+						     "node", "id", cibxml_id(state));
 	const xmlNode *transient = cibxml_child(state, "transient_attributes");
-	const char *score = cibxml_attribute(cibusage_score_in(transient, id), "value");
+	const char *score = cibxml_attribute(cibservices_score_in(transient, id), "value");
 
 	if (score == NULL)
-		score = cibxml_attribute(cibusage_score_in(node, id), "value");
+		score = cibxml_attribute(cibservices_score_in(node, id), "value");
 	return score != NULL ? cibvalue_score(score) : -1;
 }
 
 /* May the primitive be promoted on this cluster node, or on one of its remote or guest nodes? */
-bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id)
+bool cibservices_may_promote(const struct cibservices_cluster *c, const xmlNode *state,
+			     const char *id)
 {
-	if (cibusage_score(c, state, id) >= 0)
+	if (cibservices_score(c, state, id) >= 0)
 		return true;
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
-		if (cibusage_score(c, cibusage_attached(c, history), id) >= 0)
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource"))
+		if (cibservices_score(c, cibservices_attached(c, history), id) >= 0)
 			return true;
 	return false;
 }
 
 /* ---- the cluster ---- */
 
-void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
+void cibservices_open(struct cibservices_cluster *c, const xmlNode *cib)
 {
 	memset(c, 0, sizeof(*c));
 	c->configuration = cibxml_child(cib, "configuration");
@@ -329,7 +331,7 @@ void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib)
 		c->node_count += !cibxml_has(node, "type", "remote");
 }
 
-void cibusage_close(struct cibusage_cluster *c)
+void cibservices_close(struct cibservices_cluster *c)
 {
 	xmlHashFree(c->ids, NULL);
 }

@@ -8,20 +8,20 @@
 #include "cib/xml.h"
 
 /* Data that is the same for all nodes. Its pointers point into the CIB. */
-struct cibusage_cluster {
+struct cibservices_cluster {
 	xmlHashTable *ids;
 	const xmlNode *configuration, *properties, *status;
 	int node_count;
 };
 
-/* in: cib, the root element. out: c, to be released with cibusage_close(). */
-void cibusage_open(struct cibusage_cluster *c, const xmlNode *cib);
-void cibusage_close(struct cibusage_cluster *c);
+/* in: cib, the root element. out: c, to be released with cibservices_close(). */
+void cibservices_open(struct cibservices_cluster *c, const xmlNode *cib);
+void cibservices_close(struct cibservices_cluster *c);
 
-enum { CIBUSAGE_ID_SIZE = 256 };
+enum { CIBSERVICES_ID_SIZE = 256 };
 
 /* The id of a simulated operation, without its call-id. */
-#define CIBUSAGE_SIMULATED "qarb-simulation-call-"
+#define CIBSERVICES_SIMULATED "qarb-simulation-call-"
 
 /* Exit codes of OCF agents. */
 enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DEGRADED_PROMOTED };
@@ -29,23 +29,25 @@ enum { OCF_OK = 0, OCF_STOPPED = 7, OCF_PROMOTED = 8, OCF_DEGRADED = 190, OCF_DE
 enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FAILED };
 
 /* services.c explains these functions. */
-const char *cibusage_meta(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name);
-const xmlNode *cibusage_container(const xmlNode *bundle);
-enum role cibusage_service_role(const struct cibusage_cluster *c, const xmlNode *rsc);
-const xmlNode *cibusage_clone_of(const xmlNode *rsc);
-const xmlNode *cibusage_resource(const struct cibusage_cluster *c, const char *id,
-				 char guest[CIBUSAGE_ID_SIZE]);
-bool cibusage_pending(const xmlNode *op);
-enum role cibusage_role(const struct cibusage_cluster *c, const xmlNode *rsc,
-			const xmlNode *history, bool *failed);
-const xmlNode *cibusage_histories(const xmlNode *state);
-xmlNode *cibusage_child_with(const xmlNode *parent, const char *element, const char *attribute,
-			     const char *value);
-bool cibusage_is_set(const struct cibusage_cluster *c, const xmlNode *rsc, const char *name);
-bool cibusage_unmanaged(const struct cibusage_cluster *c, const xmlNode *rsc);
-const xmlNode *cibusage_attached(const struct cibusage_cluster *c, const xmlNode *history);
-xmlNode *cibusage_score_in(const xmlNode *owner, const char *id);
-int cibusage_score(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
-bool cibusage_may_promote(const struct cibusage_cluster *c, const xmlNode *state, const char *id);
+const char *cibservices_meta(const struct cibservices_cluster *c, const xmlNode *rsc,
+			     const char *name);
+const xmlNode *cibservices_container(const xmlNode *bundle);
+enum role cibservices_service_role(const struct cibservices_cluster *c, const xmlNode *rsc);
+const xmlNode *cibservices_clone_of(const xmlNode *rsc);
+const xmlNode *cibservices_resource(const struct cibservices_cluster *c, const char *id,
+				    char guest[CIBSERVICES_ID_SIZE]);
+bool cibservices_pending(const xmlNode *op);
+enum role cibservices_role(const struct cibservices_cluster *c, const xmlNode *rsc,
+			   const xmlNode *history, bool *failed);
+const xmlNode *cibservices_histories(const xmlNode *state);
+xmlNode *cibservices_child_with(const xmlNode *parent, const char *element, const char *attribute,
+				const char *value);
+bool cibservices_is_set(const struct cibservices_cluster *c, const xmlNode *rsc, const char *name);
+bool cibservices_unmanaged(const struct cibservices_cluster *c, const xmlNode *rsc);
+const xmlNode *cibservices_attached(const struct cibservices_cluster *c, const xmlNode *history);
+xmlNode *cibservices_score_in(const xmlNode *owner, const char *id);
+int cibservices_score(const struct cibservices_cluster *c, const xmlNode *state, const char *id);
+bool cibservices_may_promote(const struct cibservices_cluster *c, const xmlNode *state,
+			     const char *id);
 
 #endif

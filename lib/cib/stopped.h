@@ -6,28 +6,28 @@
 
 #include "cib/scheduler/loss.h"
 
-enum cibdown_kind {
-	CIBDOWN_FAILED,	  /* its start has failed on all members */
-	CIBDOWN_STOPPED,  /* the scheduler will not bring it up, or could not be asked */
-	CIBDOWN_STARTING, /* the scheduler will */
-	CIBDOWN_KINDS
+enum cibstopped_kind {
+	CIBSTOPPED_FAILED,   /* its start has failed on all members */
+	CIBSTOPPED_STOPPED,  /* the scheduler will not bring it up, or could not be asked */
+	CIBSTOPPED_STARTING, /* the scheduler will */
+	CIBSTOPPED_KINDS
 };
 
-struct cibdown_resource {
-	char id[CIBUSAGE_ID_SIZE];
+struct cibstopped_resource {
+	char id[CIBSERVICES_ID_SIZE];
 	enum role role; /* which it lacks */
-	enum cibdown_kind kind;
+	enum cibstopped_kind kind;
 	bool pinned;		     /* it is not meant to fail over */
 	struct cibobstacle obstacle; /* it is searched only for the first stopped resource */
 };
 
-struct cibdown {
+struct cibstopped {
 	size_t count;
 	/* Promoted roles come first, because the others often wait for them. */
-	struct cibdown_resource *resource;
+	struct cibstopped_resource *resource;
 };
 
 /* This waits for crm_simulate only if something is down. The caller frees the resources. */
-struct cibdown cibdown_find(struct cibloss_cluster *l);
+struct cibstopped cibstopped_find(struct cibloss_cluster *l);
 
 #endif

@@ -14,23 +14,24 @@ enum {
 };
 
 /* A negative priority counts as none. */
-static int cibweight_priority(const struct cibusage_cluster *c, const xmlNode *rsc)
+static int cibweight_priority(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	int priority = cibvalue_score(cibusage_meta(c, rsc, "priority"));
+	int priority = cibvalue_score(cibservices_meta(c, rsc, "priority"));
 
 	return priority > 0 ? priority : 0;
 }
 
 /* How many instances of a service may run in the cluster? */
-static uint64_t cibweight_copies(const struct cibusage_cluster *c, const xmlNode *rsc)
+static uint64_t cibweight_copies(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *top = cibxml_is(rsc, "bundle") ? rsc : cibusage_clone_of(rsc);
+	const xmlNode *top = cibxml_is(rsc, "bundle") ? rsc : cibservices_clone_of(rsc);
 	long long copies = 1;
 
 	if (cibxml_is(top, "bundle"))
-		copies = cibvalue_number(cibxml_attribute(cibusage_container(top), "replicas"), 1);
+		copies = cibvalue_number(cibxml_attribute(cibservices_container(top), "replicas"),
+					 1);
 	if (cibxml_is(top, "clone"))
-		copies = cibvalue_number(cibusage_meta(c, top, "clone-max"), c->node_count);
+		copies = cibvalue_number(cibservices_meta(c, top, "clone-max"), c->node_count);
 	return copies > 0 ? min_u64((uint64_t)copies, INT_MAX) : 0;
 }
 
@@ -58,7 +59,7 @@ static void cibweight_note_priority(struct cibweight_scale *s, const xmlNode *rs
  */
 int cibweight_of_service(const struct cibweight_scale *s, const xmlNode *rsc)
 {
-	enum role role = cibusage_service_role(s->c, rsc);
+	enum role role = cibservices_service_role(s->c, rsc);
 	int priority;
 
 	if (role == ROLE_UNKNOWN)
@@ -73,14 +74,15 @@ int cibweight_of_service(const struct cibweight_scale *s, const xmlNode *rsc)
  * cut off counts, and Pacemaker erases that of a fenced one. */
 static void cibweight_note_roles(struct cibweight_scale *s, const xmlNode *state)
 {
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		char guest[CIBUSAGE_ID_SIZE];
-		const xmlNode *rsc = cibusage_resource(s->c, cibxml_id(history), guest);
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
+		char guest[CIBSERVICES_ID_SIZE];
+		const xmlNode *rsc = cibservices_resource(s->c, cibxml_id(history), guest);
 		bool failed = false;
-		enum role needed = rsc != NULL ? cibusage_service_role(s->c, rsc) : ROLE_UNKNOWN;
+		enum role needed = rsc != NULL ? cibservices_service_role(s->c, rsc) : ROLE_UNKNOWN;
 		int priority;
 
-		if (needed != ROLE_PROMOTED || cibusage_role(s->c, rsc, history, &failed) != needed)
+		if (needed != ROLE_PROMOTED ||
+		    cibservices_role(s->c, rsc, history, &failed) != needed)
 			continue;
 		priority = cibweight_priority(s->c, rsc);
 		if (priority > s->top_role_priority)
@@ -91,17 +93,17 @@ static void cibweight_note_roles(struct cibweight_scale *s, const xmlNode *state
 /* Could a split leave the promoted role without a successor? An offline node counts too, because
  * the other side of a split is offline in this CIB.
  * in: host, the node_state of the cluster node that has the role. */
-static bool cibweight_is_irreplaceable(const struct cibusage_cluster *c, const xmlNode *host,
+static bool cibweight_is_irreplaceable(const struct cibservices_cluster *c, const xmlNode *host,
 				       const char *id)
 {
 	/* If even the promoted node has no score, then constraints decide, and nothing is known. */
-	if (!cibusage_may_promote(c, host, id))
+	if (!cibservices_may_promote(c, host, id))
 		return false;
 	for (CIBXML_EACH(node, cibxml_child(c->configuration, "nodes"), "node")) {
-		const xmlNode *state = cibusage_child_with(c->status, "node_state", "id",
-							   cibxml_id(node));
+		const xmlNode *state = cibservices_child_with(c->status, "node_state", "id",
+							      cibxml_id(node));
 
-		if (!cibxml_has(node, "type", "remote") && !cibusage_may_promote(c, state, id))
+		if (!cibxml_has(node, "type", "remote") && !cibservices_may_promote(c, state, id))
 			return true;
 	}
 	return false;
@@ -150,21 +152,21 @@ static void cibweight_weigh(const struct cibweight_scale *s, const xmlNode *host
 static void cibweight_add(const struct cibweight_scale *s, const xmlNode *host,
 			  const xmlNode *history, struct cibweight_load *load)
 {
-	char guest[CIBUSAGE_ID_SIZE];
-	const xmlNode *rsc = cibusage_resource(s->c, cibxml_id(history), guest);
+	char guest[CIBSERVICES_ID_SIZE];
+	const xmlNode *rsc = cibservices_resource(s->c, cibxml_id(history), guest);
 	enum role role = rsc == NULL ? ROLE_STOPPED
-				     : cibusage_role(s->c, rsc, history, &load->failed);
+				     : cibservices_role(s->c, rsc, history, &load->failed);
 	enum role needed;
 
 	if (role != ROLE_STARTED && role != ROLE_PROMOTED)
 		return;
 	load->active = true;
-	needed = cibusage_service_role(s->c, rsc);
+	needed = cibservices_service_role(s->c, rsc);
 	if (needed == ROLE_UNKNOWN || role < needed)
 		return;
 	load->running++;
-	load->unmanaged += cibusage_unmanaged(s->c, rsc);
-	load->tolerant += cibusage_is_set(s->c, rsc, "allow-unhealthy-nodes");
+	load->unmanaged += cibservices_unmanaged(s->c, rsc);
+	load->tolerant += cibservices_is_set(s->c, rsc, "allow-unhealthy-nodes");
 	cibweight_weigh(s, host, rsc, needed, load);
 }
 
@@ -174,11 +176,11 @@ static void cibweight_add_attached(const struct cibweight_scale *s, const xmlNod
 {
 	struct cibweight_load before = *load;
 
-	for (CIBXML_EACH(history, cibusage_histories(attached), "lrm_resource")) {
-		const xmlNode *guest = cibusage_attached(s->c, history);
+	for (CIBXML_EACH(history, cibservices_histories(attached), "lrm_resource")) {
+		const xmlNode *guest = cibservices_attached(s->c, history);
 
 		cibweight_add(s, host, history, load);
-		for (CIBXML_EACH(inner, cibusage_histories(guest), "lrm_resource"))
+		for (CIBXML_EACH(inner, cibservices_histories(guest), "lrm_resource"))
 			cibweight_add(s, host, inner, load);
 	}
 	/* A failure there puts that node in standby, not its host. Likewise,
@@ -193,10 +195,10 @@ struct cibweight_load cibweight_of_node(const struct cibweight_scale *s, const x
 
 	if (state != NULL && state == s->tie_winner)
 		load.weight = 1;
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
 		load.probed = true;
 		cibweight_add(s, state, history, &load);
-		cibweight_add_attached(s, state, cibusage_attached(s->c, history), &load);
+		cibweight_add_attached(s, state, cibservices_attached(s->c, history), &load);
 	}
 	return load;
 }
@@ -218,8 +220,8 @@ static void cibweight_break_ties(struct cibweight_scale *s)
 	uint32_t busy = 0, weightless = 0, divisor = 0;
 
 	for (CIBXML_EACH(node, cibxml_child(s->c->configuration, "nodes"), "node")) {
-		const xmlNode *state = cibusage_child_with(s->c->status, "node_state", "id",
-							   cibxml_id(node));
+		const xmlNode *state = cibservices_child_with(s->c->status, "node_state", "id",
+							      cibxml_id(node));
 		struct cibweight_load load = cibweight_of_node(s, state);
 
 		if (cibxml_has(node, "type", "remote") || load.running == 0)
@@ -240,18 +242,18 @@ static void cibweight_break_ties(struct cibweight_scale *s)
 		s->tie_winner = of[0].weightless > of[1].weightless ? pair[0] : pair[1];
 }
 
-struct cibweight_scale cibweight_scale_of(const struct cibusage_cluster *c)
+struct cibweight_scale cibweight_scale_of(const struct cibservices_cluster *c)
 {
 	const xmlNode *resources = cibxml_child(c->configuration, "resources");
 	struct cibweight_scale s = { .c = c };
 
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		enum role role = cibusage_service_role(c, n);
+		enum role role = cibservices_service_role(c, n);
 
 		if (role == ROLE_UNKNOWN)
 			continue;
 		cibweight_note_priority(&s, n, role);
-		s.unmanaged = s.unmanaged || cibusage_unmanaged(c, n);
+		s.unmanaged = s.unmanaged || cibservices_unmanaged(c, n);
 	}
 	if (!s.priorities)
 		return s;

@@ -7,7 +7,7 @@
 
 /* What all services of a cluster together mean for each node. */
 struct cibweight_scale {
-	const struct cibusage_cluster *c;
+	const struct cibservices_cluster *c;
 	int top_role_priority;	   /* the highest priority of a promoted role */
 	int started_priority_sum;  /* of all instances of the other services */
 	bool priorities;	   /* a service has a positive priority */
@@ -29,7 +29,7 @@ struct cibweight_load {
 };
 
 /* The result is valid as long as c. */
-struct cibweight_scale cibweight_scale_of(const struct cibusage_cluster *c);
+struct cibweight_scale cibweight_scale_of(const struct cibservices_cluster *c);
 /* in: rsc, any element. returns: its weight when it runs; -1 if it is not a service. A promoted
  * role weighs more while another node may not be promoted: only cibweight_of_node() knows that. */
 int cibweight_of_service(const struct cibweight_scale *s, const xmlNode *rsc);

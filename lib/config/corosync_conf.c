@@ -8,13 +8,13 @@
 #include <string.h>
 
 enum {
-	CONFILE_KEY_MIN = 3,
-	CONFILE_LINE_SIZE = 511, /* corosync's limit is 512 with the newline */
-	CONFILE_FILE_MAX = 1024 * 1024,
+	COROSYNC_CONF_KEY_MIN = 3,
+	COROSYNC_CONF_LINE_SIZE = 511, /* corosync's limit is 512 with the newline */
+	COROSYNC_CONF_FILE_MAX = 1024 * 1024,
 };
 
-__attribute__((format(printf, 2, 3))) static enum rc confile_fault(struct confile *f,
-								   const char *format, ...)
+__attribute__((format(printf, 2, 3))) static enum rc
+corosync_conf_fault(struct corosync_conf_reader *f, const char *format, ...)
 {
 	va_list arguments;
 	int n = snprintf(f->error, sizeof(f->error), "line %u: ", f->line_number);
@@ -26,7 +26,7 @@ __attribute__((format(printf, 2, 3))) static enum rc confile_fault(struct confil
 }
 
 /* Remove white space at both ends, in place. */
-static char *confile_trim(char *p)
+static char *corosync_conf_trim(char *p)
 {
 	size_t length;
 
@@ -38,7 +38,7 @@ static char *confile_trim(char *p)
 	return p;
 }
 
-static enum rc open_section(struct confile *f, char *name)
+static enum rc open_section(struct corosync_conf_reader *f, char *name)
 {
 	size_t length = strlen(f->prefix);
 	bool node;
@@ -52,12 +52,14 @@ static enum rc open_section(struct confile *f, char *name)
 	if (length == 0 && strcmp(name, "nodelist") == 0)
 		f->node_lists += f->node_count != 0;
 	if (node && f->node_lists != 0)
-		return confile_fault(f, "corosync would let this second nodelist section overwrite "
-					"the nodes of the first; put all nodes into one section");
+		return corosync_conf_fault(
+			f, "corosync would let this second nodelist section overwrite "
+			   "the nodes of the first; put all nodes into one section");
 	if (name[0] == 0)
-		return confile_fault(f, "'{' without a section name");
-	if (f->depth == CONFILE_DEPTH_MAX)
-		return confile_fault(f, "sections are nested deeper than %d", CONFILE_DEPTH_MAX);
+		return corosync_conf_fault(f, "'{' without a section name");
+	if (f->depth == COROSYNC_CONF_DEPTH_MAX)
+		return corosync_conf_fault(f, "sections are nested deeper than %d",
+					   COROSYNC_CONF_DEPTH_MAX);
 	f->prefix_length[f->depth++] = length;
 	if (node)
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "node.%u.",
@@ -65,7 +67,7 @@ static enum rc open_section(struct confile *f, char *name)
 	else
 		n = snprintf(f->prefix + length, sizeof(f->prefix) - length, "%s.", name);
 	if (n < 0 || (size_t)n >= sizeof(f->prefix) - length)
-		return confile_fault(f, "the section names are too long");
+		return corosync_conf_fault(f, "the section names are too long");
 	memcpy(f->path, f->prefix, sizeof(f->path));
 	return RC_OK;
 }
@@ -90,45 +92,46 @@ static bool is_hard_space(const char *text)
 }
 
 /* A key must follow the rules of cmap. Otherwise corosync does not start. */
-static enum rc take_key(struct confile *f, const char *name, const char *value)
+static enum rc take_key(struct corosync_conf_reader *f, const char *name, const char *value)
 {
 	const char *key = f->path;
 	int n = snprintf(f->path, sizeof(f->path), "%s%s", f->prefix, name);
 	const char *wrong = key + strspn(key, LETTERS_AND_DIGITS "._-/:");
 
 	if (name[0] == 0)
-		return confile_fault(f, "':' without a key");
+		return corosync_conf_fault(f, "':' without a key");
 	if (n >= CONFIG_KEY_SIZE)
-		return confile_fault(f, "the key is longer than %d characters",
-				     CONFIG_KEY_SIZE - 1);
-	if (n < CONFILE_KEY_MIN)
-		return confile_fault(f, "the key '%s' is shorter than %d characters", key,
-				     CONFILE_KEY_MIN);
+		return corosync_conf_fault(f, "the key is longer than %d characters",
+					   CONFIG_KEY_SIZE - 1);
+	if (n < COROSYNC_CONF_KEY_MIN)
+		return corosync_conf_fault(f, "the key '%s' is shorter than %d characters", key,
+					   COROSYNC_CONF_KEY_MIN);
 	if (wrong[0] != 0)
-		return confile_fault(
+		return corosync_conf_fault(
 			f, "the key %s has %s", key,
 			is_hard_space(wrong)
 				? "a non-breaking space (U+00A0): replace it with a blank"
 				: "a character that is not a letter, a digit or one of . _ - / :");
 	if (is_hard_space(value) || (strlen(value) > 1 && is_hard_space(value + strlen(value) - 2)))
-		return confile_fault(f,
-				     "the value of %s begins or ends with a non-breaking space "
-				     "(U+00A0): remove it",
-				     key);
+		return corosync_conf_fault(
+			f,
+			"the value of %s begins or ends with a non-breaking space "
+			"(U+00A0): remove it",
+			key);
 	if (strlen(value) > config_value_max(key))
-		return confile_fault(f, "the value of %s is longer than %zu characters", key,
-				     config_value_max(key));
+		return corosync_conf_fault(f, "the value of %s is longer than %zu characters", key,
+					   config_value_max(key));
 	record_repeated_key(f->items, key, value);
 	config_add(f->items, key, value);
 	if (f->items->dropped != 0)
-		return confile_fault(f, "more than %d keys", CONFIG_ITEMS_MAX);
+		return corosync_conf_fault(f, "more than %d keys", CONFIG_ITEMS_MAX);
 	return RC_OK;
 }
 
 /* Like corosync, look first for an opening brace, then for a colon, then for a closing brace. */
-static enum rc take_line(struct confile *f, char *raw)
+static enum rc take_line(struct corosync_conf_reader *f, char *raw)
 {
-	char *line = confile_trim(raw);
+	char *line = corosync_conf_trim(raw);
 	char *mark = line + strcspn(line, strchr(line, '{') != NULL ? "{" : ":");
 
 	memcpy(f->path, f->prefix, sizeof(f->path));
@@ -137,72 +140,75 @@ static enum rc take_line(struct confile *f, char *raw)
 		return RC_OK;
 	f->mark = *mark;
 	*mark = 0;
-	if (f->mark == '{' && confile_trim(mark + 1)[0] != 0)
-		return confile_fault(f, "text after '{'");
+	if (f->mark == '{' && corosync_conf_trim(mark + 1)[0] != 0)
+		return corosync_conf_fault(f, "text after '{'");
 	if (f->mark == '{')
-		return open_section(f, confile_trim(line));
+		return open_section(f, corosync_conf_trim(line));
 	if (f->mark == ':')
-		return take_key(f, confile_trim(line), confile_trim(mark + 1));
+		return take_key(f, corosync_conf_trim(line), corosync_conf_trim(mark + 1));
 	if (strcmp(line, "}") != 0)
-		return confile_fault(f, "neither 'key: value' nor 'section {' nor '}'");
+		return corosync_conf_fault(f, "neither 'key: value' nor 'section {' nor '}'");
 	if (f->depth == 0)
-		return confile_fault(f, "'}' closes no section");
+		return corosync_conf_fault(f, "'}' closes no section");
 	f->mark = '}';
 	f->prefix[f->prefix_length[--f->depth]] = 0;
 	return RC_OK;
 }
 
 /* The large array is left as it is: nothing reads it beyond the count. */
-static void confile_clear(struct config_items *items)
+static void corosync_conf_clear(struct config_items *items)
 {
 	memset(items, 0, offsetof(struct config_items, item));
 }
 
-struct confile confile_begin(const char *text, size_t size, struct config_items *items)
+struct corosync_conf_reader corosync_conf_begin(const char *text, size_t size,
+						struct config_items *items)
 {
-	confile_clear(items);
-	return (struct confile){ .line = text, .end = text + size, .items = items };
+	corosync_conf_clear(items);
+	return (struct corosync_conf_reader){ .line = text, .end = text + size, .items = items };
 }
 
-bool confile_next(struct confile *f)
+bool corosync_conf_next(struct corosync_conf_reader *f)
 {
-	char line[CONFILE_LINE_SIZE] = "";
+	char line[COROSYNC_CONF_LINE_SIZE] = "";
 	const char *newline;
 	size_t length;
 
 	f->line += f->length;
 	if (f->line == f->end) {
 		if (f->depth != 0)
-			f->rc = confile_fault(f, "the section %.*s is not closed",
-					      (int)strlen(f->prefix) - 1, f->prefix);
+			f->rc = corosync_conf_fault(f, "the section %.*s is not closed",
+						    (int)strlen(f->prefix) - 1, f->prefix);
 		return false;
 	}
 	newline = memchr(f->line, '\n', (size_t)(f->end - f->line));
 	length = (size_t)((newline != NULL ? newline : f->end) - f->line);
 	f->length = length + (newline != NULL);
 	if (++f->line_number == 1 && length >= 3 && memcmp(f->line, "\xef\xbb\xbf", 3) == 0)
-		f->rc = confile_fault(f, "a byte order mark (UTF-8 BOM), which corosync refuses");
+		f->rc = corosync_conf_fault(
+			f, "a byte order mark (UTF-8 BOM), which corosync refuses");
 	else if (length >= sizeof(line))
-		f->rc = confile_fault(f, "longer than %d bytes", CONFILE_LINE_SIZE - 1);
+		f->rc = corosync_conf_fault(f, "longer than %d bytes", COROSYNC_CONF_LINE_SIZE - 1);
 	else if (memchr(f->line, 0, length) != NULL)
-		f->rc = confile_fault(f, "a NUL byte: this is not a text file");
+		f->rc = corosync_conf_fault(f, "a NUL byte: this is not a text file");
 	else
 		f->rc = take_line(f, memcpy(line, f->line, length));
 	return f->rc == RC_OK;
 }
 
-enum rc confile_parse(const char *text, size_t size, struct config_items *items, char *error,
-		      size_t error_size)
+enum rc corosync_conf_parse(const char *text, size_t size, struct config_items *items, char *error,
+			    size_t error_size)
 {
-	struct confile f = confile_begin(text, size, items);
+	struct corosync_conf_reader f = corosync_conf_begin(text, size, items);
 
-	while (confile_next(&f))
+	while (corosync_conf_next(&f))
 		continue;
 	(void)snprintf(error, error_size, "%s", f.error);
 	return f.rc;
 }
 
-enum rc confile_load(const char *path, char **text, size_t *size, char *error, size_t error_size)
+enum rc corosync_conf_load(const char *path, char **text, size_t *size, char *error,
+			   size_t error_size)
 {
 	FILE *file = path != NULL ? fopen(path, "re") : stdin;
 	enum rc rc = RC_OK;
@@ -218,14 +224,14 @@ enum rc confile_load(const char *path, char **text, size_t *size, char *error, s
 		return errno == EACCES || errno == EPERM ? RC_REFUSED : RC_IO;
 	}
 	/* Use the heap: mlockall() would pin a static buffer of this size in memory. */
-	*text = malloc(CONFILE_FILE_MAX + 1);
-	*size = *text ? fread(*text, 1, CONFILE_FILE_MAX + 1, file) : 0;
+	*text = malloc(COROSYNC_CONF_FILE_MAX + 1);
+	*size = *text ? fread(*text, 1, COROSYNC_CONF_FILE_MAX + 1, file) : 0;
 	if (!*text || ferror(file)) {
 		(void)snprintf(error, error_size, "%s: %s", path, strerror(errno));
 		rc = RC_IO;
-	} else if (*size > CONFILE_FILE_MAX) {
+	} else if (*size > COROSYNC_CONF_FILE_MAX) {
 		(void)snprintf(error, error_size, "%s: longer than %d bytes", path,
-			       CONFILE_FILE_MAX);
+			       COROSYNC_CONF_FILE_MAX);
 		rc = RC_SYNTAX;
 	}
 	if (rc != RC_OK) {
@@ -237,17 +243,18 @@ enum rc confile_load(const char *path, char **text, size_t *size, char *error, s
 	return rc;
 }
 
-enum rc confile_read(const char *path, struct config_items *items, char *error, size_t error_size)
+enum rc corosync_conf_read(const char *path, struct config_items *items, char *error,
+			   size_t error_size)
 {
 	char fault[CONFIG_LINE_SIZE];
 	char *text;
 	size_t size;
-	enum rc rc = confile_load(path, &text, &size, error, error_size);
+	enum rc rc = corosync_conf_load(path, &text, &size, error, error_size);
 
-	confile_clear(items);
+	corosync_conf_clear(items);
 	if (rc != RC_OK)
 		return rc;
-	rc = confile_parse(text, size, items, fault, sizeof(fault));
+	rc = corosync_conf_parse(text, size, items, fault, sizeof(fault));
 	if (rc != RC_OK)
 		(void)snprintf(error, error_size, "%s: %s", path, fault);
 	else
@@ -256,7 +263,7 @@ enum rc confile_read(const char *path, struct config_items *items, char *error, 
 	return rc;
 }
 
-void confile_show(FILE *f, const char *what, const struct config_problems *p)
+void corosync_conf_show(FILE *f, const char *what, const struct config_problems *p)
 {
 	uint32_t shown = p->count < CONFIG_PROBLEMS_MAX ? p->count : CONFIG_PROBLEMS_MAX;
 

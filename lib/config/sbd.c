@@ -21,27 +21,27 @@
 
 /* The default of SBD_WATCHDOG_TIMEOUT, as compiled into sbd. */
 #ifdef __s390x__
-#define SBDFILE_DEFAULT "15"
+#define SBD_DEFAULT "15"
 #else
-#define SBDFILE_DEFAULT "5"
+#define SBD_DEFAULT "5"
 #endif
 
 enum {
-	SBDFILE_LINE_SIZE = 400,
-	SBDFILE_DISK_WAIT_MS = 1000,
+	SBD_LINE_SIZE = 400,
+	SBD_DISK_WAIT_MS = 1000,
 	/* sbd's watchers report once a second, and sbd feeds the watchdog once a second. */
-	SBDFILE_MARGIN_MS = 2000,
-	SBDFILE_HEADER_SIZE = 4096, /* a multiple of every sector size */
+	SBD_MARGIN_MS = 2000,
+	SBD_HEADER_SIZE = 4096, /* a multiple of every sector size */
 	/* Where the header of a disk has its times, as big-endian seconds. */
-	SBDFILE_WATCHDOG_AT = 16,
-	SBDFILE_MSGWAIT_AT = 28,
+	SBD_WATCHDOG_AT = 16,
+	SBD_MSGWAIT_AT = 28,
 };
 
-struct sbdfile {
+struct sbd {
 	const char *path;
-	char timeout[SBDFILE_LINE_SIZE];
-	char devices[SBDFILE_LINE_SIZE];
-	char options[SBDFILE_LINE_SIZE];
+	char timeout[SBD_LINE_SIZE];
+	char devices[SBD_LINE_SIZE];
+	char options[SBD_LINE_SIZE];
 	const char *timeout_key; /* where the timeout is set */
 	bool has_lines;
 	bool has_disk;
@@ -49,18 +49,18 @@ struct sbdfile {
 	bool ignores_pacemaker; /* then sbd may not watch the quorum */
 };
 
-static void sbdfile_take(const char *text, const char *name, char value[SBDFILE_LINE_SIZE])
+static void sbd_take(const char *text, const char *name, char value[SBD_LINE_SIZE])
 {
 	char whole[ENVFILE_SIZE];
 
 	envfile_find(text, name, whole);
-	(void)snprintf(value, SBDFILE_LINE_SIZE, "%.*s", SBDFILE_LINE_SIZE - 1, whole);
+	(void)snprintf(value, SBD_LINE_SIZE, "%.*s", SBD_LINE_SIZE - 1, whole);
 }
 
 /* With disks, sbd uses the header of the first disk that it can read, and ignores the timeout in
  * the file. in: devices, separated by semicolons. */
-static void sbdfile_warn_of_disks(char *devices, sbdfile_ask *ask, const struct policy *y,
-				  struct config_problems *warnings)
+static void warn_of_disks(char *devices, sbd_ask *ask, const struct policy *y,
+			  struct config_problems *warnings)
 {
 	char *rest = NULL;
 	uint32_t seconds = 0;
@@ -87,13 +87,13 @@ static void sbdfile_warn_of_disks(char *devices, sbdfile_ask *ask, const struct 
  * Without a disk, it then resets the node at once. With equal times, it resets a node whose ring
  * waits for the arbiter, because corosync delivers nothing meanwhile.
  * returns: whether it added a line. */
-static bool sbdfile_warn_of_timeout(const struct sbdfile *s, const struct policy *y,
-				    struct config_problems *warnings)
+static bool warn_of_timeout(const struct sbd *s, const struct policy *y,
+			    struct config_problems *warnings)
 {
 	bool given = s->timeout[0] != 0;
 	uint64_t ms;
 
-	if (!duration_read(given ? s->timeout : SBDFILE_DEFAULT, &ms)) {
+	if (!duration_read(given ? s->timeout : SBD_DEFAULT, &ms)) {
 		config_problem(warnings,
 			       "%s = %.100s (%s): must be a whole number of seconds: otherwise it "
 			       "cannot be compared with quorum.device.sync_timeout",
@@ -107,8 +107,8 @@ static bool sbdfile_warn_of_timeout(const struct sbdfile *s, const struct policy
 		       "%s = %s (%s): must be above %u ms (quorum.device.sync_timeout), or sbd "
 		       "resets this node: first raise Pacemaker's waits (sbd.md) and then that "
 		       "timeout, and restart the cluster",
-		       s->timeout_key, given ? s->timeout : "(not given: " SBDFILE_DEFAULT ")",
-		       s->path, y->sync_timeout_ms);
+		       s->timeout_key, given ? s->timeout : "(not given: " SBD_DEFAULT ")", s->path,
+		       y->sync_timeout_ms);
 	return true;
 }
 
@@ -126,12 +126,12 @@ bool sbd_is_in_use(void)
 	return sbd_is_enabled() || access(SBD_PID_FILE, F_OK) == 0;
 }
 
-static bool sbdfile_is_on_or_unset(const char *text, const char *name)
+static bool is_on_or_unset(const char *text, const char *name)
 {
 	static const char *const words[] = { "", "yes", "y", "true", "on", "1" };
-	char value[SBDFILE_LINE_SIZE];
+	char value[SBD_LINE_SIZE];
 
-	sbdfile_take(text, name, value);
+	sbd_take(text, name, value);
 	for (size_t i = 0; i < ARRAY_SIZE(words); i++)
 		if (strcasecmp(value, words[i]) == 0)
 			return true;
@@ -140,7 +140,7 @@ static bool sbdfile_is_on_or_unset(const char *text, const char *name)
 
 /* sbd's option -1 overrides SBD_WATCHDOG_TIMEOUT. Its option -P overrides SBD_PACEMAKER, and each
  * further -P reverses that. */
-static void sbdfile_take_options(struct sbdfile *s)
+static void sbd_take_options(struct sbd *s)
 {
 	char *rest = NULL;
 	size_t switches = 0;
@@ -167,7 +167,7 @@ static void sbdfile_take_options(struct sbdfile *s)
 }
 
 /* in: path, NULL for the usual places.  returns: RC_OK | RC_NOTFOUND | RC_IO. */
-static enum rc sbdfile_read(const char *path, struct sbdfile *s)
+static enum rc sbd_read(const char *path, struct sbd *s)
 {
 	char text[ENVFILE_SIZE] = "";
 	ssize_t length;
@@ -175,68 +175,68 @@ static enum rc sbdfile_read(const char *path, struct sbdfile *s)
 	if (path == NULL)
 		path = access("/etc/default/sbd", R_OK) == 0 ? "/etc/default/sbd"
 							     : "/etc/sysconfig/sbd";
-	*s = (struct sbdfile){ .path = path, .timeout_key = "SBD_WATCHDOG_TIMEOUT" };
+	*s = (struct sbd){ .path = path, .timeout_key = "SBD_WATCHDOG_TIMEOUT" };
 	if (access(path, R_OK) != 0)
 		return RC_NOTFOUND;
 	length = smallfile_read(AT_FDCWD, path, 0, text, sizeof(text));
 	if (length < 0 || length == (ssize_t)sizeof(text))
 		return RC_IO;
 	s->has_lines = length != 0;
-	sbdfile_take(text, "SBD_WATCHDOG_TIMEOUT", s->timeout);
-	sbdfile_take(text, "SBD_DEVICE", s->devices);
-	sbdfile_take(text, "SBD_OPTS", s->options);
-	s->ignores_pacemaker = !sbdfile_is_on_or_unset(text, "SBD_PACEMAKER");
-	sbdfile_take_options(s);
+	sbd_take(text, "SBD_WATCHDOG_TIMEOUT", s->timeout);
+	sbd_take(text, "SBD_DEVICE", s->devices);
+	sbd_take(text, "SBD_OPTS", s->options);
+	s->ignores_pacemaker = !is_on_or_unset(text, "SBD_PACEMAKER");
+	sbd_take_options(s);
 	s->has_disk = s->devices[strspn(s->devices, "; \t")] != 0;
 	return RC_OK;
 }
 
 /* sbd counts whole seconds.  returns: 0 if the value is invalid. */
-static uint32_t sbdfile_timeout_s(const struct sbdfile *s)
+static uint32_t sbd_timeout_s(const struct sbd *s)
 {
 	uint64_t ms = 0;
 
-	(void)duration_read(s->timeout[0] != 0 ? s->timeout : SBDFILE_DEFAULT, &ms);
+	(void)duration_read(s->timeout[0] != 0 ? s->timeout : SBD_DEFAULT, &ms);
 	return (uint32_t)(min_u64(ms, UINT32_MAX) / 1000);
 }
 
-enum rc sbdfile_warn(const char *path, sbdfile_ask *ask, const struct policy *y,
-		     struct config_problems *warnings)
+enum rc sbd_warn(const char *path, sbd_ask *ask, const struct policy *y,
+		 struct config_problems *warnings)
 {
-	struct sbdfile s;
-	enum rc rc = path != NULL || sbd_is_in_use() ? sbdfile_read(path, &s) : RC_NOTFOUND;
+	struct sbd s;
+	enum rc rc = path != NULL || sbd_is_in_use() ? sbd_read(path, &s) : RC_NOTFOUND;
 
 	if (rc != RC_OK)
 		return path != NULL ? rc : RC_OK;
 	if (!s.has_disk)
-		(void)sbdfile_warn_of_timeout(&s, y, warnings);
+		(void)warn_of_timeout(&s, y, warnings);
 	else if (ask != NULL)
-		sbdfile_warn_of_disks(s.devices, ask, y, warnings);
+		warn_of_disks(s.devices, ask, y, warnings);
 	return RC_OK;
 }
 
-/* An empty given file means "no sbd". sbdfile_warn() reports an unreadable one.
+/* An empty given file means "no sbd". sbd_warn() reports an unreadable one.
  * returns: whether this node has sbd. */
-static bool sbdfile_find(const char *path, struct sbdfile *s)
+static bool sbd_find(const char *path, struct sbd *s)
 {
 	if (path == NULL && !sbd_is_in_use())
 		return false;
-	(void)sbdfile_read(path, s);
+	(void)sbd_read(path, s);
 	return path == NULL || s->has_lines;
 }
 
-bool sbdfile_spares(const char *path, const struct policy *y, struct config_problems *problems)
+bool sbd_spares(const char *path, const struct policy *y, struct config_problems *problems)
 {
-	struct sbdfile s;
+	struct sbd s;
 
-	if (!sbdfile_find(path, &s) || s.has_disk)
+	if (!sbd_find(path, &s) || s.has_disk)
 		return true;
 	problems->count = 0;
-	return !sbdfile_warn_of_timeout(&s, y, problems);
+	return !warn_of_timeout(&s, y, problems);
 }
 
 /* Was the file edited after the running sbd had read it? */
-static bool sbdfile_was_edited(const struct sbdfile *s)
+static bool was_edited(const struct sbd *s)
 {
 	struct stat started, edited;
 
@@ -244,15 +244,15 @@ static bool sbdfile_was_edited(const struct sbdfile *s)
 	       edited.st_mtime > started.st_mtime;
 }
 
-bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problems)
+bool sbd_is_in_force(const struct policy *y, struct config_problems *problems)
 {
-	struct sbdfile s;
+	struct sbd s;
 	uint64_t default_ms = 0;
 
-	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
-	if (y->sync_timeout_ms < default_ms || !sbdfile_find(NULL, &s) || s.has_disk)
+	(void)duration_read(SBD_DEFAULT, &default_ms);
+	if (y->sync_timeout_ms < default_ms || !sbd_find(NULL, &s) || s.has_disk)
 		return true;
-	if (!sbdfile_was_edited(&s))
+	if (!was_edited(&s))
 		return true;
 	problems->count = 0;
 	config_problem(problems,
@@ -264,9 +264,9 @@ bool sbdfile_is_in_force(const struct policy *y, struct config_problems *problem
 
 /* Runs in a child: prints the watchdog timeout and msgwait of the disk argv[0]. Another node may
  * have written the header, so the page cache is not used. */
-static int sbdfile_print_header(int argc, char **argv)
+static int sbd_print_header(int argc, char **argv)
 {
-	_Alignas(SBDFILE_HEADER_SIZE) uint8_t header[SBDFILE_HEADER_SIZE];
+	_Alignas(SBD_HEADER_SIZE) uint8_t header[SBD_HEADER_SIZE];
 	int fd;
 
 	(void)argc;
@@ -275,21 +275,21 @@ static int sbdfile_print_header(int argc, char **argv)
 	fd = open(argv[0], O_RDONLY | O_DIRECT | O_CLOEXEC);
 	if (fd < 0 && errno == EINVAL)
 		fd = open(argv[0], O_RDONLY | O_CLOEXEC);
-	if (fd < 0 || read(fd, header, sizeof(header)) < SBDFILE_MSGWAIT_AT + 4 ||
+	if (fd < 0 || read(fd, header, sizeof(header)) < SBD_MSGWAIT_AT + 4 ||
 	    memcmp(header, "SBD_SBD_", 8) != 0)
 		return EXIT_FAILURE;
 	(void)dprintf(STDOUT_FILENO, "%u %u",
-		      __builtin_bswap32(bytes_load_u32(header + SBDFILE_WATCHDOG_AT)),
-		      __builtin_bswap32(bytes_load_u32(header + SBDFILE_MSGWAIT_AT)));
+		      __builtin_bswap32(bytes_load_u32(header + SBD_WATCHDOG_AT)),
+		      __builtin_bswap32(bytes_load_u32(header + SBD_MSGWAIT_AT)));
 	return EXIT_SUCCESS;
 }
 
 /* A child reads the disk, so that a disk that hangs delays the caller only for seconds. */
-static bool sbdfile_read_header(const char *device, uint64_t *watchdog_s, uint64_t *msgwait_s)
+static bool sbd_read_header(const char *device, uint64_t *watchdog_s, uint64_t *msgwait_s)
 {
-	const struct child_options o = { .function = sbdfile_print_header,
+	const struct child_options o = { .function = sbd_print_header,
 					 .drop_stderr = true,
-					 .timeout_ms = SBDFILE_DISK_WAIT_MS };
+					 .timeout_ms = SBD_DISK_WAIT_MS };
 	char *text = NULL, *rest;
 	bool known = child_run((const char *const[]){ device, NULL }, &o, &text) == EXIT_SUCCESS;
 
@@ -303,8 +303,7 @@ static bool sbdfile_read_header(const char *device, uint64_t *watchdog_s, uint64
 
 /* A node that has lost its disks feeds the watchdog for as long as it has quorum. The other nodes
  * take it for dead msgwait after their message. */
-static bool sbdfile_disks_allow(char *devices, const struct policy *y,
-				struct config_problems *problems)
+static bool disks_allow(char *devices, const struct policy *y, struct config_problems *problems)
 {
 	char *rest = NULL;
 	const char *first = strtok_r(devices, "; \t", &rest);
@@ -313,7 +312,7 @@ static bool sbdfile_disks_allow(char *devices, const struct policy *y,
 	for (const char *device = first; device != NULL; device = strtok_r(NULL, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s, runs_ms;
 
-		if (!sbdfile_read_header(device, &watchdog_s, &msgwait_s))
+		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
 			continue;
 		known = true;
 		runs_ms = timing_detection_ms(y) + watchdog_s * 1000;
@@ -341,14 +340,14 @@ static bool sbdfile_disks_allow(char *devices, const struct policy *y,
 
 /* Without a disk, sbd resets a node only after it has lost quorum. If the qarbd of a cut-off node
  * is dead, that takes token + consensus, but the other nodes stop waiting much sooner. */
-bool sbdfile_allows(const char *path, const struct policy *y, struct config_problems *problems)
+bool sbd_allows(const char *path, const struct policy *y, struct config_problems *problems)
 {
-	struct sbdfile s;
+	struct sbd s;
 
-	if (!y->end_consensus || !sbdfile_find(path, &s))
+	if (!y->end_consensus || !sbd_find(path, &s))
 		return true;
 	if (s.has_disk)
-		return sbdfile_disks_allow(s.devices, y, problems);
+		return disks_allow(s.devices, y, problems);
 	problems->count = 0;
 	config_problem(
 		problems,
@@ -361,7 +360,7 @@ bool sbdfile_allows(const char *path, const struct policy *y, struct config_prob
 /* A node that has lost its disks feeds the watchdog until corosync's wait ends. So that wait and
  * the watchdog's timeout together must fit into msgwait.
  * out: limit_ms, unchanged if no disk can be read. */
-static void sbdfile_limit_of_disks(char *devices, uint64_t *limit_ms)
+static void limit_of_disks(char *devices, uint64_t *limit_ms)
 {
 	uint64_t shortest_s = UINT64_MAX;
 	char *rest = NULL;
@@ -370,7 +369,7 @@ static void sbdfile_limit_of_disks(char *devices, uint64_t *limit_ms)
 	     device = strtok_r(NULL, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s;
 
-		if (!sbdfile_read_header(device, &watchdog_s, &msgwait_s))
+		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
 			continue;
 		shortest_s = min_u64(shortest_s, watchdog_s);
 		shortest_s = min_u64(shortest_s, msgwait_s - min_u64(msgwait_s, watchdog_s));
@@ -379,31 +378,31 @@ static void sbdfile_limit_of_disks(char *devices, uint64_t *limit_ms)
 		*limit_ms = shortest_s * 1000;
 }
 
-uint32_t sbdfile_sync_limit_ms(const char *path)
+uint32_t sbd_sync_limit_ms(const char *path)
 {
 	uint64_t default_ms = 0, limit_ms;
-	struct sbdfile s;
+	struct sbd s;
 
 	if (path == NULL && !sbd_is_in_use())
 		return UINT32_MAX;
-	if (sbdfile_read(path, &s) == RC_OK && path != NULL && !s.has_lines)
+	if (sbd_read(path, &s) == RC_OK && path != NULL && !s.has_lines)
 		return UINT32_MAX;
-	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
+	(void)duration_read(SBD_DEFAULT, &default_ms);
 	limit_ms = default_ms;
 	if (s.has_disk)
-		sbdfile_limit_of_disks(s.devices, &limit_ms);
+		limit_of_disks(s.devices, &limit_ms);
 	else
 		(void)duration_read(s.timeout, &limit_ms);
 	/* In these cases the running sbd may have another timeout. */
-	if (s.has_disk_option || (path == NULL && sbdfile_was_edited(&s)))
+	if (s.has_disk_option || (path == NULL && was_edited(&s)))
 		limit_ms = min_u64(limit_ms, default_ms);
 	/* sbd counts whole seconds. */
 	limit_ms = min_u64(limit_ms, UINT32_MAX) / 1000 * 1000;
-	return (uint32_t)(limit_ms - min_u64(limit_ms, SBDFILE_MARGIN_MS));
+	return (uint32_t)(limit_ms - min_u64(limit_ms, SBD_MARGIN_MS));
 }
 
 /* Of the disks that can be read, take the longest watchdog timeout and the shortest msgwait. */
-static void sbdfile_times_of_disks(char *devices, struct sbd_times *t)
+static void times_of_disks(char *devices, struct sbd_times *t)
 {
 	char *rest = NULL;
 
@@ -412,71 +411,70 @@ static void sbdfile_times_of_disks(char *devices, struct sbd_times *t)
 	     device = strtok_r(NULL, "; \t", &rest)) {
 		uint64_t watchdog_s, msgwait_s;
 
-		if (!sbdfile_read_header(device, &watchdog_s, &msgwait_s))
+		if (!sbd_read_header(device, &watchdog_s, &msgwait_s))
 			continue;
 		t->watchdog_s = max_u32(t->watchdog_s, (uint32_t)watchdog_s);
 		t->msgwait_s = min_u32(t->msgwait_s, (uint32_t)msgwait_s);
 	}
 }
 
-enum rc sbdfile_settings(const char *path, struct sbd_settings *settings)
+enum rc sbd_read_settings(const char *path, struct sbd_settings *settings)
 {
 	struct sbd_times t = { 0 };
-	struct sbdfile s;
-	enum rc rc = sbdfile_read(path, &s);
+	struct sbd s;
+	enum rc rc = sbd_read(path, &s);
 
-	sbdfile_times_of_disks(s.devices, &t);
+	times_of_disks(s.devices, &t);
 	settings->msgwait_s = t.watchdog_s != 0 ? t.msgwait_s : 0;
 	settings->has_disk = s.has_disk || s.has_disk_option;
-	settings->watchdog_ms = s.has_lines ? sbdfile_timeout_s(&s) * 1000 : 0;
+	settings->watchdog_ms = s.has_lines ? sbd_timeout_s(&s) * 1000 : 0;
 	return rc;
 }
 
 /* out: the times in t, if they are known.  returns: what to do if they are not. */
-static const char *sbdfile_find_times(struct sbdfile *s, struct sbd_times *t)
+static const char *find_times(struct sbd *s, struct sbd_times *t)
 {
 	if (s->has_disk_option)
 		return "name sbd's disks in SBD_DEVICE instead of SBD_OPTS";
-	if (sbdfile_was_edited(s))
+	if (was_edited(s))
 		return "restart the cluster on this node, because sbd's file was edited after sbd "
 		       "started";
 	if (s->has_disk) {
-		sbdfile_times_of_disks(s->devices, t);
+		times_of_disks(s->devices, t);
 		return "make sbd's disk readable";
 	}
 	if (s->ignores_pacemaker)
 		return "set SBD_PACEMAKER=yes, so that sbd watches the quorum";
 	if (s->has_lines)
-		t->watchdog_s = sbdfile_timeout_s(s);
+		t->watchdog_s = sbd_timeout_s(s);
 	return "set SBD_WATCHDOG_TIMEOUT to a whole number of seconds";
 }
 
-struct sbd_times sbdfile_times(const char *path)
+struct sbd_times sbd_read_times(const char *path)
 {
-	struct sbdfile s;
-	struct sbd_times t = { .in_use = sbdfile_find(path, &s) };
+	struct sbd s;
+	struct sbd_times t = { .in_use = sbd_find(path, &s) };
 
 	if (!t.in_use)
 		return t;
 	t.has_disk = s.has_disk;
-	(void)snprintf(t.cure, sizeof(t.cure), "%s", sbdfile_find_times(&s, &t));
+	(void)snprintf(t.cure, sizeof(t.cure), "%s", find_times(&s, &t));
 	return t;
 }
 
-uint32_t sbdfile_diskless_timeout_s(void)
+uint32_t sbd_diskless_timeout_s(void)
 {
-	struct sbdfile s;
+	struct sbd s;
 
-	if (!sbdfile_find(NULL, &s) || s.has_disk || s.has_disk_option)
+	if (!sbd_find(NULL, &s) || s.has_disk || s.has_disk_option)
 		return 0;
-	return sbdfile_timeout_s(&s);
+	return sbd_timeout_s(&s);
 }
 
-uint32_t sbdfile_least_timeout_s(const struct policy *y)
+uint32_t sbd_least_timeout_s(const struct policy *y)
 {
 	uint64_t default_ms = 0;
 
-	(void)duration_read(SBDFILE_DEFAULT, &default_ms);
-	return (uint32_t)((max_u64(default_ms, y->sync_timeout_ms + SBDFILE_MARGIN_MS) + 999) /
-			  1000);
+	(void)duration_read(SBD_DEFAULT, &default_ms);
+	return (uint32_t)((max_u64(default_ms, y->sync_timeout_ms + SBD_MARGIN_MS) + 999) / 1000);
 }

@@ -6,14 +6,14 @@
 #include "cib/fencing/fences_first.h"
 #include "config/config.h"
 
-enum { SBDCOVER_CURE_SIZE = 240 };
+enum { SBD_COVER_CURE_SIZE = 240 };
 
 /* returns: how much longer Pacemaker waits for sbd than sbd's watchdog needs. It is 0 if anything
  * may start without that wait, or if a time is not known. */
-uint32_t sbdcover_spare_s(const struct sbd_times *sbd, const struct cibfence *cib);
+uint32_t sbd_cover_spare_s(const struct sbd_times *sbd, const struct fences_first *cib);
 /* Does this node have a qnetd, and an sbd that neither covers it nor has other fencing beside it?
  * out: cure, an order for the administrator if the result is true; otherwise empty. */
-bool sbdcover_is_lacking(const struct sbd_times *sbd, const struct cibfence *cib,
-			 const struct policy *y, char cure[SBDCOVER_CURE_SIZE]);
+bool sbd_cover_is_lacking(const struct sbd_times *sbd, const struct fences_first *cib,
+			  const struct policy *y, char cure[SBD_COVER_CURE_SIZE]);
 
 #endif

@@ -6,7 +6,7 @@
 #include "qarbctl/node/declare.h"
 
 /* returns: such as "node2 has dropped out". */
-static const char *ending_lost_nodes(const struct change *change)
+static const char *lost_nodes(const struct change *change)
 {
 	const char *names = "";
 	uint32_t count = 0;
@@ -19,7 +19,7 @@ static const char *ending_lost_nodes(const struct change *change)
 }
 
 /* A node can drop out although it is up.  returns: the condition for going on. */
-static const char *ending_when_back(const struct change *change)
+static const char *when_back(const struct change *change)
 {
 	for (uint32_t n = 0; n < change->node_count; n++) {
 		if (!change->node[n].lost || transport_is_member(&change->node[n]))
@@ -31,25 +31,25 @@ static const char *ending_when_back(const struct change *change)
 	return change->transport->when_reached;
 }
 
-int ending_refused(const struct change *change)
+int last_line_refused(const struct change *change)
 {
 	if (!team_is_complete(change))
 		return command_refuse(COMMAND_FAILED, "%s: nothing was changed",
-				      ending_lost_nodes(change));
+				      lost_nodes(change));
 	return command_refuse(change->unsafe ? COMMAND_UNSAFE : COMMAND_FAILED,
 			      "a check failed: nothing was changed");
 }
 
-static const char *ending_why_undone(const struct change *change)
+static const char *why_undone(const struct change *change)
 {
 	if (change->options->undo)
 		return "undone";
 	return change->interrupted ? "interrupted" : "failed";
 }
 
-int ending_undone(struct change *change)
+int last_line_undone(struct change *change)
 {
-	const char *why = ending_why_undone(change);
+	const char *why = why_undone(change);
 	int code = change->options->undo ? COMMAND_DONE : COMMAND_FAILED;
 
 	/* The undo goes on without the vote, because the cluster may have had none before. */
@@ -73,7 +73,7 @@ int ending_undone(struct change *change)
 	return command_refuse(code, "%s: the cluster is as it was before", why);
 }
 
-static const char *ending_cause(enum course_end end)
+static const char *last_line_cause(enum run_steps_end end)
 {
 	switch (end) {
 	case COURSE_STEP_FAILED:
@@ -93,7 +93,7 @@ static const char *ending_cause(enum course_end end)
 	return "another command has failed";
 }
 
-static const char *ending_remedy(const struct change *change)
+static const char *last_line_remedy(const struct change *change)
 {
 	if (change->options->undo ||
 	    (change->job.flags.one_way && !job_lowers_quorum(&change->job)))
@@ -104,10 +104,10 @@ static const char *ending_remedy(const struct change *change)
 	return "run the same command again, or go back with 'qarbctl undo'";
 }
 
-int ending_unfinished(const struct change *change, enum course_end end)
+int last_line_unfinished(const struct change *change, enum run_steps_end end)
 {
 	const char *what = change->options->undo ? "the undo" : "the change";
-	const char *cause = ending_cause(end), *when = "When the cause is removed";
+	const char *cause = last_line_cause(end), *when = "When the cause is removed";
 
 	if (end == COURSE_NO_WAY_BACK)
 		return command_refuse(COMMAND_FAILED,
@@ -115,11 +115,11 @@ int ending_unfinished(const struct change *change, enum course_end end)
 				      "back: run the change's command again");
 	if (end == COURSE_STEP_FAILED || end == COURSE_UNDO_FAILED) {
 		if (!team_is_complete(change))
-			cause = status_text("%s, and %s", cause, ending_lost_nodes(change));
+			cause = status_text("%s, and %s", cause, lost_nodes(change));
 	} else if (!team_is_complete(change)) {
-		cause = ending_lost_nodes(change);
-		when = ending_when_back(change);
+		cause = lost_nodes(change);
+		when = when_back(change);
 	}
 	return command_refuse(COMMAND_FAILED, "%s is unfinished: %s. %s, %s", what, cause, when,
-			      ending_remedy(change));
+			      last_line_remedy(change));
 }

@@ -9,9 +9,9 @@
 /* Each function prints the line.  returns: the exit code. */
 
 /* A check has failed, or a node has dropped out, before the first step. */
-int ending_refused(const struct change *change);
+int last_line_refused(const struct change *change);
 /* All steps were undone. This asks the nodes whether they have the vote again. */
-int ending_undone(struct change *change);
-int ending_unfinished(const struct change *change, enum course_end end);
+int last_line_undone(struct change *change);
+int last_line_unfinished(const struct change *change, enum run_steps_end end);
 
 #endif

@@ -7,7 +7,7 @@
 
 bool stranded_is_this_node(void)
 {
-	return change_is_unfinished() && change_ask_qarbd() == NULL;
+	return unfinished_exists() && local_ask_qarbd() == NULL;
 }
 
 /* returns: the file, until the next call. */
@@ -29,13 +29,13 @@ const struct ipc_status *stranded_status(void)
 	for (uint32_t n = 0; n < nodes->count; n++) {
 		struct disk_ring ring;
 
-		if (limit_ask_ring(nodes->node_id[n], &ring) != RC_OK)
+		if (corosync_timeout_ask_ring(nodes->node_id[n], &ring) != RC_OK)
 			COMMAND_FAIL(COMMAND_FAILED, "corosync does not answer: start it first");
 		s.arb.node_id = ring.self;
 		if (ring.joined)
 			(void)members_add(&s.arb.view.members, nodes->node_id[n]);
 	}
-	s.arb.quorate = limit_ask_quorum().quorate;
+	s.arb.quorate = corosync_timeout_ask_quorum().quorate;
 	return &s;
 }
 

@@ -170,7 +170,7 @@ static const struct config *disk_read_arbiters(const char *config)
 	static struct config c;
 	char error[CONFIG_LINE_SIZE];
 
-	if (confile_read(config, &items, error, sizeof(error)) != RC_OK)
+	if (corosync_conf_read(config, &items, error, sizeof(error)) != RC_OK)
 		items.count = 0;
 	config_arbiters(&items, &c);
 	return &c;
@@ -267,9 +267,9 @@ int disk_main(int argc, char **argv)
 {
 	static const struct command_choice choices[] = {
 		{ "init", disk_init_main },	{ "list", disk_list_main },
-		{ "dump", disk_dump_main },	{ "probe", disk_latency_main },
+		{ "dump", disk_dump_main },	{ "probe", disk_probe_main },
 		{ "repair", disk_repair_main }, { "accept", disk_accept_main },
-		{ "test", disk_trial_main },	{ NULL, NULL },
+		{ "test", disk_test_main },	{ NULL, NULL },
 	};
 
 	return command_choose(choices, "disk", disk_help, argc, argv);

@@ -14,10 +14,10 @@
 int disk_init_main(int argc, char **argv);
 int disk_list_main(int argc, char **argv);
 int disk_dump_main(int argc, char **argv);
-int disk_latency_main(int argc, char **argv); /* probe */
+int disk_probe_main(int argc, char **argv); /* probe */
 int disk_repair_main(int argc, char **argv);
 int disk_accept_main(int argc, char **argv);
-int disk_trial_main(int argc, char **argv); /* test */
+int disk_test_main(int argc, char **argv); /* test */
 
 /* Find a configured arbiter, and use the configuration's keys from now on.
  * returns: as blkdev_find_label(). */
@@ -158,31 +158,31 @@ RC_MUST_CHECK enum rc disk_content_signature(const char *device, char *what, siz
 /* ---- probe.c: latencies, and what they mean for dead_ms */
 
 enum {
-	DISK_LATENCY_FIRST_US = 125,
-	DISK_LATENCY_BUCKETS = 20, /* the last one has no upper bound */
+	DISK_PROBE_FIRST_US = 125,
+	DISK_PROBE_BUCKETS = 20, /* the last one has no upper bound */
 };
 
 struct disk_latency {
 	uint64_t count;
 	uint64_t sum_us;
 	uint64_t best_us, worst_us;
-	uint64_t bucket[DISK_LATENCY_BUCKETS];
+	uint64_t bucket[DISK_PROBE_BUCKETS];
 };
 
-void disk_latency_add(struct disk_latency *s, uint64_t us);
+void disk_probe_add(struct disk_latency *s, uint64_t us);
 /* returns: an upper bound for the given percentile, in thousandths; never more than the worst
  * value. */
-uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille);
+uint64_t disk_probe_within_us(const struct disk_latency *s, uint32_t per_mille);
 
 /* returns: one line with the smallest and the recommended dead_ms for such a heartbeat. A value
  * above the maximum is never suggested. */
-const char *disk_latency_advise(uint64_t beat_us);
+const char *disk_probe_advise(uint64_t beat_us);
 
 /* in: the latencies of a witness; written is empty without --write.
  * out: round_trip_ms, for `qarbctl timing`; the times for it allow the slowest heartbeat.
  * returns: the slowest heartbeat to expect, in microseconds. */
-uint64_t disk_latency_of_witness(const struct disk_latency *read,
-				 const struct disk_latency *written, uint64_t *round_trip_ms);
+uint64_t disk_probe_of_witness(const struct disk_latency *read, const struct disk_latency *written,
+			       uint64_t *round_trip_ms);
 
 /* returns: the word as a shell needs it. Messages have the whole command in single quotes. */
 const char *disk_shell_word(const char *word);

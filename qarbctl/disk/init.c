@@ -52,7 +52,7 @@ static bool read_defaults(const char *path, bool required, struct config *c)
 	static struct config_problems problems;
 	struct config_parser parser = { .items = &items, .c = c, .problems = &problems };
 	char error[2 * CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(path, &items, error, sizeof(error));
+	enum rc rc = corosync_conf_read(path, &items, error, sizeof(error));
 	const char *cluster = config_find(&items, "totem.cluster_name");
 	const char *wrong_id;
 	bool given = false;

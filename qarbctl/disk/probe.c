@@ -46,14 +46,14 @@ static void end_early(int number)
 /* returns: the upper bound of the bucket, exclusive. */
 static uint64_t bucket_us(uint32_t bucket)
 {
-	return (uint64_t)DISK_LATENCY_FIRST_US << bucket;
+	return (uint64_t)DISK_PROBE_FIRST_US << bucket;
 }
 
-void disk_latency_add(struct disk_latency *s, uint64_t us)
+void disk_probe_add(struct disk_latency *s, uint64_t us)
 {
 	uint32_t bucket = 0;
 
-	while (bucket + 1 < DISK_LATENCY_BUCKETS && us >= bucket_us(bucket))
+	while (bucket + 1 < DISK_PROBE_BUCKETS && us >= bucket_us(bucket))
 		bucket++;
 	s->bucket[bucket]++;
 	s->best_us = s->count == 0 ? us : min_u64(s->best_us, us);
@@ -62,12 +62,12 @@ void disk_latency_add(struct disk_latency *s, uint64_t us)
 	s->worst_us = max_u64(s->worst_us, us);
 }
 
-uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille)
+uint64_t disk_probe_within_us(const struct disk_latency *s, uint32_t per_mille)
 {
 	uint64_t wanted = (s->count * per_mille + 999) / 1000;
 	uint64_t seen = 0;
 
-	for (uint32_t i = 0; i + 1 < DISK_LATENCY_BUCKETS; i++) {
+	for (uint32_t i = 0; i + 1 < DISK_PROBE_BUCKETS; i++) {
 		seen += s->bucket[i];
 		if (seen >= wanted)
 			return min_u64(bucket_us(i), s->worst_us);
@@ -75,7 +75,7 @@ uint64_t disk_latency_within_us(const struct disk_latency *s, uint32_t per_mille
 	return s->worst_us;
 }
 
-const char *disk_latency_advise(uint64_t beat_us)
+const char *disk_probe_advise(uint64_t beat_us)
 {
 	uint64_t least = times_least_dead_ms(beat_us);
 	uint64_t advised = times_advised_dead_ms(beat_us);
@@ -93,8 +93,8 @@ const char *disk_latency_advise(uint64_t beat_us)
 
 /* A heartbeat writes and reads in one round trip. If it changes a promise it waits for a flush, and
  * before that perhaps for the flush of another node. */
-uint64_t disk_latency_of_witness(const struct disk_latency *read,
-				 const struct disk_latency *written, uint64_t *round_trip_ms)
+uint64_t disk_probe_of_witness(const struct disk_latency *read, const struct disk_latency *written,
+			       uint64_t *round_trip_ms)
 {
 	uint64_t flush_us = written->best_us - min_u64(written->best_us, read->best_us);
 	uint64_t beat_us = max_u64(read->worst_us, written->worst_us + flush_us);
@@ -200,7 +200,7 @@ static bool record_io(struct probe *p, struct disk_latency *s, enum rc rc, uint6
 		p->failed++;
 		return false;
 	}
-	disk_latency_add(s, end_us - start_us);
+	disk_probe_add(s, end_us - start_us);
 	p->worst_gap_us = max_u64(p->worst_gap_us, end_us - p->last_end_us);
 	p->last_end_us = end_us;
 	return true;
@@ -220,7 +220,7 @@ static void one_beat(struct disk_device *dev, struct probe *p)
 	if (record_io(p, &p->read, access_read(&dev->io, dev->now, p->read_size, p->read_offset),
 		      read_us) &&
 	    good)
-		disk_latency_add(&p->beat, clock_now_us() - start_us);
+		disk_probe_add(&p->beat, clock_now_us() - start_us);
 }
 
 static void run_probe(struct disk_device *dev, struct probe *p)
@@ -250,11 +250,11 @@ static void print_histogram(const char *name, const struct disk_latency *s)
 		return;
 	(void)printf("%s: %" PRIu64 ", mean %.3f ms, 99 %% within %.3f ms, worst %.3f ms\n", name,
 		     s->count, (double)s->sum_us / (double)s->count / 1000,
-		     (double)disk_latency_within_us(s, 990) / 1000, (double)s->worst_us / 1000);
-	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+		     (double)disk_probe_within_us(s, 990) / 1000, (double)s->worst_us / 1000);
+	for (uint32_t i = 0; i < DISK_PROBE_BUCKETS; i++) {
 		if (s->bucket[i] == 0)
 			continue;
-		if (i + 1 < DISK_LATENCY_BUCKETS)
+		if (i + 1 < DISK_PROBE_BUCKETS)
 			(void)printf("  below %10.3f ms  %10" PRIu64 "\n",
 				     (double)bucket_us(i) / 1000, s->bucket[i]);
 		else
@@ -298,7 +298,7 @@ static void show_text(const struct disk_device *dev, const struct probe *p)
 			"heartbeat. A path failover is only included if one happened during "
 			"the probe.\n",
 			p->write ? "" : " (twice the worst read: nothing was written)",
-			disk_latency_advise(p->beat_us));
+			disk_probe_advise(p->beat_us));
 	if (p->quorum_disk)
 		(void)printf("with the hold_ms of this disk's header (%u) a heartbeat may take "
 			     "%" PRIu64 " ms: %s\n",
@@ -311,14 +311,14 @@ static void sample_json(struct emit *j, const char *key, const struct disk_laten
 	emit_object(j, key);
 	emit_number(j, "count", s->count);
 	emit_number(j, "mean_us", s->count == 0 ? 0 : s->sum_us / s->count);
-	emit_number(j, "within_99_percent_us", disk_latency_within_us(s, 990));
+	emit_number(j, "within_99_percent_us", disk_probe_within_us(s, 990));
 	emit_number(j, "worst_us", s->worst_us);
 	emit_list(j, "histogram");
-	for (uint32_t i = 0; i < DISK_LATENCY_BUCKETS; i++) {
+	for (uint32_t i = 0; i < DISK_PROBE_BUCKETS; i++) {
 		if (s->bucket[i] == 0)
 			continue;
 		emit_object(j, NULL);
-		if (i + 1 < DISK_LATENCY_BUCKETS)
+		if (i + 1 < DISK_PROBE_BUCKETS)
 			emit_number(j, "below_us", bucket_us(i));
 		emit_number(j, "count", s->bucket[i]);
 		emit_close(j);
@@ -351,7 +351,7 @@ static void show_json(const struct disk_device *dev, const struct probe *p)
 	emit_end(&j);
 }
 
-int disk_latency_main(int argc, char **argv)
+int disk_probe_main(int argc, char **argv)
 {
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);
@@ -384,7 +384,7 @@ int disk_latency_main(int argc, char **argv)
 	/* Without --write, a write to a disk is assumed to take as long as a read. */
 	p.beat_us = p.write ? p.beat.worst_us : 2 * p.read.worst_us;
 	if (p.paired)
-		p.beat_us = disk_latency_of_witness(&p.read, &p.written, &p.round_trip_ms);
+		p.beat_us = disk_probe_of_witness(&p.read, &p.written, &p.round_trip_ms);
 	(form == FORM_JSON ? show_json : show_text)(dev, &p);
 	return COMMAND_DONE;
 }

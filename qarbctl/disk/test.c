@@ -28,7 +28,7 @@ static void show_text(const char *path, const struct trial *t)
 		     "%s\n"
 		     "the store can be an arbiter; no test shows that it never loses a write\n",
 		     TRIAL_ROUND_COUNT, t->best_round_ms, t->median_round_ms, t->worst_round_ms,
-		     disk_latency_advise((uint64_t)t->worst_round_ms * 1000));
+		     disk_probe_advise((uint64_t)t->worst_round_ms * 1000));
 }
 
 static void show_json(const char *path, const struct trial *t)
@@ -53,7 +53,7 @@ static void show_json(const char *path, const struct trial *t)
 	emit_end(&j);
 }
 
-int disk_trial_main(int argc, char **argv)
+int disk_test_main(int argc, char **argv)
 {
 	static struct disk_device storage;
 	struct disk_device *dev = disk_begin(&storage);

@@ -37,7 +37,7 @@ static bool block_corosync(uint32_t seconds)
 		" chain out { type filter hook output priority raw; oif != lo jump cut; };"
 		" }",
 		seconds, ports);
-	return CHANGE_RUN("nft", rules);
+	return LOCAL_RUN("nft", rules);
 }
 
 /* in: stat, the path of a process's file of that name. returns: its parent, if its name begins with
@@ -126,14 +126,14 @@ int fault_cause(enum fault fault, uint32_t seconds)
 {
 	struct pollfd reader = { .fd = STDOUT_FILENO };
 
-	change_catch_signals();
+	local_catch_signals();
 	(void)signal(SIGTSTP, SIG_IGN);
 	if (!fault_begin(fault, seconds))
 		return COMMAND_FAILED;
 	(void)fputs(FAULT_BEGUN, stdout);
 	(void)fflush(stdout);
-	if (change_signal == 0)
+	if (local_signal == 0)
 		(void)poll(&reader, 1, (int)seconds * 1000);
-	return fault != FAULT_SPLIT || CHANGE_RUN("nft", "delete " TABLE) ? COMMAND_DONE
-									  : COMMAND_FAILED;
+	return fault != FAULT_SPLIT || LOCAL_RUN("nft", "delete " TABLE) ? COMMAND_DONE
+									 : COMMAND_FAILED;
 }

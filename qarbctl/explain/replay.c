@@ -124,8 +124,8 @@ static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 		return replay_stop(r->line_number, "the snapshot was written by another version: "
 						   "use that version's qarbctl");
 	data += strlen(" data=");
-	if (!tracesnap_read(data, (size_t)(line + length - data), &r->protocol,
-			    sizeof(r->protocol)) ||
+	if (!tracesnapshot_read(data, (size_t)(line + length - data), &r->protocol,
+				sizeof(r->protocol)) ||
 	    sscanf(line + strlen(head), "crc=%" SCNx32, &sum) != 1 ||
 	    sum != crc32c_sum(&r->protocol, sizeof(r->protocol)))
 		return replay_stop(r->line_number, "the snapshot is damaged");

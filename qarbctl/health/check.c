@@ -84,8 +84,8 @@ static void check_sbd(const char *sbd, const struct config_items *items, const s
 
 	if (written != NULL && number_read(written, UINT32_MAX, &ms))
 		longest.sync_timeout_ms = max_u32(longest.sync_timeout_ms, (uint32_t)ms);
-	if (!sbdfile_spares(sbd, &longest, &check_problems) ||
-	    !sbdfile_allows(sbd, &c->policy, &check_problems))
+	if (!sbd_spares(sbd, &longest, &check_problems) ||
+	    !sbd_allows(sbd, &c->policy, &check_problems))
 		COMMAND_FAIL(COMMAND_FAILED, "%s", check_problems.line[0]);
 }
 
@@ -163,7 +163,7 @@ enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 					    warnings);
 	if (labels)
 		config_warn_labels(c, warnings);
-	rc = sbdfile_warn(sbd, check_ask_sbd, &c->policy, warnings);
+	rc = sbd_warn(sbd, check_ask_sbd, &c->policy, warnings);
 	nowayout_warn(NULL, c, warnings);
 	return rc;
 }
@@ -212,8 +212,8 @@ int check_main(int argc, char **argv)
 	config_warn(&check_items, &check_config, &check_problems);
 	if (check_warn_of_node(&check_config, sbd, place == CHECK_HERE, &check_problems) != RC_OK)
 		status = command_refuse(COMMAND_FAILED, "%s: cannot be read", sbd);
-	(void)patient_check(&check_items, &check_config, &check_problems);
-	confile_show(stdout, "warning: ", &check_problems);
+	(void)end_consensus_check_file(&check_items, &check_config, &check_problems);
+	corosync_conf_show(stdout, "warning: ", &check_problems);
 	check_accepted(&check_items);
 	if (place == CHECK_UNKNOWN)
 		(void)printf("note: 'corosync -t' was skipped, because %s: corosync may still "

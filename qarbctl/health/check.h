@@ -6,8 +6,8 @@
 #include "config/config.h"
 
 /* Add the warnings that depend on this machine.
- * in: sbd, as for sbdfile_warn(); labels, whether to search all disks for them, which needs root.
- * returns: as sbdfile_warn(). */
+ * in: sbd, as for sbd_warn(); labels, whether to search all disks for them, which needs root.
+ * returns: as sbd_warn(). */
 RC_MUST_CHECK enum rc check_warn_of_node(const struct config *c, const char *sbd, bool labels,
 					 struct config_problems *warnings);
 

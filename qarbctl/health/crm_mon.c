@@ -32,7 +32,7 @@ static xmlDoc *read_state(const struct health *h)
 	return state;
 }
 
-xmlXPathContext *crmstate_open(struct health *h)
+xmlXPathContext *crm_mon_open(struct health *h)
 {
 	xmlXPathContext *x;
 	xmlDoc *state;
@@ -47,13 +47,13 @@ xmlXPathContext *crmstate_open(struct health *h)
 	return x;
 }
 
-void crmstate_set(xmlXPathContext *x, const char *variable, const char *text)
+void crm_mon_set(xmlXPathContext *x, const char *variable, const char *text)
 {
 	if (xmlXPathRegisterVariable(x, (const xmlChar *)variable, xmlXPathNewCString(text)) != 0)
 		abort();
 }
 
-const char *crmstate_text(xmlXPathContext *x, xmlNode *from, const char *path)
+const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path)
 {
 	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
 	xmlChar *value = xmlXPathCastToString(found);
@@ -64,26 +64,26 @@ const char *crmstate_text(xmlXPathContext *x, xmlNode *from, const char *path)
 	return text;
 }
 
-bool crmstate_holds(xmlXPathContext *x, xmlNode *from, const char *condition)
+bool crm_mon_holds(xmlXPathContext *x, xmlNode *from, const char *condition)
 {
-	return strcmp(crmstate_text(x, from, status_text("boolean(%s)", condition)), "true") == 0;
+	return strcmp(crm_mon_text(x, from, status_text("boolean(%s)", condition)), "true") == 0;
 }
 
 /* crm_mon gives the local time. What follows the seconds differs between its releases. */
-long long crmstate_end_s(xmlXPathContext *x, xmlNode *from, const char *path)
+long long crm_mon_end_s(xmlXPathContext *x, xmlNode *from, const char *path)
 {
-	const char *text = crmstate_text(x, from, status_text("%s/@completed", path));
+	const char *text = crm_mon_text(x, from, status_text("%s/@completed", path));
 	struct tm end = { .tm_isdst = -1 };
 
 	return strptime(text, "%F %T", &end) != NULL ? mktime(&end) : 0;
 }
 
-xmlNode *crmstate_root(const xmlXPathContext *x)
+xmlNode *crm_mon_root(const xmlXPathContext *x)
 {
 	return xmlDocGetRootElement(x->doc);
 }
 
-xmlXPathObject *crmstate_select(xmlXPathContext *x, const char *path, int *count)
+xmlXPathObject *crm_mon_select(xmlXPathContext *x, const char *path, int *count)
 {
 	xmlXPathObject *found = xmlXPathEval((const xmlChar *)path, x);
 

@@ -8,21 +8,21 @@
 #include "qarbctl/health/health.h"
 
 /* The fencings that have ended, the newest first. Unfencing has the action "on". */
-#define CRMSTATE_FENCINGS "//fence_event[@status!='pending'][@action!='on']"
+#define CRM_MON_FENCINGS "//fence_event[@status!='pending'][@action!='on']"
 /* A condition: this one is `stonith_admin --confirm`, in which no device has a part. */
-#define CRMSTATE_BY_HAND "@delegate='a human'"
+#define CRM_MON_BY_HAND "@delegate='a human'"
 
 /* returns: a context for the caller to free; or NULL if crm_mon or cibadmin has failed. */
-xmlXPathContext *crmstate_open(struct health *h);
+xmlXPathContext *crm_mon_open(struct health *h);
 /* Set a variable for later expressions. Unlike a literal, it can hold any name. */
-void crmstate_set(xmlXPathContext *x, const char *variable, const char *text);
+void crm_mon_set(xmlXPathContext *x, const char *variable, const char *text);
 /* returns: the value of an expression, as status_text(). */
-const char *crmstate_text(xmlXPathContext *x, xmlNode *from, const char *path);
-bool crmstate_holds(xmlXPathContext *x, xmlNode *from, const char *condition);
+const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path);
+bool crm_mon_holds(xmlXPathContext *x, xmlNode *from, const char *condition);
 /* in: path, of a fencing.  returns: when it ended, in seconds since 1970; or 0. */
-long long crmstate_end_s(xmlXPathContext *x, xmlNode *from, const char *path);
-xmlNode *crmstate_root(const xmlXPathContext *x);
+long long crm_mon_end_s(xmlXPathContext *x, xmlNode *from, const char *path);
+xmlNode *crm_mon_root(const xmlXPathContext *x);
 /* returns: the elements that a path selects, for the caller to free.  out: count. */
-xmlXPathObject *crmstate_select(xmlXPathContext *x, const char *path, int *count);
+xmlXPathObject *crm_mon_select(xmlXPathContext *x, const char *path, int *count);
 
 #endif

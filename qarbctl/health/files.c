@@ -16,7 +16,7 @@ static struct health_file read_file(void)
 	static struct config_items items;
 	static struct config config;
 	static char error[CONFIG_LINE_SIZE];
-	enum rc rc = confile_read(CTL_CONFIG, &items, error, sizeof(error));
+	enum rc rc = corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error));
 	struct health_file file = { .items = &items };
 
 	/* That this user may not read the file is no fault of the file. */
@@ -49,7 +49,7 @@ bool health_pacemaker_is_installed(void)
 /* Pacemaker writes a digest with each CIB that it saves. */
 bool health_pacemaker_is_configured(void)
 {
-	return health_pacemaker_is_installed() && access(CIBFENCE_SAVED ".sig", F_OK) == 0;
+	return health_pacemaker_is_installed() && access(FENCES_FIRST_SAVED ".sig", F_OK) == 0;
 }
 
 bool health_pacemaker_keeps_scores(void)
@@ -57,7 +57,7 @@ bool health_pacemaker_keeps_scores(void)
 	static bool keeps_scores;
 
 	if (!scores_are_read)
-		keeps_scores = cibscore_any_is_permanent(CIBFENCE_SAVED);
+		keeps_scores = cibscore_any_is_permanent(FENCES_FIRST_SAVED);
 	scores_are_read = true;
 	return keeps_scores;
 }

@@ -165,7 +165,7 @@ static bool lease_is_renewed(const struct health *h)
 	return slow && status_left(h->s, a->publication.until_ms) > a->policy.hold_ms;
 }
 
-const char *health_foresee(const struct health *h)
+const char *next_event_describe(const struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
 	bool lease_runs_out = !status_current(h->s) && !lease_is_renewed(h);

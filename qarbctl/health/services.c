@@ -42,7 +42,7 @@ void services_list(struct health *h, xmlXPathContext *x)
 {
 	static struct health_service *list;
 	int count;
-	xmlXPathObject *found = crmstate_select(x, PLACEMENTS, &count);
+	xmlXPathObject *found = crm_mon_select(x, PLACEMENTS, &count);
 
 	free(list);
 	list = calloc((size_t)count + 1, sizeof(*list));

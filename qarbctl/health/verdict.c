@@ -152,7 +152,7 @@ const struct health *verdict_conclude(struct health *h)
 	enum split_result split;
 
 	problem_sort(h);
-	(void)snprintf(h->next, sizeof(h->next), "%s", health_foresee(h));
+	(void)snprintf(h->next, sizeof(h->next), "%s", next_event_describe(h));
 	for (uint32_t i = 0; i < h->problem_count; i++) {
 		h->voids |= problem_types[h->problems[i]->id].voids;
 		h->verdict = max_u32(h->verdict, health_verdict_of(h, h->problems[i]));

@@ -58,7 +58,7 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 					      : ARBITERS_MAX + 1;
 
 		gone |= 1U << at;
-		if (at == none && next < none && !history_had_arbiter(word[i]))
+		if (at == none && next < none && !past_changes_had_arbiter(word[i]))
 			return command_refuse(
 				COMMAND_FAILED,
 				"%s is not an arbiter, and %s already is one: the order is OLD NEW",
@@ -79,8 +79,8 @@ static int arbiter_change(struct change_options *o, char **word, int going, int 
 		return command_refuse(COMMAND_UNSAFE,
 				      "no arbiter would be left: replace it instead");
 	conf_set_arbiters(&f, list, count);
-	rest_follow_arbiters(&f);
-	store_fit(&f, o, STORE_NEW_BUCKETS);
+	rest_key_follow_arbiters(&f);
+	bucket_times_fit(&f, o, STORE_NEW_BUCKETS);
 	return change_apply(o, &f);
 }
 

@@ -17,11 +17,11 @@ static const char remove_help[] =
 static const char *remove_unfinished_goal(bool no_device)
 {
 	static struct node_file goal;
-	const char *text = change_unfinished_goal();
+	const char *text = unfinished_goal();
 
 	if (text == NULL)
 		return NULL;
-	node_parse_as(&goal, text, change_goal_is_taken_over());
+	node_parse_as(&goal, text, unfinished_goal_is_taken_over());
 	if (goal.device == NODE_QARB || (no_device && goal.device != NODE_NO_DEVICE))
 		return NULL;
 	return text;
@@ -43,7 +43,7 @@ int remove_main(int argc, char **argv)
 
 	ctl_parse(&line, &argc, &argv);
 	change_begin(&f);
-	if (!no_device && !change_is_unfinished())
+	if (!no_device && !unfinished_exists())
 		code = giveback_if_alone(&o, &f);
 	if (code != COMMAND_GO_ON)
 		return code;
@@ -52,7 +52,7 @@ int remove_main(int argc, char **argv)
 		conf_begin(&f, goal);
 		f.taken_over = false;
 	} else if (conf_has_qarb(&f)) {
-		struct history_change setup = history_find(HISTORY_SETUP);
+		struct past_changes_change setup = past_changes_find(HISTORY_SETUP);
 
 		o.lacks_history = setup.before == NULL && !no_device;
 		revert_setup(&f, setup, no_device);

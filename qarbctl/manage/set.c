@@ -77,7 +77,7 @@ static void set_one(struct conf *f, const char *word)
 	if (strcmp(word, "evict=on") == 0)
 		conf_name_nodes(f);
 	if (strcmp(key, QARB "rest_ms") == 0)
-		rest_fit_totem(f);
+		rest_key_fit_totem(f);
 	if (strcmp(key, QARB "algorithm") != 0)
 		return;
 	/* The check of the whole file refuses a wrong word. */

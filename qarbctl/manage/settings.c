@@ -89,7 +89,7 @@ int settings_print(void)
 	static struct config c, daemon;
 	bool runs;
 
-	if (!cmapview_ask(&items))
+	if (!conf_view_ask(&items))
 		(void)ctl_read(NULL, &items);
 	runs = ctl_try(&(struct ipc_request){ .type = IPC_STATUS }, &r).exit_code == COMMAND_DONE;
 	if (!config_has_device(&items))

@@ -19,7 +19,7 @@ static const char undo_help[] =
 	"\n" CHANGE_HELP;
 
 /* As revert_carry_edits(). The steps also depend on the nodes and on the kind of device. */
-static bool undo_carry_edits(struct history_change *saved, const char *present)
+static bool undo_carry_edits(struct past_changes_change *saved, const char *present)
 {
 	static struct job job;
 	static struct node_file edited;
@@ -36,14 +36,14 @@ static bool undo_carry_edits(struct history_change *saved, const char *present)
  * still be stopped.  out: f, its old file.  returns: its new file, or NULL if there is none. */
 static const char *undo_find_goal(struct change_options *o, struct conf *f)
 {
-	struct history_change saved;
+	struct past_changes_change saved;
 	char *old, *new;
 
-	if (change_is_unfinished())
-		return change_unfinished_goal();
+	if (unfinished_exists())
+		return unfinished_goal();
 	old = node_load_conf(NODE_SAVED_OLD);
 	new = node_load_conf(NODE_SAVED_NEW);
-	saved = (struct history_change){ .before = old, .after = new };
+	saved = (struct past_changes_change){ .before = old, .after = new };
 	if (old != NULL && new != NULL) {
 		if (!undo_carry_edits(&saved, f->text))
 			COMMAND_FAIL(COMMAND_UNSAFE,
@@ -73,7 +73,7 @@ static int undo_steps(struct change_options *o, struct conf *f, const char *goal
 	 */
 	if (goal != NULL && job_lowers_quorum(&job)) {
 		f->origin = goal;
-		f->origin_taken_over = change_goal_is_taken_over();
+		f->origin_taken_over = unfinished_goal_is_taken_over();
 		o->reverts = true;
 	} else {
 		o->undo = true;
@@ -89,7 +89,7 @@ int undo_unfinished(struct change_options *o, struct conf *f)
 static int undo_finished(struct change_options *o, struct conf *f)
 {
 	static struct node_file before, after, present;
-	struct history_change last = history_find(HISTORY_LAST);
+	struct past_changes_change last = past_changes_find(HISTORY_LAST);
 
 	if (last.before == NULL) {
 		(void)puts("Nothing to do: this node knows of no change that can be taken back.");
@@ -109,7 +109,7 @@ static int undo_finished(struct change_options *o, struct conf *f)
 	f->taken_over = last.before_taken_over;
 	/* Then there is no plan that would show the notes. */
 	if (node_same(f->text, f->origin) && f->taken_over == f->origin_taken_over)
-		confile_show(stdout, "note: ", &f->notes);
+		corosync_conf_show(stdout, "note: ", &f->notes);
 	o->reverts = true;
 	return change_apply(o, f);
 }
@@ -131,7 +131,7 @@ int undo_main(int argc, char **argv)
 		return undo_steps(&o, &f, goal);
 	/* As with every command, a second run finishes the work of the first. */
 	conf_begin(&f, goal);
-	f.taken_over = change_goal_is_taken_over();
+	f.taken_over = unfinished_goal_is_taken_over();
 	o.reverts = true;
 	return change_apply(&o, &f);
 }

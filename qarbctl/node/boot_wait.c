@@ -23,30 +23,30 @@
 #include "sys/smallfile.h"
 
 /* pacemaker.service has the condition that this file does not exist. */
-#define STARTWAIT_REASON "/run/qarb-wait/reason"
+#define BOOT_WAIT_REASON "/run/qarb-wait/reason"
 /* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote. */
-#define STARTWAIT_PRIMARY STATE_DIR "/awaited-primary"
+#define BOOT_WAIT_PRIMARY STATE_DIR "/awaited-primary"
 /* A node that boots later learns that ID from a process group of corosync: it follows this name. */
-#define STARTWAIT_GROUP "qarb-wait-"
+#define BOOT_WAIT_GROUP "qarb-wait-"
 /* The promotion score that PAF gives its primary, as a permanent node attribute. */
-#define STARTWAIT_PAF_PRIMARY "1001"
+#define BOOT_WAIT_PAF_PRIMARY "1001"
 
 enum {
-	STARTWAIT_BLOCK_MS = 10000,
-	STARTWAIT_PRIMARY_MS = 300000,
-	STARTWAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
-	STARTWAIT_POLL_MS = 500,
+	BOOT_WAIT_BLOCK_MS = 10000,
+	BOOT_WAIT_PRIMARY_MS = 300000,
+	BOOT_WAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
+	BOOT_WAIT_POLL_MS = 500,
 };
 
 enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY };
 
-struct startwait {
+struct boot_wait {
 	uint64_t begin_ms;
 	uint64_t answered_ms; /* the last status of qarbd */
 	uint32_t primary_id;  /* 0: none */
 	uint32_t joined_id;   /* in the name of the group that this process has joined */
 	const char *primary_name;
-	enum awaited held_for;	/* in STARTWAIT_REASON */
+	enum awaited held_for;	/* in BOOT_WAIT_REASON */
 	enum awaited announced; /* in the log */
 };
 
@@ -67,7 +67,7 @@ static bool cib_has_roles(xmlHashTable *ids, const xmlNode *configuration)
 
 static bool cib_needs_the_wait(void)
 {
-	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	xmlNode *cib = cibxml_read(FENCES_FIRST_SAVED);
 	const xmlNode *configuration = cibxml_child(cib, "configuration");
 	xmlHashTable *ids = cibxml_index(configuration);
 	const char *policy = cibproperty_get(ids, configuration, "no-quorum-policy").value;
@@ -85,9 +85,9 @@ static bool cib_is_standby_of(const xmlNode *own, const xmlNode *other)
 		const char *name = cibxml_attribute(n, "name");
 
 		if (cibvalue_after(name, "master-") != NULL &&
-		    cibxml_has(n, "value", STARTWAIT_PAF_PRIMARY) &&
+		    cibxml_has(n, "value", BOOT_WAIT_PAF_PRIMARY) &&
 		    !cibvalue_is(cibxml_property(own, "instance_attributes", name),
-				 STARTWAIT_PAF_PRIMARY))
+				 BOOT_WAIT_PAF_PRIMARY))
 			return true;
 	}
 	return false;
@@ -96,7 +96,7 @@ static bool cib_is_standby_of(const xmlNode *own, const xmlNode *other)
 /* returns: the node whose standby this node was when it last saved the CIB, or 0. */
 static uint32_t cib_primary_of(uint32_t own_id)
 {
-	xmlNode *cib = cibxml_read(CIBFENCE_SAVED);
+	xmlNode *cib = cibxml_read(FENCES_FIRST_SAVED);
 	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
 	const xmlNode *own = NULL;
 	uint32_t primary_id = 0;
@@ -114,7 +114,7 @@ static uint32_t cib_primary_of(uint32_t own_id)
 }
 
 /* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
-static bool startwait_applies(void)
+static bool boot_wait_applies(void)
 {
 	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
 	       unit_has("pacemaker", "ExecMainStartTimestampMonotonic", "0");
@@ -123,15 +123,15 @@ static bool startwait_applies(void)
 /* returns: what follows the prefix in the name of a process group of any member, or NULL. */
 static const char *group_find(const char *prefix)
 {
-	const char *line = CHANGE_ASK("corosync-cpgtool") ? strstr(change_output, prefix) : NULL;
+	const char *line = LOCAL_ASK("corosync-cpgtool") ? strstr(local_output, prefix) : NULL;
 
-	if (line == NULL || line == change_output || line[-1] != '\n')
+	if (line == NULL || line == local_output || line[-1] != '\n')
 		return NULL;
 	return line + strlen(prefix);
 }
 
 /* The membership ends with this process. Without it, other nodes only wait less. */
-static void group_join(struct startwait *w)
+static void group_join(struct boot_wait *w)
 {
 	static cpg_callbacks_t none;
 	static cpg_handle_t handle;
@@ -140,13 +140,13 @@ static void group_join(struct startwait *w)
 	if (w->joined_id == w->primary_id)
 		return;
 	(void)cpg_finalize(handle);
-	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), STARTWAIT_GROUP "%u",
+	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), BOOT_WAIT_GROUP "%u",
 					  w->primary_id);
 	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
 		w->joined_id = w->primary_id;
 }
 
-static uint32_t find_primary(const struct startwait *w, const struct ipc_status *s)
+static uint32_t find_primary(const struct boot_wait *w, const struct ipc_status *s)
 {
 	const char *awaited_by_others;
 
@@ -158,25 +158,25 @@ static uint32_t find_primary(const struct startwait *w, const struct ipc_status 
 	/* A qnetd stores nothing. */
 	if (!policy_has_slots(&s->arb.policy))
 		return cib_primary_of(s->arb.node_id);
-	awaited_by_others = group_find(STARTWAIT_GROUP);
+	awaited_by_others = group_find(BOOT_WAIT_GROUP);
 	return awaited_by_others != NULL ? (uint32_t)strtoul(awaited_by_others, NULL, 10) : 0;
 }
 
-static void note_primary(struct startwait *w, const struct ipc_status *s)
+static void note_primary(struct boot_wait *w, const struct ipc_status *s)
 {
 	uint32_t primary_id = find_primary(w, s);
 
 	if (primary_id == 0)
 		return;
 	if (primary_id != w->primary_id && policy_has_slots(&s->arb.policy))
-		(void)change_write(STARTWAIT_PRIMARY, status_text("%u\n", primary_id), 0644);
+		(void)local_write(BOOT_WAIT_PRIMARY, status_text("%u\n", primary_id), 0644);
 	if (primary_id != w->primary_id || w->primary_name == NULL)
 		w->primary_name = status_text("%s", status_node_called(s, primary_id));
 	w->primary_id = primary_id;
 	group_join(w);
 }
 
-static bool awaits_primary(const struct startwait *w, const struct ipc_status *s)
+static bool awaits_primary(const struct boot_wait *w, const struct ipc_status *s)
 {
 	uint64_t waited_ms = clock_now_ms() - w->begin_ms;
 	bool has_slots = policy_has_slots(&s->arb.policy);
@@ -185,7 +185,7 @@ static bool awaits_primary(const struct startwait *w, const struct ipc_status *s
 	if (has_slots && s->arb.policy.cold_start == COLD_START_ANY)
 		return false;
 	if (s->arb.alone || s->arb.view.members.count >= s->node_count ||
-	    waited_ms >= STARTWAIT_PRIMARY_MS)
+	    waited_ms >= BOOT_WAIT_PRIMARY_MS)
 		return false;
 	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
 	if (group_find("crmd") != NULL)
@@ -195,15 +195,15 @@ static bool awaits_primary(const struct startwait *w, const struct ipc_status *s
 	if (!has_slots)
 		return false;
 	/* Two of three nodes have quorum before they have read the arbiter. */
-	return s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < STARTWAIT_BLOCK_MS;
+	return s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < BOOT_WAIT_BLOCK_MS;
 }
 
-static enum awaited startwait_look(struct startwait *w)
+static enum awaited boot_wait_look(struct boot_wait *w)
 {
-	const struct ipc_status *s = change_ask_qarbd();
+	const struct ipc_status *s = local_ask_qarbd();
 
 	if (s == NULL)
-		return clock_now_ms() < w->answered_ms + STARTWAIT_SILENCE_MS ? AWAITS_QUORUM
+		return clock_now_ms() < w->answered_ms + BOOT_WAIT_SILENCE_MS ? AWAITS_QUORUM
 									      : AWAITS_NOTHING;
 	w->answered_ms = clock_now_ms();
 	note_primary(w, s);
@@ -212,9 +212,9 @@ static enum awaited startwait_look(struct startwait *w)
 	return awaits_primary(w, s) ? AWAITS_PRIMARY : AWAITS_NOTHING;
 }
 
-static const char *startwait_sentence(const struct startwait *w, enum awaited awaited)
+static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited awaited)
 {
-	uint64_t left_ms = w->begin_ms + STARTWAIT_PRIMARY_MS - clock_now_ms();
+	uint64_t left_ms = w->begin_ms + BOOT_WAIT_PRIMARY_MS - clock_now_ms();
 	time_t end = time(NULL) + (time_t)(left_ms / 1000);
 	char until[16] = "";
 	struct tm local;
@@ -229,79 +229,79 @@ static const char *startwait_sentence(const struct startwait *w, enum awaited aw
 		until, w->primary_name != NULL ? w->primary_name : "a missing node");
 }
 
-static bool startwait_holds(void)
+static bool boot_wait_holds(void)
 {
-	return access(STARTWAIT_REASON, F_OK) == 0;
+	return access(BOOT_WAIT_REASON, F_OK) == 0;
 }
 
 /* The file outlasts a crash of this process, so that Pacemaker does not start then. */
-static bool startwait_hold(struct startwait *w, enum awaited awaited)
+static bool boot_wait_hold(struct boot_wait *w, enum awaited awaited)
 {
 	w->held_for = awaited;
-	return change_write(STARTWAIT_REASON, status_text("%s\n", startwait_sentence(w, awaited)),
-			    0644);
+	return local_write(BOOT_WAIT_REASON, status_text("%s\n", boot_wait_sentence(w, awaited)),
+			   0644);
 }
 
-static void startwait_announce(struct startwait *w, enum awaited awaited)
+static void boot_wait_announce(struct boot_wait *w, enum awaited awaited)
 {
 	(void)printf("%s: see 'qarbctl health'. If the missing nodes are off and stay off, "
 		     "'qarbctl alone --others-are-off' ends the wait\n",
-		     startwait_sentence(w, awaited));
+		     boot_wait_sentence(w, awaited));
 	(void)fflush(stdout);
 	w->announced = awaited;
 }
 
-static void startwait_release_job(void)
+static void release_job(void)
 {
 	while (!notify_ready())
-		clock_sleep_ms(STARTWAIT_POLL_MS);
+		clock_sleep_ms(BOOT_WAIT_POLL_MS);
 }
 
-static void startwait_wait(void)
+static void boot_wait_wait(void)
 {
-	struct startwait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
-	char *recorded = node_load(STARTWAIT_PRIMARY);
+	struct boot_wait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
+	char *recorded = node_load(BOOT_WAIT_PRIMARY);
 	enum awaited awaited;
 
 	w.primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
 	free(recorded);
-	while ((awaited = startwait_look(&w)) != AWAITS_NOTHING) {
-		/* Somebody has called startwait_end(). */
-		if (w.held_for != AWAITS_NOTHING && !startwait_holds())
+	while ((awaited = boot_wait_look(&w)) != AWAITS_NOTHING) {
+		/* Somebody has called boot_wait_end(). */
+		if (w.held_for != AWAITS_NOTHING && !boot_wait_holds())
 			return;
-		if (awaited != w.held_for && !startwait_hold(&w, awaited))
+		if (awaited != w.held_for && !boot_wait_hold(&w, awaited))
 			return;
-		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + STARTWAIT_BLOCK_MS) {
-			startwait_announce(&w, awaited);
-			startwait_release_job();
+		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + BOOT_WAIT_BLOCK_MS) {
+			boot_wait_announce(&w, awaited);
+			release_job();
 		}
-		clock_sleep_ms(STARTWAIT_POLL_MS);
+		clock_sleep_ms(BOOT_WAIT_POLL_MS);
 	}
 }
 
-bool startwait_run(void)
+bool boot_wait_run(void)
 {
 	bool good = true;
 
-	if (startwait_holds() || startwait_applies()) {
-		startwait_wait();
+	if (boot_wait_holds() || boot_wait_applies()) {
+		boot_wait_wait();
 		/* That mode lets a stop win which has just been ordered. */
-		good = startwait_end() && CHANGE_RUN("systemctl", "--no-block", "--job-mode=fail",
-						     "start", "pacemaker");
+		good = boot_wait_end() && LOCAL_RUN("systemctl", "--no-block", "--job-mode=fail",
+						    "start", "pacemaker");
 	}
-	(void)node_mark(STARTWAIT_PRIMARY, false);
-	startwait_release_job();
+	(void)node_mark(BOOT_WAIT_PRIMARY, false);
+	release_job();
 	return good;
 }
 
-const char *startwait_reason(void)
+const char *boot_wait_reason(void)
 {
 	static char line[256];
 
-	return smallfile_read_line(STARTWAIT_REASON, line, sizeof(line)) ? line : NULL;
+	return smallfile_read_line(BOOT_WAIT_REASON, line, sizeof(line)) ? line : NULL;
 }
 
-bool startwait_end(void)
+bool boot_wait_end(void)
 {
-	return node_mark(STARTWAIT_REASON, false);
+	return node_mark(BOOT_WAIT_REASON, false);
 }

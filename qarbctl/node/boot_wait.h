@@ -9,11 +9,11 @@
 #include <stdbool.h>
 
 /* Wait, and then start Pacemaker.  returns: false, after printing the reason, if that fails. */
-bool startwait_run(void);
+bool boot_wait_run(void);
 
 /* For other processes.  returns: what Pacemaker waits for, as a sentence; NULL if it does not. */
-const char *startwait_reason(void);
+const char *boot_wait_reason(void);
 /* Let Pacemaker start now.  returns: false, after printing the reason, if that fails. */
-bool startwait_end(void);
+bool boot_wait_end(void);
 
 #endif

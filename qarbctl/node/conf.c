@@ -43,10 +43,10 @@ void conf_begin(struct conf *f, const char *text)
 
 void conf_remove(struct conf *f, const char *path)
 {
-	struct confile in = confile_begin(f->text, strlen(f->text), &f->items);
+	struct corosync_conf_reader in = corosync_conf_begin(f->text, strlen(f->text), &f->items);
 	size_t length = strlen(path), size = 0;
 
-	while (confile_next(&in)) {
+	while (corosync_conf_next(&in)) {
 		if (strncmp(in.path, path, length) == 0 && strchr(".", in.path[length]) != NULL)
 			continue;
 		memmove(f->text + size, in.line, in.length);
@@ -59,10 +59,10 @@ void conf_remove(struct conf *f, const char *path)
  * section, and a new section goes to the end of the section around it. */
 static struct conf_place conf_find_place(struct conf *f, const char *key)
 {
-	struct confile in = confile_begin(f->text, strlen(f->text), &f->items);
+	struct corosync_conf_reader in = corosync_conf_begin(f->text, strlen(f->text), &f->items);
 	struct conf_place p = { .at = in.end, .line = "" };
 
-	while (confile_next(&in)) {
+	while (corosync_conf_next(&in)) {
 		size_t known = strlen(strcmp(in.path, key) == 0 || in.mark == '}' ? in.path
 										  : in.prefix);
 
@@ -129,10 +129,10 @@ static const char *conf_indent_of(const char *line)
 void conf_add_node(struct conf *f, uint32_t node_id)
 {
 	static const char node[] = "nodelist.node.";
-	struct confile in = confile_begin(f->text, strlen(f->text), &f->items);
+	struct corosync_conf_reader in = corosync_conf_begin(f->text, strlen(f->text), &f->items);
 	const char *eol = conf_line_end(f), *outer = "", *inner = "", *at = f->text;
 
-	while (confile_next(&in)) {
+	while (corosync_conf_next(&in)) {
 		if (strncmp(in.path, node, strlen(node)) != 0)
 			continue;
 		if (in.mark == ':')
@@ -158,10 +158,10 @@ bool conf_has(const struct conf *f, const char *key, const char *value)
 bool conf_has_section(const struct conf *f, const char *section)
 {
 	static struct config_items items;
-	struct confile in = confile_begin(f->text, strlen(f->text), &items);
+	struct corosync_conf_reader in = corosync_conf_begin(f->text, strlen(f->text), &items);
 	size_t length = strlen(section);
 
-	while (confile_next(&in))
+	while (corosync_conf_next(&in))
 		if (strncmp(in.path, section, length) == 0 && strchr(".", in.path[length]) != NULL)
 			return true;
 	return false;

@@ -18,8 +18,8 @@ static bool uses_knet(const struct config_items *items)
 	return transport == NULL || strcmp(transport, "knet") == 0;
 }
 
-struct patient patient_check(const struct config_items *items, const struct config *c,
-			     struct config_problems *problems)
+struct patient end_consensus_check_file(const struct config_items *items, const struct config *c,
+					struct config_problems *problems)
 {
 	struct patient found = { 0 };
 	struct paths paths;
@@ -60,13 +60,13 @@ struct patient patient_check(const struct config_items *items, const struct conf
 }
 
 /* A node whose qarbd does not run passes for dead, and learns of a cut only with its next ring. */
-void patient_warn_of_fencing(const struct policy *p, struct config_problems *warnings)
+void end_consensus_warn_of_fencing(const struct policy *p, struct config_problems *warnings)
 {
-	struct cibfence fence;
+	struct fences_first fence;
 
 	if (!p->end_consensus)
 		return;
-	fence = cibfence_decide(CIBFENCE_SAVED);
+	fence = fences_first_decide(FENCES_FIRST_SAVED);
 	if (!fence.fences_first)
 		config_problem(warnings,
 			       "fast-patient (end_consensus) needs Pacemaker to fence first, but "
@@ -75,15 +75,15 @@ void patient_warn_of_fencing(const struct policy *p, struct config_problems *war
 			       fence.reason);
 }
 
-struct patient patient_check_running(struct config_problems *problems)
+struct patient end_consensus_check_running(struct config_problems *problems)
 {
 	static struct config_problems ignored;
 	static struct config_items items;
 	static struct config c;
 	char error[CONFIG_LINE_SIZE];
 
-	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
+	if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
 	    config_parse(&items, &c, &ignored) != RC_OK)
 		return (struct patient){ 0 };
-	return patient_check(&items, &c, problems);
+	return end_consensus_check_file(&items, &c, problems);
 }

@@ -14,12 +14,13 @@ struct patient {
 };
 
 /* in: c, parsed from items.  out: problems, with one more line for each condition that fails. */
-struct patient patient_check(const struct config_items *items, const struct config *c,
-			     struct config_problems *problems);
+struct patient end_consensus_check_file(const struct config_items *items, const struct config *c,
+					struct config_problems *problems);
 /* Add a line if p has end_consensus, and Pacemaker does not fence first by this node's saved CIB.
  */
-void patient_warn_of_fencing(const struct policy *p, struct config_problems *warnings);
-/* patient_check() for this node's corosync.conf. A file that cannot be used gives no problem. */
-struct patient patient_check_running(struct config_problems *problems);
+void end_consensus_warn_of_fencing(const struct policy *p, struct config_problems *warnings);
+/* end_consensus_check_file() for this node's corosync.conf. A file that cannot be used gives no
+ * problem. */
+struct patient end_consensus_check_running(struct config_problems *problems);
 
 #endif

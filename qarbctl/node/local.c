@@ -16,10 +16,10 @@
 
 enum { LOCAL_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
 
-volatile sig_atomic_t change_signal;
-char *change_output;
+volatile sig_atomic_t local_signal;
+char *local_output;
 
-const struct ipc_status *change_ask_qarbd(void)
+const struct ipc_status *local_ask_qarbd(void)
 {
 	static struct ipc_response r;
 
@@ -28,7 +28,7 @@ const struct ipc_status *change_ask_qarbd(void)
 	return &r.status;
 }
 
-void change_confirm(const struct change_options *o)
+void local_confirm(const struct change_options *o)
 {
 	char answer[16] = "";
 
@@ -49,10 +49,10 @@ void change_confirm(const struct change_options *o)
 
 static void note_signal(int number)
 {
-	change_signal = number;
+	local_signal = number;
 }
 
-void change_catch_signals(void)
+void local_catch_signals(void)
 {
 	(void)signal(SIGINT, note_signal);
 	(void)signal(SIGTERM, note_signal);
@@ -62,7 +62,7 @@ void change_catch_signals(void)
 
 static const char *output_as_one_line(void)
 {
-	char *rest = status_text("%s", change_output);
+	char *rest = status_text("%s", local_output);
 	const char *text = "";
 
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
@@ -71,20 +71,20 @@ static const char *output_as_one_line(void)
 	return text;
 }
 
-bool change_run(const char *const argv[], bool report)
+bool local_run(const char *const argv[], bool report)
 {
 	static const volatile sig_atomic_t never;
 	const struct child_options o = { .timeout_ms = LOCAL_WAIT_MS, .interrupt = &never };
 	int code;
 
-	free(change_output);
-	code = child_run(argv, &o, &change_output);
-	if (change_output == NULL)
-		change_output = strdup(strerror(errno));
-	if (change_output == NULL)
+	free(local_output);
+	code = child_run(argv, &o, &local_output);
+	if (local_output == NULL)
+		local_output = strdup(strerror(errno));
+	if (local_output == NULL)
 		abort();
-	for (size_t n = strlen(change_output); n > 0 && change_output[n - 1] == '\n'; n--)
-		change_output[n - 1] = 0;
+	for (size_t n = strlen(local_output); n > 0 && local_output[n - 1] == '\n'; n--)
+		local_output[n - 1] = 0;
 	if (code != 0 && report)
 		(void)command_refuse(
 			COMMAND_FAILED, "%s %s failed: %s", argv[0], argv[1] != NULL ? argv[1] : "",
@@ -124,7 +124,7 @@ static void flush_directory_of(const char *path)
 	(void)close(dir);
 }
 
-bool change_write(const char *path, const char *text, unsigned int mode)
+bool local_write(const char *path, const char *text, unsigned int mode)
 {
 	char target[PATH_MAX];
 	struct stat old;

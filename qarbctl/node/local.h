@@ -10,27 +10,27 @@
 
 /* Ask whether to go on, unless `yes` is set. Any other answer ends the program, and so does a dry
  * run. Print the plan first. */
-void change_confirm(const struct change_options *o);
+void local_confirm(const struct change_options *o);
 
-/* After this call SIGINT, SIGTERM and SIGHUP only set change_signal, and SIGPIPE is ignored. */
-void change_catch_signals(void);
-extern volatile sig_atomic_t change_signal;
+/* After this call SIGINT, SIGTERM and SIGHUP only set local_signal, and SIGPIPE is ignored. */
+void local_catch_signals(void);
+extern volatile sig_atomic_t local_signal;
 
-/* Run a program on this node, such as CHANGE_RUN("systemctl", "start", "qarbd"). A signal does not
- * interrupt it. CHANGE_RUN() prints why it failed, and CHANGE_ASK() prints nothing.
+/* Run a program on this node, such as LOCAL_RUN("systemctl", "start", "qarbd"). A signal does not
+ * interrupt it. LOCAL_RUN() prints why it failed, and LOCAL_ASK() prints nothing.
  * returns: whether it succeeded. */
-#define CHANGE_RUN(...) change_run((const char *const[]){ __VA_ARGS__, NULL }, true)
-#define CHANGE_ASK(...) change_run((const char *const[]){ __VA_ARGS__, NULL }, false)
-bool change_run(const char *const argv[], bool report);
-/* What the last program printed. It is never NULL after change_run(). */
-extern char *change_output;
+#define LOCAL_RUN(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, true)
+#define LOCAL_ASK(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, false)
+bool local_run(const char *const argv[], bool report);
+/* What the last program printed. It is never NULL after local_run(). */
+extern char *local_output;
 
 /* returns: the status until the next call, or NULL unless qarbd runs and has a configuration. */
-const struct ipc_status *change_ask_qarbd(void);
+const struct ipc_status *local_ask_qarbd(void);
 
 /* Replace a file durably. Unless mode is 0600, an existing file keeps its links, owner, group and
  * mode. That is atomic unless the file has hard links.
  * returns: whether it was written; the reason was printed. */
-bool change_write(const char *path, const char *text, unsigned int mode);
+bool local_write(const char *path, const char *text, unsigned int mode);
 
 #endif

@@ -115,8 +115,8 @@ uint32_t node_time_ms(const struct node_file *f, enum config_key_id id)
 bool node_mark(const char *path, bool present)
 {
 	if (present)
-		return change_write(path, "", 0600);
-	return access(path, F_OK) != 0 || CHANGE_RUN("rm", "-f", path);
+		return local_write(path, "", 0600);
+	return access(path, F_OK) != 0 || LOCAL_RUN("rm", "-f", path);
 }
 
 char *node_load(const char *path)
@@ -125,7 +125,7 @@ char *node_load(const char *path)
 	char *text;
 	size_t size;
 
-	if (confile_load(path, &text, &size, error, sizeof(error)) == RC_OK)
+	if (corosync_conf_load(path, &text, &size, error, sizeof(error)) == RC_OK)
 		text[size] = 0;
 	return text;
 }
@@ -137,7 +137,7 @@ char *node_load_conf(const char *path)
 	char *text = node_load(path);
 
 	if (text == NULL ||
-	    confile_parse(text, strlen(text), &items, error, sizeof(error)) == RC_OK)
+	    corosync_conf_parse(text, strlen(text), &items, error, sizeof(error)) == RC_OK)
 		return text;
 	free(text);
 	return NULL;
@@ -265,7 +265,7 @@ static bool node_status_is_silent(const struct ipc_status *s, uint32_t index)
 
 bool node_knows_silent(const struct config *c, uint32_t arbiter)
 {
-	const struct ipc_status *s = change_ask_qarbd();
+	const struct ipc_status *s = local_ask_qarbd();
 
 	if (s == NULL)
 		return false;

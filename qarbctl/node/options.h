@@ -21,7 +21,7 @@ struct change_options {
 	/* The new file of an unfinished change, with what was edited since; or NULL. */
 	const char *edited_goal;
 	/* The plan shows the errors and warnings that `qarb-crm check` finds. */
-	bool survey_pacemaker;
+	bool shows_pacemaker;
 };
 
 /* Whether one of the following options was given. */

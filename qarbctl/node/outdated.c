@@ -40,7 +40,7 @@ bool outdated_load(const char *path, struct members *nodes)
 
 bool outdated_save(const char *path, const struct members *nodes)
 {
-	return change_write(path, outdated_format(nodes), 0644);
+	return local_write(path, outdated_format(nodes), 0644);
 }
 
 struct members outdated_without(const struct members *nodes, uint32_t node_id)

@@ -10,17 +10,17 @@ struct unfinished {
 	char *old, *new;
 };
 
-struct unfinished change_find_unfinished(void);
+struct unfinished unfinished_find(void);
 
 /* Whether this node has a change that can be finished or undone. It prints nothing, and is false
  * if the files cannot be read. */
-bool change_is_unfinished(void);
+bool unfinished_exists(void);
 /* Whether there is such a change, and qarbd has the same arbiters before and after it. */
-bool change_keeps_the_arbiters(void);
+bool unfinished_keeps_the_arbiters(void);
 
 /* returns: the new file of that change, or NULL if there is none. */
-const char *change_unfinished_goal(void);
+const char *unfinished_goal(void);
 /* As taken_over of struct conf, for that file. */
-bool change_goal_is_taken_over(void);
+bool unfinished_goal_is_taken_over(void);
 
 #endif

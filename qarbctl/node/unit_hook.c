@@ -16,23 +16,23 @@
 #include "sys/clock.h"
 #include "sys/stopmark.h"
 
-enum { UNITHOOK_FENCED_MS = 10000 };
+enum { UNIT_HOOK_FENCED_MS = 10000 };
 
-static bool unithook_system_is(const char *state)
+static bool system_is(const char *state)
 {
 	/* This command fails in every state but "running". */
-	(void)CHANGE_ASK("systemctl", "is-system-running");
-	return strcmp(change_output, state) == 0;
+	(void)LOCAL_ASK("systemctl", "is-system-running");
+	return strcmp(local_output, state) == 0;
 }
 
 /* Each line has the number of a job, its unit, its type and its state. */
-static bool unithook_has_job(const char *unit, const char *type)
+static bool has_job(const char *unit, const char *type)
 {
-	return CHANGE_ASK("systemctl", "list-jobs", "--no-legend", unit) &&
-	       strstr(change_output, status_text("%s ", type)) != NULL;
+	return LOCAL_ASK("systemctl", "list-jobs", "--no-legend", unit) &&
+	       strstr(local_output, status_text("%s ", type)) != NULL;
 }
 
-static const struct config_items *unithook_read(void)
+static const struct config_items *unit_hook_read(void)
 {
 	static struct conf f;
 	char *text = node_load_conf(CTL_CONFIG);
@@ -42,19 +42,19 @@ static const struct config_items *unithook_read(void)
 	return &f.items;
 }
 
-static bool unithook_has_watchdog(void)
+static bool unit_hook_has_watchdog(void)
 {
-	const char *device = config_find(unithook_read(), QARB "watchdog");
+	const char *device = config_find(unit_hook_read(), QARB "watchdog");
 
 	return device != NULL && device[0] == '/';
 }
 
-static bool unithook_has_no_disk(void)
+static bool has_no_disk(void)
 {
 	static struct config_problems problems;
 	static struct config c;
 
-	if (config_parse(unithook_read(), &c, &problems) != RC_OK)
+	if (config_parse(unit_hook_read(), &c, &problems) != RC_OK)
 		return false;
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++)
 		if (!kind_of(c.arbiter[i].device)->is_remote)
@@ -64,37 +64,36 @@ static bool unithook_has_no_disk(void)
 
 /* After a quick boot, fence_qarb on another node must report its success before Pacemaker joins.
  * Otherwise Pacemaker learns of its own fencing, and stops. */
-static void unithook_await_fencer(void)
+static void await_fencer(void)
 {
-	if (!unithook_has_watchdog())
+	if (!unit_hook_has_watchdog())
 		return;
-	if (unithook_system_is("initializing") || unithook_system_is("starting"))
-		clock_sleep_ms(UNITHOOK_FENCED_MS);
+	if (system_is("initializing") || system_is("starting"))
+		clock_sleep_ms(UNIT_HOOK_FENCED_MS);
 }
 
-static bool unithook_mark_stop(void)
+static bool mark_stop(void)
 {
-	if (unithook_system_is("stopping") && !node_mark(STOPMARK_HALTING, true))
+	if (system_is("stopping") && !node_mark(STOPMARK_HALTING, true))
 		return false;
-	if (unithook_has_job("corosync.service", "stop") ||
-	    unithook_has_job("corosync.service", "restart"))
+	if (has_job("corosync.service", "stop") || has_job("corosync.service", "restart"))
 		return node_mark(STOPMARK_WITH_COROSYNC, true);
-	if (unithook_has_job("qarbd.service", "restart"))
+	if (has_job("qarbd.service", "restart"))
 		return node_mark(STOPMARK_RESTARTING, true);
 	return true;
 }
 
-int unithook_main(int argc, char **argv)
+int unit_hook_main(int argc, char **argv)
 {
 	if (argc == 2 && strcmp(argv[1], "started") == 0) {
-		unithook_await_fencer();
+		await_fencer();
 		return COMMAND_DONE;
 	}
 	if (argc == 2 && strcmp(argv[1], "wait") == 0)
-		return startwait_run() ? COMMAND_DONE : COMMAND_FAILED;
+		return boot_wait_run() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "stopping") == 0)
-		return unithook_mark_stop() ? COMMAND_DONE : COMMAND_FAILED;
+		return mark_stop() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "has-no-disk") == 0)
-		return unithook_has_no_disk() ? COMMAND_DONE : COMMAND_FAILED;
+		return has_no_disk() ? COMMAND_DONE : COMMAND_FAILED;
 	return command_refuse(COMMAND_USAGE, "unit-hook is only for qarbd.service: see qarbd(8)");
 }

@@ -36,7 +36,7 @@ const char *ctl_load(const char *path, size_t *size)
 	char error[CONFIG_LINE_SIZE];
 
 	free(text);
-	ctl_require_file(confile_load(path, &text, size, error, sizeof(error)), error);
+	ctl_require_file(corosync_conf_load(path, &text, size, error, sizeof(error)), error);
 	text[*size] = 0;
 	return text;
 }
@@ -45,7 +45,7 @@ void ctl_scan(const char *name, const char *text, size_t size, struct config_ite
 {
 	char error[CONFIG_LINE_SIZE];
 
-	if (confile_parse(text, size, items, error, sizeof(error)) != RC_OK)
+	if (corosync_conf_parse(text, size, items, error, sizeof(error)) != RC_OK)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", name, error);
 	config_derive_node_ids(items);
 }
@@ -75,7 +75,7 @@ void ctl_validate(const struct config_items *items, struct config *c)
 
 	if (config_parse(items, c, &problems) == RC_OK)
 		return;
-	confile_show(stderr, "", &problems);
+	corosync_conf_show(stderr, "", &problems);
 	command_exit(COMMAND_FAILED);
 }
 

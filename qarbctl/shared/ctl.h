@@ -23,7 +23,7 @@ void ctl_parse(const struct command_line *c, int *argc, char ***argv);
 enum command_form ctl_parse_form(const char *name, const char *help, const char *forms, int argc,
 				 char **argv);
 
-/* End the program unless a file was read. in: rc and error, as from confile_read(). */
+/* End the program unless a file was read. in: rc and error, as from corosync_conf_read(). */
 void ctl_require_file(enum rc rc, const char *error);
 /* returns: the text of a file, or with NULL of standard input, until the next file is read. */
 const char *ctl_load(const char *path, size_t *size);
@@ -78,7 +78,7 @@ uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word);
 #include "qarbctl/commands.def"
 int rehearse_main(int argc, char **argv);     /* internal: within the copy of a unit */
 int standin_main(int argc, char **argv);      /* internal: the unit corosync-qdevice */
-int unithook_main(int argc, char **argv);     /* internal: the unit qarbd */
+int unit_hook_main(int argc, char **argv);    /* internal: the unit qarbd */
 int own_problems_main(int argc, char **argv); /* internal: for the fence bridge */
 int step_main(int argc, char **argv);	      /* internal: one task of a change */
 

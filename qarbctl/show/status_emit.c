@@ -381,7 +381,7 @@ void status_emit(const struct health *h, enum command_form form)
 	field_close(e);
 	emit_policy(e, &s->arb.policy);
 	emit_evictions(e, s);
-	emit_facts(e, statusfacts_collect(s));
+	emit_facts(e, facts_collect(s));
 	status_emit_times(e, &s->arb.policy);
 	field_end(e);
 }

@@ -183,5 +183,5 @@ void status_prometheus(const struct health *h)
 	PRINT_METRICS(PEER_FIELDS, PEER_ROW, records, s->arb.disk);
 	print_latencies(s, "disk_latency_seconds", true);
 	print_latencies(s, "disk_latency_microseconds", false);
-	print_attention(statusfacts_collect(s));
+	print_attention(facts_collect(s));
 }

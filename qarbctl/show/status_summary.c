@@ -147,7 +147,7 @@ static const char *summary_health(const struct health *h)
 
 static bool summary_has_warnings(const struct ipc_status *s)
 {
-	const struct facts *facts = statusfacts_collect(s);
+	const struct facts *facts = facts_collect(s);
 
 	for (const struct fact *f = facts->fact; f < facts->fact + facts->count; f++)
 		if (f->level != FACT_INFO)

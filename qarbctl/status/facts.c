@@ -387,7 +387,7 @@ static bool is_first_with_its_decision(const struct ipc_status *s, uint32_t inde
 	return true;
 }
 
-const struct facts *statusfacts_collect(const struct ipc_status *s)
+const struct facts *facts_collect(const struct ipc_status *s)
 {
 	struct scope w = { .s = s, .arbiter = "" };
 
@@ -422,7 +422,7 @@ const struct facts *statusfacts_collect(const struct ipc_status *s)
 	return &facts;
 }
 
-const char *statusfacts_line(const struct fact *f)
+const char *facts_line(const struct fact *f)
 {
 	return f->arbiter[0] != 0 ? status_text("%s: %s", f->arbiter, f->text) : f->text;
 }

@@ -101,9 +101,9 @@ struct facts {
 extern const char *const fact_level_words[FACT_ERROR + 1];
 
 /* The result is valid until the next call. */
-const struct facts *statusfacts_collect(const struct ipc_status *s);
+const struct facts *facts_collect(const struct ipc_status *s);
 /* returns: the text with the name of its arbiter, as status_text(). */
-const char *statusfacts_line(const struct fact *f);
+const char *facts_line(const struct fact *f);
 
 /* returns: why a node cannot run resources, or "" if it can. */
 const char *status_unable(enum unable unable);

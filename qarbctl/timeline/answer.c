@@ -7,9 +7,9 @@
 static const char *const answer_away_words[AWAY_STATE_COUNT] = { "unknown", "none", "back",
 								 "not-back" };
 
-const char *timelineanswer_source(const struct timeline *t, const struct timeline_entry *e)
+const char *answer_source(const struct timeline *t, const struct timeline_entry *e)
 {
-	return e->host != NULL ? e->host : timelinenodes_name(t, e->node_id);
+	return e->host != NULL ? e->host : node_names_one(t, e->node_id);
 }
 
 static const char *answer_value(const struct timeline *t, const struct timeline_cause *c,
@@ -18,16 +18,15 @@ static const char *answer_value(const struct timeline *t, const struct timeline_
 	const struct timeline_entry *e = c->detail != NULL ? c->detail : c->line;
 
 	if (placeholder == 'o')
-		return timelinenodes_names(t, c->others);
+		return node_names_list(t, c->others);
 	if (placeholder == 'r')
 		return e->resource;
 	if (placeholder == 'm')
 		return status_seconds(e->span_ms);
-	return timelinenodes_name(t, c->node_id);
+	return node_names_one(t, c->node_id);
 }
 
-const char *timelineanswer_fill(const struct timeline *t, const struct timeline_cause *c,
-				const char *text)
+const char *answer_fill(const struct timeline *t, const struct timeline_cause *c, const char *text)
 {
 	const char *done = "";
 
@@ -37,7 +36,7 @@ const char *timelineanswer_fill(const struct timeline *t, const struct timeline_
 	return status_text("%s%s", done, text);
 }
 
-const struct timeline_entry *timelineanswer_onset(const struct timeline_incident *i)
+const struct timeline_entry *answer_onset(const struct timeline_incident *i)
 {
 	if (i->before)
 		return i->boot;
@@ -48,7 +47,7 @@ const struct timeline_entry *timelineanswer_onset(const struct timeline_incident
 	return i->loss;
 }
 
-const char *timelineanswer_zone(uint64_t at_ms)
+const char *answer_zone(uint64_t at_ms)
 {
 	time_t at = (time_t)(at_ms / 1000);
 	struct tm tm;
@@ -56,7 +55,7 @@ const char *timelineanswer_zone(uint64_t at_ms)
 	return status_text("%s", localtime_r(&at, &tm) != NULL ? tm.tm_zone : "UTC");
 }
 
-bool timelineanswer_has_unasked(const struct timeline *t)
+bool answer_has_unasked(const struct timeline *t)
 {
 	for (uint32_t i = 0; i < t->names.nodes.count; i++)
 		if (!t->node[i].read && !t->all_nodes)
@@ -64,29 +63,29 @@ bool timelineanswer_has_unasked(const struct timeline *t)
 	return false;
 }
 
-bool timelineanswer_is_asked(const struct timeline_question *q, const struct timeline_incident *i)
+bool answer_is_asked(const struct timeline_question *q, const struct timeline_incident *i)
 {
 	return i->begin_ms >= q->since_ms && i->begin_ms <= q->until_ms;
 }
 
-const char *timelineanswer_advice(const struct timeline *t, const struct timeline_cause *c,
-				  const struct timeline_incident *i)
+const char *answer_advice(const struct timeline *t, const struct timeline_cause *c,
+			  const struct timeline_incident *i)
 {
-	const struct timeline_entry *onset = i != NULL ? timelineanswer_onset(i) : c->line;
+	const struct timeline_entry *onset = i != NULL ? answer_onset(i) : c->line;
 	bool dc_decided = c->line == NULL && onset->kind == TIMELINE_FENCING;
 
 	if (!c->group->symptom)
 		return "";
-	return status_text(
-		"%sread the journal of %s%s: journalctl --since=@%" PRIu64 " --until=@%" PRIu64,
-		timelineanswer_has_unasked(t) ? "run 'qarbctl timeline --all-nodes', or " : "",
-		timelinenodes_names(t, c->others | timelinenodes_bit(t, c->node_id)),
-		dc_decided ? ", and of the node that was the DC" : "",
-		timeline_earlier(onset->at_ms, TIMELINE_PAUSE_MS) / 1000,
-		(onset->at_ms + TIMELINE_PAUSE_MS) / 1000);
+	return status_text("%sread the journal of %s%s: journalctl --since=@%" PRIu64
+			   " --until=@%" PRIu64,
+			   answer_has_unasked(t) ? "run 'qarbctl timeline --all-nodes', or " : "",
+			   node_names_list(t, c->others | node_names_bit(t, c->node_id)),
+			   dc_decided ? ", and of the node that was the DC" : "",
+			   timeline_earlier(onset->at_ms, TIMELINE_PAUSE_MS) / 1000,
+			   (onset->at_ms + TIMELINE_PAUSE_MS) / 1000);
 }
 
-void timelineanswer_print_gaps(const struct timeline *t)
+void answer_print_gaps(const struct timeline *t)
 {
 	for (const struct timeline_gap *g = t->gap; g < t->gap + t->gap_count; g++)
 		(void)printf("not read: the journal of %s: %s\n", g->node, g->reason);
@@ -94,7 +93,7 @@ void timelineanswer_print_gaps(const struct timeline *t)
 
 /* ---- JSON and XML ---- */
 
-void timelineanswer_emit_gaps(struct emit *e, const struct timeline *t)
+void answer_emit_gaps(struct emit *e, const struct timeline *t)
 {
 	field_open(e, FIELD_LIST, "not_read", "The journals that could not be read.");
 	for (const struct timeline_gap *g = t->gap; g < t->gap + t->gap_count; g++) {
@@ -114,27 +113,26 @@ static void answer_emit_quote(struct emit *e, const struct timeline *t,
 		return;
 	field_open(e, FIELD_OBJECT, "line", "A line of a log.");
 	FIELD(e, "unix_ms", line->at_ms, "When it was logged.");
-	FIELD(e, "node", timelineanswer_source(t, line), "Name of the node that logged it.");
+	FIELD(e, "node", answer_source(t, line), "Name of the node that logged it.");
 	FIELD(e, "program", line->phrase->program, "The program that logged it.");
 	FIELD(e, "text", line->text, "The message, up to 1000 bytes of it.");
 	field_close(e);
 }
 
-void timelineanswer_emit_cause(struct emit *e, const struct timeline *t,
-			       const struct timeline_cause *c, const struct timeline_incident *i)
+void answer_emit_cause(struct emit *e, const struct timeline *t, const struct timeline_cause *c,
+		       const struct timeline_incident *i)
 {
 	FIELD(e, "node_id", c->node_id, "ID of the node.");
-	FIELD(e, "node", timelinenodes_name(t, c->node_id), "Name of the node.");
+	FIELD(e, "node", node_names_one(t, c->node_id), "Name of the node.");
 	FIELD(e, "code", field_name(c->group->code),
 	      "The kind of cause, as qarbctl(8) lists them. Later releases may add codes.");
 	FIELD(e, "known", (bool)!c->group->symptom,
 	      "Whether the lines say why. If not, they show only what other nodes saw.");
-	FIELD(e, "brief", timelineanswer_fill(t, c, c->group->brief),
+	FIELD(e, "brief", answer_fill(t, c, c->group->brief),
 	      "The cause in a few words, as free text.");
-	FIELD(e, "meaning", timelineanswer_fill(t, c, c->group->meaning),
+	FIELD(e, "meaning", answer_fill(t, c, c->group->meaning),
 	      "What the lines mean, as free text.");
-	FIELD(e, "advice", timelineanswer_advice(t, c, i),
-	      "Which journal to read. Empty if known.");
+	FIELD(e, "advice", answer_advice(t, c, i), "Which journal to read. Empty if known.");
 	field_open(e, FIELD_LIST, "lines", "The quoted lines, oldest first. Empty for unknown.");
 	answer_emit_quote(e, t, c->detail);
 	answer_emit_quote(e, t, c->line);
@@ -167,10 +165,10 @@ static void answer_emit_away(struct emit *e, const struct timeline_away *away)
 	field_close(e);
 }
 
-void timelineanswer_emit_incident(struct emit *e, const struct timeline *t,
-				  const struct timeline_incident *i)
+void answer_emit_incident(struct emit *e, const struct timeline *t,
+			  const struct timeline_incident *i)
 {
-	bool fenced = timelinecut_is_fenced(i);
+	bool fenced = incidents_is_fenced(i);
 
 	FIELD(e, "number", (uint64_t)(i - t->incident) + 1, "Its number. The newest has 1.");
 	FIELD(e, "begin_unix_ms", i->begin_ms, "Its first sign.");
@@ -184,6 +182,6 @@ void timelineanswer_emit_incident(struct emit *e, const struct timeline *t,
 	      "When its last fencing failed, if it did.");
 	FIELD(e, "back_unix_ms", FIELD_UNLESS(0, timeline_time(i->back)),
 	      "When it was back, if it is.");
-	timelineanswer_emit_cause(e, t, &i->cause, i);
+	answer_emit_cause(e, t, &i->cause, i);
 	answer_emit_away(e, &i->away);
 }

@@ -21,7 +21,7 @@ static const struct timeline_entry *cause_best(const struct timeline *t, uint32_
 {
 	const struct timeline_entry *best = NULL;
 
-	for (const struct timeline_entry *e = timelinemerge_seek(t, from_ms);
+	for (const struct timeline_entry *e = events_seek(t, from_ms);
 	     e < TIMELINE_END(t) && e->at_ms <= to_ms; e++)
 		if (e->about == node_id && timeline_has(e, use))
 			best = cause_better(best, e);
@@ -61,7 +61,7 @@ static struct timeline_cause cause_from(const struct timeline *t, uint32_t node_
 
 /* ---- a node fell silent ---- */
 
-uint64_t timelinecause_silence_ms(const struct timeline_entry *ring)
+uint64_t cause_silence_ms(const struct timeline_entry *ring)
 {
 	const struct timeline_entry *token = ring != NULL ? ring->token : NULL;
 
@@ -77,7 +77,7 @@ static bool cause_fits_silence(const struct timeline *t, const struct timeline_e
 {
 	const struct timeline_entry *token = ring->token;
 	bool own_view = ring->node_id == e->about;
-	bool peer_lost = (ring->lost & timelinenodes_bit(t, e->peer_id)) != 0;
+	bool peer_lost = (ring->lost & node_names_bit(t, e->peer_id)) != 0;
 
 	/* A pause is logged when it is over, and explains only a token that timed out during it. */
 	if (timeline_has(e, USE_PAUSE))
@@ -87,7 +87,7 @@ static bool cause_fits_silence(const struct timeline *t, const struct timeline_e
 	/* A link says nothing if a token came after it went down, or if it leads to the same side.
 	 */
 	if (e->peer_id != 0 &&
-	    (token == NULL || e->at_ms < timelinecause_silence_ms(ring) || peer_lost != own_view))
+	    (token == NULL || e->at_ms < cause_silence_ms(ring) || peer_lost != own_view))
 		return false;
 	return e->at_ms <= ring->at_ms + TIMELINE_SKEW_MS;
 }
@@ -101,10 +101,10 @@ static uint64_t cause_previous_ring_ms(const struct timeline *t, const struct ti
 	return 0;
 }
 
-const struct timeline_entry *timelinecause_of_silence(const struct timeline *t, uint32_t node_id,
-						      const struct timeline_entry *ring)
+const struct timeline_entry *cause_of_silence(const struct timeline *t, uint32_t node_id,
+					      const struct timeline_entry *ring)
 {
-	uint64_t from_ms = timelinecause_silence_ms(ring);
+	uint64_t from_ms = cause_silence_ms(ring);
 	const struct timeline_entry *best = NULL;
 
 	/* Without a timeout, the node was back before the token was missed. */
@@ -112,7 +112,7 @@ const struct timeline_entry *timelinecause_of_silence(const struct timeline *t, 
 		from_ms = max_u64(timeline_earlier(ring->at_ms, TIMELINE_REACTION_MS),
 				  cause_previous_ring_ms(t, ring));
 	for (const struct timeline_entry *e =
-		     timelinemerge_seek(t, timeline_earlier(from_ms, TIMELINE_SKEW_MS));
+		     events_seek(t, timeline_earlier(from_ms, TIMELINE_SKEW_MS));
 	     e < TIMELINE_END(t); e++) {
 		if (e->about != node_id)
 			continue;
@@ -152,13 +152,13 @@ static void cause_blame_power(struct timeline_incident *i, bool fenced)
 static bool cause_left_with_others(const struct timeline *t, const struct timeline_incident *i)
 {
 	return i->boot != NULL && i->last_line < i->loss &&
-	       i->loss->lost != timelinenodes_bit(t, i->node_id);
+	       i->loss->lost != node_names_bit(t, i->node_id);
 }
 
 static void cause_of_loss(const struct timeline *t, struct timeline_incident *i)
 {
-	const struct timeline_entry *line = timelinecause_of_silence(t, i->node_id, i->loss);
-	uint64_t silence_ms = timelinecause_silence_ms(i->loss);
+	const struct timeline_entry *line = cause_of_silence(t, i->node_id, i->loss);
+	uint64_t silence_ms = cause_silence_ms(i->loss);
 
 	i->cause = cause_from(t, i->node_id, line != NULL ? line : cause_find_symptom(t, i->loss));
 	if (silence_ms != 0)
@@ -241,11 +241,11 @@ static bool cause_is_fencing(const struct timeline_incident *i)
 	return token == NULL || token > i->first;
 }
 
-void timelinecause_explain(const struct timeline *t, struct timeline_incident *i)
+void cause_explain(const struct timeline *t, struct timeline_incident *i)
 {
 	if (cause_is_fencing(i)) {
 		cause_of_fencing(t, i);
-	} else if (timelinecut_left_cleanly(t, i)) {
+	} else if (incidents_left_cleanly(t, i)) {
 		cause_of_leaving(t, i);
 	} else if (i->loss != NULL) {
 		cause_of_loss(t, i);
@@ -272,7 +272,7 @@ static bool cause_outdates(const struct timeline *t, const struct timeline_entry
 	if (e->node_id == obstacle->node_id && e->fact == FACT_START)
 		return true;
 	/* A node with an old config_version joins just before it quits. */
-	return (timelinemerge_joiners(t, e) & timelinenodes_bit(t, obstacle->about)) != 0 &&
+	return (events_joiners(t, e) & node_names_bit(t, obstacle->about)) != 0 &&
 	       e->at_ms > obstacle->at_ms + TIMELINE_SKEW_MS;
 }
 
@@ -295,7 +295,7 @@ static const struct timeline_entry *cause_of_absence(const struct timeline *t, u
 	return best;
 }
 
-struct timeline_cause timelinecause_find_obstacle(const struct timeline *t, uint64_t first)
+struct timeline_cause cause_find_obstacle(const struct timeline *t, uint64_t first)
 {
 	const struct timeline_entry *line = NULL;
 

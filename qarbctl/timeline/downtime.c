@@ -52,7 +52,7 @@ enum { AWAY_NAMES_MAX = 4 }; /* further services are only counted */
 
 static bool away_is_read(const struct timeline *t, uint32_t node_id)
 {
-	uint32_t i = timelinenodes_index(t, node_id);
+	uint32_t i = node_names_index(t, node_id);
 
 	return i < NODES_MAX && t->node[i].read;
 }
@@ -80,7 +80,7 @@ static uint64_t away_reaction_ms(const struct timeline_incident *i)
 {
 	uint64_t last_ms = i->loss != NULL ? i->loss->at_ms : i->first->at_ms;
 
-	if (timelinecut_is_fenced(i))
+	if (incidents_is_fenced(i))
 		last_ms = max_u64(last_ms, i->result->at_ms);
 	return min_u64(i->end_ms, last_ms + TIMELINE_REACTION_MS);
 }
@@ -89,8 +89,7 @@ static uint64_t away_reaction_ms(const struct timeline_incident *i)
 static const struct timeline_entry *away_first_run(const struct timeline *t,
 						   const struct timeline_incident *i)
 {
-	for (const struct timeline_entry *e = timelinemerge_seek(t, i->begin_ms);
-	     e < TIMELINE_END(t); e++)
+	for (const struct timeline_entry *e = events_seek(t, i->begin_ms); e < TIMELINE_END(t); e++)
 		if (e->fact == FACT_SCHEDULED)
 			return e;
 	return NULL;
@@ -124,9 +123,8 @@ static struct timeline_incident *away_of_host(const struct timeline *t,
 	/* Nothing has stopped or started it, so it is away only if its node still is. */
 	if (i->end_ms != UINT64_MAX || i->cause.others != 0)
 		return NULL;
-	return timelinecut_is_fenced(i) || (i->loss != NULL && !timelinecut_left_cleanly(t, i))
-		       ? i
-		       : NULL;
+	return incidents_is_fenced(i) || (i->loss != NULL && !incidents_left_cleanly(t, i)) ? i
+											    : NULL;
 }
 
 /* An incident also stops services on other nodes, which lose quorum or depend on one that moves.
@@ -145,7 +143,7 @@ static struct timeline_incident *away_of_reaction(const struct timeline *t,
 		return NULL;
 	if (first != o->plan)
 		return first->at_ms <= away_reaction_ms(i) && first->about != i->node_id ? i : NULL;
-	if (s->host != 0 || timelinecut_left_cleanly(t, i) || o->done == NULL)
+	if (s->host != 0 || incidents_left_cleanly(t, i) || o->done == NULL)
 		return NULL;
 	return first < away_first_run(t, i) ? i : NULL;
 }
@@ -156,7 +154,7 @@ static struct timeline_incident *away_of_reaction(const struct timeline *t,
 static uint64_t away_fault_ms(const struct timeline_incident *i)
 {
 	if (timeline_has(i->cause.line, WHY_FENCED) && i->cause.line->fact != FACT_DECISION)
-		return max_u64(i->begin_ms, timelinecause_silence_ms(i->loss));
+		return max_u64(i->begin_ms, cause_silence_ms(i->loss));
 	return i->begin_ms;
 }
 
@@ -195,7 +193,7 @@ static void away_charge(struct away *a, const struct away_service *s)
 	if (i == NULL)
 		return;
 	from_ms = o->stop != NULL ? o->stop->at_ms : away_fault_ms(i);
-	if (own != NULL && !timelinecut_left_cleanly(a->t, i) && i->cause.others == 0)
+	if (own != NULL && !incidents_left_cleanly(a->t, i) && i->cause.others == 0)
 		from_ms = min_u64(from_ms, away_fault_ms(i));
 	i->away.from_ms = sum->count == 0 ? from_ms : min_u64(i->away.from_ms, from_ms);
 	if (sum->count++ < AWAY_NAMES_MAX) {
@@ -243,8 +241,8 @@ static uint64_t away_covered_ms(const struct timeline_away *away, uint64_t by_ms
 static void away_add_ring(const struct timeline *t, struct timeline_away *away,
 			  const struct timeline_entry *ring, const char *node)
 {
-	const struct timeline_entry *vote = timelinesplit_vote(t, ring);
-	uint64_t silence_ms = timelinecause_silence_ms(ring), token_ms = ring->token->span_ms;
+	const struct timeline_entry *vote = split_vote(t, ring);
+	uint64_t silence_ms = cause_silence_ms(ring), token_ms = ring->token->span_ms;
 
 	if (silence_ms >= away_covered_ms(away, ring->token->at_ms) + TIMELINE_SKEW_MS)
 		away_add_part(away, silence_ms, status_text("until %s falls silent", node));
@@ -259,15 +257,14 @@ static void away_add_ring(const struct timeline *t, struct timeline_away *away,
 static void away_divide(const struct timeline *t, struct timeline_incident *i,
 			const struct away_sum *sum)
 {
-	const char *node = i->cause.others != 0 ? "the other side"
-						: timelinenodes_name(t, i->node_id);
+	const char *node = i->cause.others != 0 ? "the other side" : node_names_one(t, i->node_id);
 	struct timeline_away *away = &i->away;
 
 	away_add_part(away, timeline_time(sum->stopped), "until the services have stopped");
 	away_add_part(away, timeline_time(i->request), "until the fencing is requested");
 	if (i->loss != NULL && i->loss->token != NULL)
 		away_add_ring(t, away, i->loss, node);
-	if (!timelinecut_is_fenced(i))
+	if (!incidents_is_fenced(i))
 		away_add_part(away, timeline_time(i->back), status_text("until %s is back", node));
 	else if (i->failures == 0)
 		away_add_part(away, i->result->at_ms, "fencing");
@@ -299,7 +296,7 @@ static bool away_is_known(const struct timeline *t, const struct timeline_incide
 	if (i->away.services != NULL)
 		return true;
 	/* A DC that shuts down is the only one to log the stops. */
-	if (timelinecut_left_cleanly(t, i) && !away_is_read(t, i->node_id))
+	if (incidents_left_cleanly(t, i) && !away_is_read(t, i->node_id))
 		return false;
 	return i->cause.others == 0 && away_first_run(t, i) != NULL;
 }
@@ -309,7 +306,7 @@ static bool away_began_earlier(const struct timeline *t, const struct timeline_i
 {
 	if (i->before || i->cause.group == phrase_with_code("never-seen"))
 		return true;
-	return timelinecause_silence_ms(i->loss) == 0 && !timelinecut_left_cleanly(t, i) &&
+	return cause_silence_ms(i->loss) == 0 && !incidents_left_cleanly(t, i) &&
 	       (i->cause.group->symptom || i->cause.line == i->boot);
 }
 
@@ -466,7 +463,7 @@ static void away_follow_all(struct away *a)
 		away_charge(a, s);
 }
 
-void timelineaway_find(struct timeline *t)
+void downtime_find(struct timeline *t)
 {
 	struct away a = { .t = t, .sum = calloc(t->incident_count, sizeof(*a.sum)) };
 	struct timeline_incident *end = t->incident + t->incident_count;
@@ -483,7 +480,7 @@ void timelineaway_find(struct timeline *t)
 	for (struct timeline_incident *i = t->incident; i < end; i++)
 		for (const struct timeline_incident *k = t->incident;
 		     k < end && i->away.services == NULL; k++)
-			if (k->away.services != NULL && timelinecut_same_event(i, k))
+			if (k->away.services != NULL && incidents_same_event(i, k))
 				i->away = k->away;
 	free(a.service);
 	free(a.sum);

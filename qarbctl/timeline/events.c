@@ -21,8 +21,7 @@ struct merge_node {
 	uint64_t volatile_boot_ms; /* its last boot, if that journal is not persistent */
 };
 
-struct timeline_entry *timelinemerge_add(struct timeline *t, enum timeline_kind kind,
-					 uint64_t at_ms)
+struct timeline_entry *events_add(struct timeline *t, enum timeline_kind kind, uint64_t at_ms)
 {
 	/* The array may be full if its count is a power of two. */
 	if ((t->count & (t->count - 1)) == 0)
@@ -35,7 +34,7 @@ struct timeline_entry *timelinemerge_add(struct timeline *t, enum timeline_kind 
 	return &t->entry[t->count++];
 }
 
-void timelinemerge_add_gap(struct timeline *t, const char *node, const char *reason)
+void events_add_gap(struct timeline *t, const char *node, const char *reason)
 {
 	if (t->gap_count < ARRAY_SIZE(t->gap))
 		t->gap[t->gap_count++] = (struct timeline_gap){ node, reason };
@@ -51,7 +50,7 @@ static int merge_compare(const void *a, const void *b)
 	return x->order < y->order ? -1 : 1;
 }
 
-struct timeline_entry *timelinemerge_seek(const struct timeline *t, uint64_t at_ms)
+struct timeline_entry *events_seek(const struct timeline *t, uint64_t at_ms)
 {
 	size_t low = 0, high = t->count;
 
@@ -66,9 +65,9 @@ struct timeline_entry *timelinemerge_seek(const struct timeline *t, uint64_t at_
 	return t->entry + low;
 }
 
-uint64_t timelinemerge_joiners(const struct timeline *t, const struct timeline_entry *ring)
+uint64_t events_joiners(const struct timeline *t, const struct timeline_entry *ring)
 {
-	uint64_t writer = timelinenodes_bit(t, ring->node_id);
+	uint64_t writer = node_names_bit(t, ring->node_id);
 
 	/* A Corosync that starts logs that its own node has joined. */
 	if (ring->fact != FACT_RING || (ring->joined & ~writer) == 0)
@@ -86,9 +85,9 @@ static void merge_describe_view(const struct timeline *t, struct timeline_entry 
 		e->joined = e->members & ~before->members;
 	}
 	e->text = status_text("ring %x.%llx: %s%s%s%s%s", e->ring.node_id,
-			      (unsigned long long)e->ring.seq, timelinenodes_names(t, e->members),
-			      e->lost != 0 ? "; without " : "", timelinenodes_names(t, e->lost),
-			      e->joined != 0 ? "; new: " : "", timelinenodes_names(t, e->joined));
+			      (unsigned long long)e->ring.seq, node_names_list(t, e->members),
+			      e->lost != 0 ? "; without " : "", node_names_list(t, e->lost),
+			      e->joined != 0 ? "; new: " : "", node_names_list(t, e->joined));
 }
 
 /* A trace repeats its ring, its quorum and its vote. */
@@ -140,7 +139,7 @@ static bool merge_repeats_line(struct merge_node *about, const struct timeline_e
 /* Note what a line says about the logs of its node. */
 static void merge_note_line(struct timeline *t, struct merge_node *n, struct timeline_entry *e)
 {
-	uint32_t i = timelinenodes_index(t, e->node_id);
+	uint32_t i = node_names_index(t, e->node_id);
 
 	e->hidden = timeline_has(e, USE_HIDDEN) || (timeline_has(e, USE_TRACED) && n->has_trace);
 	if (e->fact == FACT_JOURNAL)
@@ -157,21 +156,21 @@ static void merge_drop_repetitions(struct timeline *t)
 	memset(nodes, 0, t->node_count * sizeof(*nodes));
 	memset(&nodes[NODES_MAX], 0, sizeof(*nodes));
 	for (struct timeline_entry *e = t->entry; e < TIMELINE_END(t); e++) {
-		struct merge_node *writer = &nodes[timelinenodes_index(t, e->node_id)];
+		struct merge_node *writer = &nodes[node_names_index(t, e->node_id)];
 
 		if (e->phrase != NULL)
 			merge_note_line(t, writer, e);
 		else if (merge_repeats_state(t, writer, e))
 			continue;
-		if (!merge_repeats_line(&nodes[timelinenodes_index(t, e->about)], e) &&
+		if (!merge_repeats_line(&nodes[node_names_index(t, e->about)], e) &&
 		    !merge_is_copy(t, count, e))
 			t->entry[count++] = *e;
 	}
 	t->count = count;
 	for (uint32_t i = 0; i < t->node_count; i++)
 		if (nodes[i].volatile_boot_ms != 0)
-			timelinemerge_add_gap(
-				t, timelinenodes_name(t, t->node[i].id),
+			events_add_gap(
+				t, node_names_one(t, t->node[i].id),
 				status_text(
 					"its lines before the boot at %s: it is not persistent; "
 					"give that node's /var/log/pacemaker/pacemaker.log as a "
@@ -185,13 +184,13 @@ static void merge_drop_repetitions(struct timeline *t)
 /* Does a log have this event of a trace? It then counts, because it says more. */
 static bool merge_is_logged(const struct timeline *t, const struct timeline_entry *e)
 {
-	uint32_t i = timelinenodes_index(t, e->node_id);
+	uint32_t i = node_names_index(t, e->node_id);
 
 	if (e->fact == FACT_RING)
 		return i < NODES_MAX && t->node[i].logs_ms != 0 &&
 		       t->node[i].logs_ms <= e->at_ms + TIMELINE_SKEW_MS;
 	for (const struct timeline_entry *k =
-		     timelinemerge_seek(t, timeline_earlier(e->at_ms, MERGE_SAME_MS));
+		     events_seek(t, timeline_earlier(e->at_ms, MERGE_SAME_MS));
 	     k < TIMELINE_END(t) && k->at_ms <= e->at_ms + MERGE_SAME_MS; k++)
 		if (k->phrase != NULL && k->fact == FACT_FENCED && k->about == e->about && k->yes)
 			return true;
@@ -240,7 +239,7 @@ static void merge_complete_ring(const struct timeline *t, struct timeline_entry 
 		ring->silent = ring->lost;
 }
 
-void timelinemerge_settle(struct timeline *t)
+void events_settle(struct timeline *t)
 {
 	if (t->count == 0)
 		return;

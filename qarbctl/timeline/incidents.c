@@ -34,7 +34,7 @@ struct cut {
 
 static struct cut_node *cut_node(struct cut *c, uint32_t node_id)
 {
-	return &c->node[timelinenodes_index(c->t, node_id)];
+	return &c->node[node_names_index(c->t, node_id)];
 }
 
 static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
@@ -53,17 +53,17 @@ static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
 	return n->last;
 }
 
-bool timelinecut_is_fenced(const struct timeline_incident *i)
+bool incidents_is_fenced(const struct timeline_incident *i)
 {
 	return i->result != NULL && i->result->yes;
 }
 
-bool timelinecut_left_cleanly(const struct timeline *t, const struct timeline_incident *i)
+bool incidents_left_cleanly(const struct timeline *t, const struct timeline_incident *i)
 {
 	if (i->loss == NULL)
 		return i->exit != NULL && i->exit->yes;
 	return i->loss->side == SIDE_STAYS &&
-	       (i->loss->silent & timelinenodes_bit(t, i->node_id)) == 0;
+	       (i->loss->silent & node_names_bit(t, i->node_id)) == 0;
 }
 
 /* in: earlier, or NULL. */
@@ -83,7 +83,7 @@ static bool cut_is_open(const struct cut_node *n, const struct timeline_entry *e
 	if (n->absent || n->wanted || cut_follows(e, n->pending, TIMELINE_LONGEST_MS))
 		return true;
 	/* A node that was back before its fencing succeeded is about to leave again. */
-	return timelinecut_is_fenced(i) && i->back != NULL && i->result > i->back &&
+	return incidents_is_fenced(i) && i->back != NULL && i->result > i->back &&
 	       cut_follows(e, i->result, TIMELINE_REACTION_MS);
 }
 
@@ -164,7 +164,7 @@ static void cut_on_ring(struct cut *c, const struct timeline_entry *e)
 			cut_loss(c, &c->node[slot_first(rest)], e);
 	else if (e->side == SIDE_LOST || !cut_is_split(c, e))
 		cut_loss(c, cut_node(c, e->node_id), e);
-	for (uint64_t rest = timelinemerge_joiners(c->t, e); rest != 0; rest &= rest - 1)
+	for (uint64_t rest = events_joiners(c->t, e); rest != 0; rest &= rest - 1)
 		cut_join(&c->node[slot_first(rest)], e);
 }
 
@@ -290,15 +290,15 @@ static bool cut_is_answer(const struct cut *c, const struct cut_node *n,
 		return false;
 	/* A clean shutdown is over, so a fencing that has a reason of its own is news. */
 	if (timeline_has(order, WHY_FENCED) && order->fact == FACT_DECISION && i->request == NULL &&
-	    timelinecut_left_cleanly(c->t, i))
+	    incidents_left_cleanly(c->t, i))
 		return false;
 	if (cut_is_open(n, e))
 		return true;
-	if (timelinecut_is_fenced(i))
+	if (incidents_is_fenced(i))
 		return cut_follows(e, i->result, 2 * TIMELINE_SKEW_MS) && e->fact == FACT_FENCED;
 	/* Pacemaker also fences a node that it has lost, and that was back a moment later. */
 	if (!timeline_has(order, WHY_FENCED))
-		return i->loss != NULL && !timelinecut_left_cleanly(c->t, i) &&
+		return i->loss != NULL && !incidents_left_cleanly(c->t, i) &&
 		       cut_follows(e, i->back, TIMELINE_REACTION_MS);
 	/* An administrator repeats a request that has failed. */
 	return i->back == NULL && cut_follows(e, i->result, TIMELINE_PAUSE_MS);
@@ -339,7 +339,7 @@ static void cut_on_failure(struct cut_node *n, const struct timeline_entry *e)
 {
 	struct timeline_incident *i = n->last;
 
-	if (i == NULL || timelinecut_is_fenced(i) || (n->pending == NULL && !n->absent))
+	if (i == NULL || incidents_is_fenced(i) || (n->pending == NULL && !n->absent))
 		return;
 	i->result = e;
 	i->failures += n->pending != NULL ? 1 : 0;
@@ -351,7 +351,7 @@ static void cut_on_success(struct cut *c, struct cut_node *n, const struct timel
 {
 	struct timeline_incident *i = cut_fencing(c, n, e);
 
-	if (!timelinecut_is_fenced(i))
+	if (!incidents_is_fenced(i))
 		i->result = e;
 	if (i->back == NULL) {
 		n->restarted = n->restarted && n->absent;
@@ -421,7 +421,7 @@ static void cut_drop_abandoned(struct cut *c)
 	t->incident_count = count;
 }
 
-bool timelinecut_same_event(const struct timeline_incident *a, const struct timeline_incident *b)
+bool incidents_same_event(const struct timeline_incident *a, const struct timeline_incident *b)
 {
 	if (a->before && b->before)
 		return a->last_line->at_ms < b->boot->at_ms && b->last_line->at_ms < a->boot->at_ms;
@@ -435,7 +435,7 @@ static void cut_align_boots(struct timeline *t)
 
 	for (struct timeline_incident *a = t->incident; a < end; a++)
 		for (const struct timeline_incident *b = t->incident; b < a && a->before; b++)
-			if (timelinecut_same_event(a, b))
+			if (incidents_same_event(a, b))
 				a->begin_ms = min_u64(a->begin_ms, b->begin_ms);
 }
 
@@ -462,12 +462,12 @@ static void cut_make_room(struct timeline *t)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 }
 
-void timelinecut_incidents(struct timeline *t)
+void incidents_find(struct timeline *t)
 {
 	struct cut c = { .t = t };
 
-	timelinemerge_settle(t);
-	timelinesplit_decide(t);
+	events_settle(t);
+	split_decide(t);
 	cut_make_room(t);
 	for (uint32_t i = 0; i < t->node_count; i++)
 		c.node[i].id = t->node[i].id;
@@ -480,8 +480,8 @@ void timelinecut_incidents(struct timeline *t)
 	if (t->incident_count == 0)
 		return;
 	for (size_t i = 0; i < t->incident_count; i++)
-		timelinecause_explain(t, &t->incident[i]);
+		cause_explain(t, &t->incident[i]);
 	cut_align_boots(t);
 	qsort(t->incident, t->incident_count, sizeof(*t->incident), cut_compare);
-	timelineaway_find(t);
+	downtime_find(t);
 }

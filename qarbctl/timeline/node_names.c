@@ -10,7 +10,7 @@
 #include "config/corosync_conf.h"
 #include "qarbctl/timeline/timeline.h"
 
-uint32_t timelinenodes_index(const struct timeline *t, uint32_t node_id)
+uint32_t node_names_index(const struct timeline *t, uint32_t node_id)
 {
 	for (uint32_t i = 0; i < t->node_count; i++)
 		if (t->node[i].id == node_id)
@@ -18,21 +18,21 @@ uint32_t timelinenodes_index(const struct timeline *t, uint32_t node_id)
 	return NODES_MAX;
 }
 
-uint64_t timelinenodes_bit(const struct timeline *t, uint32_t node_id)
+uint64_t node_names_bit(const struct timeline *t, uint32_t node_id)
 {
-	uint32_t i = timelinenodes_index(t, node_id);
+	uint32_t i = node_names_index(t, node_id);
 
 	return i < NODES_MAX ? slot_bit(i) : 0;
 }
 
-uint64_t timelinenodes_add(struct timeline *t, uint32_t node_id)
+uint64_t node_names_add(struct timeline *t, uint32_t node_id)
 {
-	if (node_id != 0 && timelinenodes_bit(t, node_id) == 0 && t->node_count < NODES_MAX)
+	if (node_id != 0 && node_names_bit(t, node_id) == 0 && t->node_count < NODES_MAX)
 		t->node[t->node_count++].id = node_id;
-	return timelinenodes_bit(t, node_id);
+	return node_names_bit(t, node_id);
 }
 
-struct members timelinenodes_members(const struct timeline *t, uint64_t nodes)
+struct members node_names_members(const struct timeline *t, uint64_t nodes)
 {
 	struct members m = { .count = 0 };
 
@@ -41,7 +41,7 @@ struct members timelinenodes_members(const struct timeline *t, uint64_t nodes)
 	return m;
 }
 
-const char *timelinenodes_name(const struct timeline *t, uint32_t node_id)
+const char *node_names_one(const struct timeline *t, uint32_t node_id)
 {
 	char name[SENTENCE_SIZE] = "";
 
@@ -49,9 +49,9 @@ const char *timelinenodes_name(const struct timeline *t, uint32_t node_id)
 	return status_text("%s", name);
 }
 
-const char *timelinenodes_names(const struct timeline *t, uint64_t nodes)
+const char *node_names_list(const struct timeline *t, uint64_t nodes)
 {
-	const struct members m = timelinenodes_members(t, nodes);
+	const struct members m = node_names_members(t, nodes);
 	char names[SENTENCE_SIZE] = "";
 
 	sentence_add_nodes(names, &t->names, "", &m);
@@ -66,7 +66,7 @@ static void nodes_take_addresses(struct timeline *t, const struct config_items *
 	     config_next_name(items, "nodelist.node.", &at, section, sizeof(section));) {
 		const char *prefix = status_text("nodelist.node.%s.", section);
 		const char *id = config_find(items, status_text("%snodeid", prefix));
-		uint32_t i = timelinenodes_index(t, (uint32_t)cibvalue_number(id, 0));
+		uint32_t i = node_names_index(t, (uint32_t)cibvalue_number(id, 0));
 
 		for (uint32_t link = 0; link < TIMELINE_ADDRESSES_MAX && i < NODES_MAX; link++)
 			t->node[i].address[link] = config_find(items, status_text("%sring%u_addr",
@@ -77,14 +77,14 @@ static void nodes_take_addresses(struct timeline *t, const struct config_items *
 static void nodes_take_name(struct timeline *t, const xmlNode *node)
 {
 	const char *name = cibxml_attribute(node, "uname");
-	uint32_t i = timelinenodes_index(t, (uint32_t)cibvalue_number(cibxml_id(node), 0));
+	uint32_t i = node_names_index(t, (uint32_t)cibvalue_number(cibxml_id(node), 0));
 
 	if (name != NULL && i < t->names.nodes.count && t->names.node_name[i][0] == 0)
 		(void)config_copy_name(t->names.node_name[i], name);
 }
 
 /* The file can be read while Pacemaker is stopped or hangs, and that delays nothing. */
-void timelinenodes_read_cib(struct timeline *t, const char *path)
+void node_names_read_cib(struct timeline *t, const char *path)
 {
 	xmlNode *cib = cibxml_read(path);
 	const xmlNode *configuration = cibxml_child(cib, "configuration");
@@ -105,7 +105,7 @@ void timelinenodes_read_cib(struct timeline *t, const char *path)
 }
 
 /* Names are optional: without a valid configuration, node ids are shown. */
-void timelinenodes_read(struct timeline *t, const char *path)
+void node_names_read(struct timeline *t, const char *path)
 {
 	static struct config_items items;
 	static struct config_problems problems;
@@ -113,7 +113,7 @@ void timelinenodes_read(struct timeline *t, const char *path)
 
 	if (path != NULL)
 		ctl_read(path, &items);
-	else if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
+	else if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK)
 		return;
 	if (config_parse(&items, &t->names, &problems) != RC_OK)
 		memset(t->names.arbiter, 0, sizeof(t->names.arbiter));
@@ -132,7 +132,7 @@ static uint32_t nodes_find_exactly(const struct timeline *t, const char *name)
 }
 
 /* DLM gives the fencer an id in place of a name. */
-uint32_t timelinenodes_find_name(const struct timeline *t, const char *name)
+uint32_t node_names_find_name(const struct timeline *t, const char *name)
 {
 	uint32_t found = nodes_find_exactly(t, name);
 	uint64_t node_id = 0;
@@ -145,7 +145,7 @@ uint32_t timelinenodes_find_name(const struct timeline *t, const char *name)
 }
 
 /* Either name may lack the domain. Then only one node may match. */
-uint32_t timelinenodes_find_host(const struct timeline *t, const char *host)
+uint32_t node_names_find_host(const struct timeline *t, const char *host)
 {
 	uint32_t found = nodes_find_exactly(t, host);
 	size_t length = strcspn(host, ".");
@@ -187,7 +187,7 @@ static const char *nodes_resolve(const struct timeline_node *node)
 }
 
 /* The name service is asked only once, and only if a log has such a line. */
-uint32_t timelinenodes_find_address(struct timeline *t, const char *address)
+uint32_t node_names_find_address(struct timeline *t, const char *address)
 {
 	char word[PHRASE_WORD_SIZE + 2];
 

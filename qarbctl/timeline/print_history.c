@@ -25,7 +25,7 @@ static const char *history_away(const struct timeline_away *away)
 static struct history_row history_row(const struct timeline *t, const struct timeline_incident *i,
 				      const char *zone)
 {
-	const char *own_zone = timelineanswer_zone(i->begin_ms);
+	const char *own_zone = answer_zone(i->begin_ms);
 	bool other_zone = strcmp(own_zone, zone) != 0;
 	bool failed = i->result != NULL && !i->result->yes;
 
@@ -34,8 +34,8 @@ static struct history_row history_row(const struct timeline *t, const struct tim
 		status_text("%s%s%s%s", i->before ? "before " : "",
 			    ctl_local_time((time_t)(i->begin_ms / 1000)), other_zone ? " " : "",
 			    other_zone ? own_zone : ""),
-		i->cause.others != 0 ? "unclear" : timelinenodes_name(t, i->node_id),
-		status_text("%s%s", timelineanswer_fill(t, &i->cause, i->cause.group->brief),
+		i->cause.others != 0 ? "unclear" : node_names_one(t, i->node_id),
+		status_text("%s%s", answer_fill(t, &i->cause, i->cause.group->brief),
 			    failed ? "; fencing failed" : ""),
 		history_away(&i->away),
 	} };
@@ -51,7 +51,7 @@ static void history_print_row(const struct history_row *row, const size_t width[
 static void history_print_table(const struct timeline *t, const struct timeline_incident *first,
 				size_t count)
 {
-	const char *zone = timelineanswer_zone(first->begin_ms);
+	const char *zone = answer_zone(first->begin_ms);
 	const struct history_row head = { { "#", status_text("WHEN (%s)", zone), "NODE", "CAUSE",
 					    "SERVICE AWAY" } };
 	size_t width[COLUMN_COUNT] = { 0 };
@@ -82,20 +82,20 @@ static void history_print(const struct timeline *t, const struct timeline_questi
 	else
 		(void)printf("no incident is recorded since %s %s\n",
 			     ctl_local_time((time_t)(q->since_ms / 1000)),
-			     timelineanswer_zone(q->since_ms));
+			     answer_zone(q->since_ms));
 	if (shown < count)
 		(void)printf("and %zu earlier ones, which --verbose lists\n", count - shown);
-	timelineanswer_print_gaps(t);
+	answer_print_gaps(t);
 }
 
-void timelinehistory_show(const struct timeline *t, const struct timeline_question *q)
+void print_history(const struct timeline *t, const struct timeline_question *q)
 {
 	const struct timeline_incident *first = NULL;
 	size_t count = 0;
 	struct emit e;
 
 	for (size_t i = 0; i < t->incident_count; i++)
-		if (timelineanswer_is_asked(q, &t->incident[i]) && count++ == 0)
+		if (answer_is_asked(q, &t->incident[i]) && count++ == 0)
 			first = &t->incident[i];
 	if (q->form == FORM_TEXT) {
 		history_print(t, q, first, count);
@@ -105,10 +105,10 @@ void timelinehistory_show(const struct timeline *t, const struct timeline_questi
 	field_open(&e, FIELD_LIST, "incidents", "The incidents, the newest first.");
 	for (size_t i = 0; i < count; i++) {
 		field_open(&e, FIELD_OBJECT, "incident", "One absence of a node.");
-		timelineanswer_emit_incident(&e, t, first + i);
+		answer_emit_incident(&e, t, first + i);
 		field_close(&e);
 	}
 	field_close(&e);
-	timelineanswer_emit_gaps(&e, t);
+	answer_emit_gaps(&e, t);
 	field_end(&e);
 }

@@ -39,12 +39,12 @@ static void text_include(struct text_view *v, const struct timeline_entry *e)
 static void text_add_incident(const struct timeline *t, struct text_view *v,
 			      const struct timeline_incident *i)
 {
-	bool fenced = timelinecut_is_fenced(i);
+	bool fenced = incidents_is_fenced(i);
 	bool absent = fenced || i->loss != NULL || i->exit != NULL || i->boot != NULL;
 
 	v->incident[v->count++] = i;
 	if (absent && i->cause.others == 0)
-		v->lost |= timelinenodes_bit(t, i->node_id);
+		v->lost |= node_names_bit(t, i->node_id);
 	if (fenced && (v->fenced_ms == 0 || i->result->at_ms < v->fenced_ms))
 		v->fenced_ms = i->result->at_ms;
 	text_include(v, i->first);
@@ -60,21 +60,21 @@ static void text_add_incident(const struct timeline *t, struct text_view *v,
 static void text_open_at_ring(const struct timeline *t, struct text_view *v,
 			      const struct timeline_entry *ring)
 {
-	const struct timeline_entry *vote = timelinesplit_vote(t, ring);
-	uint64_t silence_ms = timelinecause_silence_ms(ring);
+	const struct timeline_entry *vote = split_vote(t, ring);
+	uint64_t silence_ms = cause_silence_ms(ring);
 
 	v->ring_ms = ring->at_ms;
 	v->vote_ms = vote != NULL ? vote->at_ms : 0;
 	v->seen = silence_ms != 0 && silence_ms <= v->first->at_ms;
 	if (v->seen) {
 		v->zero_ms = silence_ms;
-		text_include(v, timelinemerge_seek(t, silence_ms));
+		text_include(v, events_seek(t, silence_ms));
 	}
 	/* Without a log, the missing heartbeats are the first sign. */
 	for (const struct timeline_entry *e = ring; ring->phrase == NULL && !v->seen &&
 						    e-- > t->entry && e->fact != FACT_RING &&
 						    e->at_ms + TIMELINE_REACTION_MS > ring->at_ms;)
-		if (e->fact == FACT_DEAD && (ring->lost & timelinenodes_bit(t, e->about)) != 0)
+		if (e->fact == FACT_DEAD && (ring->lost & node_names_bit(t, e->about)) != 0)
 			text_include(v, e);
 }
 
@@ -96,10 +96,10 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 	const struct timeline_incident *chosen = t->incident + (q->number != 0 ? q->number - 1 : 0);
 	uint64_t next_ms = UINT64_MAX;
 
-	while (q->number == 0 && chosen < end && !timelineanswer_is_asked(q, chosen))
+	while (q->number == 0 && chosen < end && !answer_is_asked(q, chosen))
 		chosen++;
 	for (const struct timeline_incident *i = t->incident; chosen < end && i < end; i++)
-		if (timelinecut_same_event(chosen, i) && v->count < NODES_MAX)
+		if (incidents_same_event(chosen, i) && v->count < NODES_MAX)
 			text_add_incident(t, v, i);
 		else if (i < chosen)
 			next_ms = i->begin_ms;
@@ -110,7 +110,7 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 	}
 	/* An obstacle is about today, so it is no part of an earlier incident. */
 	if (next_ms == UINT64_MAX && q->until_ms == UINT64_MAX)
-		v->obstacle = timelinecause_find_obstacle(t, v->lost);
+		v->obstacle = cause_find_obstacle(t, v->lost);
 	for (size_t i = 0; i < v->count; i++)
 		if (v->incident[i]->cause.line == v->obstacle.line)
 			v->obstacle.group = NULL;
@@ -122,7 +122,7 @@ static void text_choose(const struct timeline *t, const struct timeline_question
 	if (!q->events_only)
 		text_choose_incident(t, q, v);
 	else
-		for (const struct timeline_entry *e = timelinemerge_seek(t, q->since_ms);
+		for (const struct timeline_entry *e = events_seek(t, q->since_ms);
 		     e < TIMELINE_END(t) && e->at_ms <= q->until_ms; e++)
 			text_include(v, e->hidden ? NULL : e);
 	if (v->first != NULL && !v->seen)
@@ -157,16 +157,16 @@ static const char *text_of_event(const struct timeline_entry *e, char text[SENTE
 static void text_print_quote(const struct timeline *t, const struct timeline_entry *e)
 {
 	if (e != NULL)
-		(void)printf("log:  %s %s %s: %s\n", text_time(e->at_ms),
-			     timelineanswer_source(t, e), e->phrase->program, e->text);
+		(void)printf("log:  %s %s %s: %s\n", text_time(e->at_ms), answer_source(t, e),
+			     e->phrase->program, e->text);
 }
 
 static void text_print_why(const struct timeline *t, const struct timeline_cause *c,
 			   const struct timeline_incident *i)
 {
-	const char *advice = timelineanswer_advice(t, c, i);
+	const char *advice = answer_advice(t, c, i);
 
-	(void)printf("why:  %s\n", timelineanswer_fill(t, c, c->group->meaning));
+	(void)printf("why:  %s\n", answer_fill(t, c, c->group->meaning));
 	text_print_quote(t, c->detail);
 	text_print_quote(t, c->line);
 	if (advice[0] != 0)
@@ -175,9 +175,9 @@ static void text_print_why(const struct timeline *t, const struct timeline_cause
 
 static void text_print_when(const struct timeline *t, const struct timeline_incident *i)
 {
-	const struct timeline_entry *onset = timelineanswer_onset(i);
-	const char *name = timelinenodes_name(t, i->node_id);
-	const char *end = timelinecut_is_fenced(i) ? "was confirmed" : "failed";
+	const struct timeline_entry *onset = answer_onset(i);
+	const char *name = node_names_one(t, i->node_id);
+	const char *end = incidents_is_fenced(i) ? "was confirmed" : "failed";
 	bool fencing = onset->fact == FACT_REQUEST || onset->fact == FACT_FENCED;
 
 	if (i->before) {
@@ -190,7 +190,7 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 		(void)printf("the fencing of %s %s", name, onset == i->result ? end : "began");
 	else if (i->cause.others != 0)
 		(void)printf("%s formed a ring without %s", name,
-			     timelinenodes_names(t, i->cause.others));
+			     node_names_list(t, i->cause.others));
 	else
 		(void)printf("%s left the ring", name);
 	if (i->result != NULL && onset != i->result)
@@ -203,7 +203,7 @@ static void text_print_age(const struct timeline *t, const struct timeline_incid
 {
 	(void)printf("age:  %s ago; times are in %s; this is incident %zu of 'qarbctl history'\n",
 		     status_time(timeline_earlier((uint64_t)time(NULL) * 1000U, i->begin_ms)),
-		     timelineanswer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
+		     answer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
 }
 
 /* The ends of the parts are rounded, and not their lengths, so that these add up. */
@@ -231,7 +231,7 @@ static void text_print_away(const struct timeline_away *away)
 static void text_print_answer(const struct timeline *t, const struct text_view *v)
 {
 	if (v->lost != 0)
-		(void)printf("lost: %s\n", timelinenodes_names(t, v->lost));
+		(void)printf("lost: %s\n", node_names_list(t, v->lost));
 	for (size_t k = 0; k < v->count; k++) {
 		const struct timeline_incident *i = v->incident[k];
 
@@ -253,10 +253,10 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 	if (v->count != 0)
 		text_print_age(t, v->incident[0]);
 	if (v->obstacle.group != NULL) {
-		(void)printf("not back: %s\n", timelinenodes_name(t, v->obstacle.node_id));
+		(void)printf("not back: %s\n", node_names_one(t, v->obstacle.node_id));
 		text_print_why(t, &v->obstacle, NULL);
 	}
-	timelineanswer_print_gaps(t);
+	answer_print_gaps(t);
 }
 
 static void text_print_events(const struct timeline *t, const struct text_view *v)
@@ -277,7 +277,7 @@ static void text_print_events(const struct timeline *t, const struct text_view *
 	for (const struct timeline_entry *e = v->first; e < v->end; e++)
 		if (!e->hidden)
 			(void)printf("%9" PRIu64 "  %-12s  %-7s  %s\n", e->at_ms - v->zero_ms,
-				     timelineanswer_source(t, e), text_kind_words[e->kind],
+				     answer_source(t, e), text_kind_words[e->kind],
 				     text_of_event(e, text));
 }
 
@@ -288,7 +288,7 @@ static void text_print(const struct timeline *t, const struct timeline_question 
 		(void)puts(q->events_only ? "nothing is recorded since then"
 					  : "no loss of a node is recorded");
 	/* A node that was fenced has usually not seen that itself. */
-	if (v->first == NULL && !q->events_only && timelineanswer_has_unasked(t))
+	if (v->first == NULL && !q->events_only && answer_has_unasked(t))
 		(void)puts("do:   run 'qarbctl timeline --all-nodes', because another node may "
 			   "know more");
 	text_print_answer(t, v);
@@ -317,7 +317,7 @@ static void text_emit_events(struct emit *e, const struct timeline *t, const str
 		field_open(e, FIELD_OBJECT, "event", "An event that one node recorded or logged.");
 		FIELD(e, "ms", n->at_ms - v->zero_ms, "Time since zero_unix_ms.");
 		FIELD(e, "node_id", FIELD_UNLESS(0, n->node_id), "ID of that node, if known.");
-		FIELD(e, "node", timelineanswer_source(t, n), "Name of that node.");
+		FIELD(e, "node", answer_source(t, n), "Name of that node.");
 		FIELD(e, "kind", FIELD_WORD(text_kind_words, n->kind), "Subject of the event.");
 		FIELD(e, "text", text_of_event(n, text), "The event, as free text.");
 		field_close(e);
@@ -327,7 +327,7 @@ static void text_emit_events(struct emit *e, const struct timeline *t, const str
 
 static void text_emit(const struct timeline *t, const struct text_view *v, enum command_form form)
 {
-	const struct members lost = timelinenodes_members(t, v->lost);
+	const struct members lost = node_names_members(t, v->lost);
 	struct emit e;
 
 	field_begin(&e, form, "timeline");
@@ -349,20 +349,20 @@ static void text_emit(const struct timeline *t, const struct text_view *v, enum 
 		   "Why each node was lost or fenced. Empty with --since.");
 	for (size_t i = 0; i < v->count; i++) {
 		field_open(&e, FIELD_OBJECT, "cause", "The answer about one node.");
-		timelineanswer_emit_incident(&e, t, v->incident[i]);
+		answer_emit_incident(&e, t, v->incident[i]);
 		field_close(&e);
 	}
 	field_close(&e);
 	if (v->obstacle.group != NULL) {
 		field_open(&e, FIELD_OPTIONAL, "obstacle", "Why a node has failed to come back.");
-		timelineanswer_emit_cause(&e, t, &v->obstacle, NULL);
+		answer_emit_cause(&e, t, &v->obstacle, NULL);
 		field_close(&e);
 	}
-	timelineanswer_emit_gaps(&e, t);
+	answer_emit_gaps(&e, t);
 	field_end(&e);
 }
 
-void timelinetext_show(const struct timeline *t, const struct timeline_question *q)
+void print_timeline(const struct timeline *t, const struct timeline_question *q)
 {
 	struct text_view v = { .count = 0 };
 

@@ -168,7 +168,7 @@ static int journal_take(struct timeline *t, const struct journal_reader *r, uint
 	    WEXITSTATUS(status) < JOURNAL_RESULT_COUNT)
 		result = WEXITSTATUS(status);
 	rewind(r->output);
-	*oldest_ms = timelinelog_read_node(t, r->output, r->node_id);
+	*oldest_ms = read_log_of_node(t, r->output, r->node_id);
 	(void)fclose(r->output);
 	return result;
 }
@@ -209,8 +209,8 @@ static void journal_read_earlier(struct timeline *t, struct journal_reader *r, u
 static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_t from_ms,
 			   uint64_t end_ms)
 {
-	const char *name = r->node_id != 0 ? timelinenodes_name(t, r->node_id) : "this node";
-	uint32_t i = timelinenodes_index(t, r->node_id);
+	const char *name = r->node_id != 0 ? node_names_one(t, r->node_id) : "this node";
+	uint32_t i = node_names_index(t, r->node_id);
 	size_t first = t->count;
 	uint64_t oldest_ms;
 	int result = journal_take(t, r, &oldest_ms);
@@ -220,15 +220,15 @@ static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_
 	if (result == JOURNAL_READ && i < NODES_MAX)
 		t->node[i].read = true;
 	if (result != JOURNAL_READ && oldest_ms == 0)
-		timelinemerge_add_gap(t, name, journal_reasons[result]);
+		events_add_gap(t, name, journal_reasons[result]);
 	else if (result != JOURNAL_READ)
-		timelinemerge_add_gap(t, name,
-				      status_text("its lines before %s: %s",
-						  ctl_local_time((time_t)(oldest_ms / 1000)),
-						  journal_reasons[result]));
+		events_add_gap(t, name,
+			       status_text("its lines before %s: %s",
+					   ctl_local_time((time_t)(oldest_ms / 1000)),
+					   journal_reasons[result]));
 }
 
-void timelinejournal_read(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
+void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)
 {
 	struct journal_reader reader[NODES_MAX + 1] = { { .node_id = t->own_id } };
 	char *command = journal_command(from_ms);

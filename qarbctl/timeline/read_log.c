@@ -199,7 +199,7 @@ static uint64_t log_take_ids(struct timeline *t, const char *message, const char
 		return 0;
 	ids += strlen(label);
 	for (unsigned long id; (id = strtoul(ids, &end, 10)) != 0; ids = end)
-		nodes |= timelinenodes_add(t, (uint32_t)id);
+		nodes |= node_names_add(t, (uint32_t)id);
 	return nodes;
 }
 
@@ -238,11 +238,11 @@ static uint32_t log_node(struct log_source *s, const char *host)
 	(void)snprintf(s->host, sizeof(s->host), "%s", host);
 	(void)gethostname(own, sizeof(own) - 1);
 	own[strcspn(own, ".")] = 0;
-	s->host_id = timelinenodes_find_host(s->t, host);
+	s->host_id = node_names_find_host(s->t, host);
 	if (s->host_id == 0 && strcmp(own, host) == 0)
 		s->host_id = s->t->own_id;
-	if (timelinenodes_add(s->t, s->host_id) != 0)
-		s->t->node[timelinenodes_index(s->t, s->host_id)].read = true;
+	if (node_names_add(s->t, s->host_id) != 0)
+		s->t->node[node_names_index(s->t, s->host_id)].read = true;
 	return s->host_id;
 }
 
@@ -251,9 +251,9 @@ static uint32_t log_subject(struct timeline *t, const struct phrase_values *valu
 			    uint32_t writer_id)
 {
 	if (values->name[0] != 0)
-		return timelinenodes_find_name(t, values->name);
+		return node_names_find_name(t, values->name);
 	if (values->address[0] != 0)
-		return timelinenodes_find_address(t, values->address);
+		return node_names_find_address(t, values->address);
 	return values->node_id != 0 ? values->node_id : writer_id;
 }
 
@@ -274,7 +274,7 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 
 	if (phrase == NULL)
 		return;
-	e = timelinemerge_add(s->t, phrase->kind, log_time_ms(line));
+	e = events_add(s->t, phrase->kind, log_time_ms(line));
 	e->source = s->t->sources;
 	e->node_id = node_id;
 	e->about = log_subject(s->t, &values, node_id);
@@ -294,7 +294,7 @@ static void log_add_entry(struct log_source *s, const struct log_line *line)
 static struct log_source log_begin(struct timeline *t, uint32_t node_id)
 {
 	t->sources++;
-	(void)timelinenodes_add(t, node_id);
+	(void)node_names_add(t, node_id);
 	return (struct log_source){ .t = t, .node_id = node_id, .first = t->count };
 }
 
@@ -325,7 +325,7 @@ static void log_name_strangers(const struct log_source *s, const char *path)
 			"%s: the host %s is no node of corosync.conf: give the right file with "
 			"--config, or replace the host's name by that of its node",
 			path, e->host);
-		timelinemerge_add_gap(s->t, e->host, "no node has this name");
+		events_add_gap(s->t, e->host, "no node has this name");
 	}
 }
 
@@ -343,7 +343,7 @@ static const char *log_find_magic(const char *text)
 	return NULL;
 }
 
-const char *timelinelog_read(struct timeline *t, FILE *f, const char *path)
+const char *read_log(struct timeline *t, FILE *f, const char *path)
 {
 	static const char bom[] = "\xef\xbb\xbf";
 	struct log_source s = log_begin(t, 0);
@@ -385,7 +385,7 @@ const char *timelinelog_read(struct timeline *t, FILE *f, const char *path)
 	return NULL;
 }
 
-uint64_t timelinelog_read_node(struct timeline *t, FILE *f, uint32_t node_id)
+uint64_t read_log_of_node(struct timeline *t, FILE *f, uint32_t node_id)
 {
 	struct log_source s = log_begin(t, node_id);
 	uint64_t oldest_ms = 0;

@@ -26,11 +26,11 @@ struct trace_source {
 static struct timeline_entry *trace_add(struct trace_source *s, enum timeline_kind kind,
 					enum timeline_fact fact, uint64_t at_ms)
 {
-	struct timeline_entry *e = timelinemerge_add(s->t, kind, s->day_ms + at_ms);
+	struct timeline_entry *e = events_add(s->t, kind, s->day_ms + at_ms);
 
 	e->node_id = s->node_id;
 	e->fact = fact;
-	(void)timelinenodes_add(s->t, s->node_id);
+	(void)node_names_add(s->t, s->node_id);
 	return e;
 }
 
@@ -88,9 +88,9 @@ static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 	e->about = f->node_id;
 	/* Pacemaker's history can have fencings from before the boot. They have no time. */
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON && f->at_ms != 0;
-	e->text = status_text("fencing of %s (%s): %s", timelinenodes_name(s->t, f->node_id),
+	e->text = status_text("fencing of %s (%s): %s", node_names_one(s->t, f->node_id),
 			      fence_action_words[f->action], tracename_fencing[f->result]);
-	(void)timelinenodes_add(s->t, f->node_id);
+	(void)node_names_add(s->t, f->node_id);
 }
 
 static void trace_view(struct trace_source *s, const struct event *v)
@@ -99,7 +99,7 @@ static void trace_view(struct trace_source *s, const struct event *v)
 
 	e->ring = v->u.view.ring;
 	for (uint32_t i = 0; i < v->u.view.members.count; i++)
-		e->members |= timelinenodes_add(s->t, v->u.view.members.node_id[i]);
+		e->members |= node_names_add(s->t, v->u.view.members.node_id[i]);
 	if ((s->members & ~e->members) != 0)
 		s->t->traced_loss_ms = max_u64(s->t->traced_loss_ms, e->at_ms);
 	s->members = e->members;
@@ -196,7 +196,7 @@ static void trace_line(struct trace_source *s, const char *line, size_t length)
 
 /* After a power loss the last lines of the file can be corrupt. The lines before them are still
  * read, and so are those that a later daemon has appended. */
-void timelinetrace_read(struct timeline *t, FILE *f, const char *path)
+void read_trace(struct timeline *t, FILE *f, const char *path)
 {
 	static struct trace_source s;
 	static char *line;

@@ -25,7 +25,7 @@ static struct split_fate split_follow(const struct timeline *t, const struct tim
 	struct split_fate fate = { .vote = NULL };
 
 	for (const struct timeline_entry *e =
-		     timelinemerge_seek(t, timeline_earlier(ring->at_ms, TIMELINE_SKEW_MS));
+		     events_seek(t, timeline_earlier(ring->at_ms, TIMELINE_SKEW_MS));
 	     e < TIMELINE_END(t) && fate.vote == NULL && !fate.rebooted; e++) {
 		if (e->fact == FACT_VOTE && e->yes && ring_same(&e->ring, &ring->ring))
 			fate.vote = e;
@@ -41,8 +41,7 @@ static struct split_fate split_follow(const struct timeline *t, const struct tim
 	return fate;
 }
 
-const struct timeline_entry *timelinesplit_vote(const struct timeline *t,
-						const struct timeline_entry *ring)
+const struct timeline_entry *split_vote(const struct timeline *t, const struct timeline_entry *ring)
 {
 	return split_follow(t, ring).vote;
 }
@@ -52,15 +51,15 @@ const struct timeline_entry *timelinesplit_vote(const struct timeline *t,
 static struct split_course split_find_course(const struct timeline *t,
 					     const struct timeline_entry *ring)
 {
-	uint64_t writer = timelinenodes_bit(t, ring->node_id);
+	uint64_t writer = node_names_bit(t, ring->node_id);
 
 	for (const struct timeline_entry *e = ring; e < TIMELINE_END(t); e++) {
-		uint64_t joiners = e->fact == FACT_RING ? timelinemerge_joiners(t, e) : 0;
+		uint64_t joiners = e->fact == FACT_RING ? events_joiners(t, e) : 0;
 
 		if ((joiners & writer) != 0 && (joiners & ring->lost) != 0 &&
 		    e->ring.seq >= ring->ring.seq)
 			return (struct split_course){
-				ring, e, timelinemerge_seek(t, e->at_ms + TIMELINE_REACTION_MS)
+				ring, e, events_seek(t, e->at_ms + TIMELINE_REACTION_MS)
 			};
 	}
 	return (struct split_course){ ring, TIMELINE_END(t), TIMELINE_END(t) };
@@ -70,8 +69,8 @@ static struct split_course split_find_course(const struct timeline *t,
 static bool split_mirrors(const struct timeline *t, const struct split_course *c,
 			  const struct timeline_entry *e)
 {
-	if (e->fact != FACT_RING || (c->ring->silent & timelinenodes_bit(t, e->node_id)) == 0 ||
-	    (e->silent & timelinenodes_bit(t, c->ring->node_id)) == 0)
+	if (e->fact != FACT_RING || (c->ring->silent & node_names_bit(t, e->node_id)) == 0 ||
+	    (e->silent & node_names_bit(t, c->ring->node_id)) == 0)
 		return false;
 	if (e < c->rejoin || ring_same(&e->ring, &c->rejoin->ring))
 		return true;
@@ -83,9 +82,8 @@ static uint64_t split_first_fenced(const struct timeline *t, const struct split_
 				   uint64_t nodes)
 {
 	for (const struct timeline_entry *e = c->ring; e < c->rejoin; e++)
-		if (e->fact == FACT_FENCED && e->yes &&
-		    (nodes & timelinenodes_bit(t, e->about)) != 0)
-			return timelinenodes_bit(t, e->about);
+		if (e->fact == FACT_FENCED && e->yes && (nodes & node_names_bit(t, e->about)) != 0)
+			return node_names_bit(t, e->about);
 	return 0;
 }
 
@@ -95,14 +93,14 @@ static uint64_t split_first_missed(const struct timeline *t, const struct split_
 {
 	for (const struct timeline_entry *e = c->rejoin; e < c->end; e++)
 		if (e->fact == FACT_DECISION && !timeline_has(e, WHY_FENCED))
-			return nodes & timelinenodes_bit(t, e->about);
+			return nodes & node_names_bit(t, e->about);
 	return 0;
 }
 
 /* Has the writer logged a fault of its own? Both sides see a link go down, so that is none. */
 static bool split_is_at_fault(const struct timeline *t, const struct timeline_entry *ring)
 {
-	const struct timeline_entry *line = timelinecause_of_silence(t, ring->node_id, ring);
+	const struct timeline_entry *line = cause_of_silence(t, ring->node_id, ring);
 
 	return line != NULL && line->node_id == ring->node_id && line->peer_id == 0;
 }
@@ -178,7 +176,7 @@ static void split_mark(struct timeline_entry *ring, int outcome)
 		ring->side = SIDE_UNCLEAR;
 }
 
-void timelinesplit_decide(struct timeline *t)
+void split_decide(struct timeline *t)
 {
 	for (struct timeline_entry *ring = t->entry; ring < TIMELINE_END(t); ring++) {
 		struct split_course course;

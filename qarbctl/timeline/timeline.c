@@ -58,9 +58,9 @@ static void timeline_read_given(struct timeline *t, FILE *f, const char *path)
 	const char *problem = NULL;
 
 	if (first == '#' || (first >= 'a' && first <= 'z'))
-		timelinetrace_read(t, f, path);
+		read_trace(t, f, path);
 	else
-		problem = timelinelog_read(t, f, path);
+		problem = read_log(t, f, path);
 	if (problem != NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: %s", path, problem);
 }
@@ -81,7 +81,7 @@ static void timeline_read(void *timeline, const char *path)
 	else if (t->reading_given)
 		timeline_read_given(t, f, path);
 	else
-		timelinetrace_read(t, f, path);
+		read_trace(t, f, path);
 	if (f != NULL)
 		(void)fclose(f);
 }
@@ -94,7 +94,7 @@ static uint32_t timeline_find_own_id(const struct timeline *t)
 	if (t->count != 0)
 		return t->entry[t->count - 1].node_id;
 	(void)gethostname(host, sizeof(host) - 1);
-	return timelinenodes_find_host(t, host);
+	return node_names_find_host(t, host);
 }
 
 /* The journals are always read up to now, so that an incident has one number for all questions.
@@ -130,7 +130,7 @@ static void timeline_read_all(struct timeline *t, struct timeline_question *q, i
 	for (int i = 0; i < count; i++)
 		timeline_read(t, files[i]);
 	from_ms = timeline_reach_ms(t, q);
-	timelinejournal_read(t, from_ms, clock_now_ms() + TIMELINE_JOURNALS_MS);
+	read_journal(t, from_ms, clock_now_ms() + TIMELINE_JOURNALS_MS);
 	/* Of the time before, only the flight recorder tells, and it knows no causes. */
 	if (q->since_ms == 0 && count == 0)
 		q->since_ms = from_ms;
@@ -249,14 +249,14 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 	t = (struct timeline){ .patient = all_nodes, .ssh_user = ssh_user };
 	/* Files and another configuration may describe another cluster. */
 	t.all_nodes = all_nodes || ssh_user != NULL || (argc == 0 && config == NULL);
-	timelinenodes_read(&t, config);
+	node_names_read(&t, config);
 	if (config == NULL)
-		timelinenodes_read_cib(&t, CIBFENCE_SAVED);
+		node_names_read_cib(&t, FENCES_FIRST_SAVED);
 	if (all_nodes && t.names.nodes.count == 0)
 		COMMAND_FAIL(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
 			     config != NULL ? config : CTL_CONFIG);
 	timeline_read_all(&t, q, argc, argv);
-	timelinecut_incidents(&t);
+	incidents_find(&t);
 	return &t;
 }
 
@@ -264,7 +264,7 @@ int history_main(int argc, char **argv)
 {
 	struct timeline_question q = { .form = FORM_TEXT };
 
-	timelinehistory_show(timeline_prepare(true, argc, argv, &q), &q);
+	print_history(timeline_prepare(true, argc, argv, &q), &q);
 	return COMMAND_DONE;
 }
 
@@ -280,6 +280,6 @@ int timeline_main(int argc, char **argv)
 				      ": see 'qarbctl history', and "
 				      "give both commands the same --since",
 				      q.number);
-	timelinetext_show(t, &q);
+	print_timeline(t, &q);
 	return COMMAND_DONE;
 }

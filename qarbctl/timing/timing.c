@@ -81,8 +81,8 @@ static void timing_view_complete(struct timing_view *v)
 			     s->consensus_ms, s->token_ms);
 	s->heartbeat_ms = v->policy.heartbeat_ms;
 	s->wait_ms = v->policy.wait_ms;
-	v->advance = outlook_advance(&v->outlook, &v->policy, takeover_ms);
-	v->suggested = outlook_advance(&v->outlook, s, timing_own_takeover_ms(s));
+	v->advance = expected_times_advance(&v->outlook, &v->policy, takeover_ms);
+	v->suggested = expected_times_advance(&v->outlook, s, timing_own_takeover_ms(s));
 	if (!policy_has_slots(&v->policy))
 		timing_qnetd_complete(v);
 }
@@ -131,8 +131,9 @@ static void timing_set_totem(struct conf *f, struct timing_view *v)
 			     "corosync.conf, or choose another profile",
 			     v->profile->name);
 	if (v->profile != NULL && v->profile->end_consensus != NULL)
-		rest_switch_off(f, "with this profile, it would shorten the pause that a node may "
-				   "make");
+		rest_key_switch_off(f,
+				    "with this profile, it would shorten the pause that a node may "
+				    "make");
 	if (v->profile != NULL && v->token_ms == 0)
 		v->token_ms = v->profile->token_ms;
 	if (v->token_ms != 0)
@@ -157,10 +158,10 @@ static void timing_from_file(const struct conf *f, struct timing_view *v)
 
 	if (config_parse(&f->items, &config, &problems) != RC_OK && v->suggest)
 		config_totem(&f->items, &totem, &problems);
-	confile_show(stderr, "", &problems);
+	corosync_conf_show(stderr, "", &problems);
 	ctl_require(problems.count != 0 ? COMMAND_FAILED : COMMAND_DONE);
 	v->policy = config.policy;
-	v->outlook = outlook_of_file(&f->items, &config, &lacks);
+	v->outlook = expected_times_of_file(&f->items, &config, &lacks);
 }
 
 /* The speed of the storage is left out, so that each node and each run computes the same file. */
@@ -198,7 +199,7 @@ static bool timing_from_daemon(struct timing_view *v)
 	if (v->suggest && status_slow_beat_ms(&r.status) != 0)
 		return false;
 	v->policy = r.status.arb.policy;
-	v->outlook = outlook_of_daemon(&r.status, &lacks);
+	v->outlook = expected_times_of_daemon(&r.status, &lacks);
 	v->live = &r.status;
 	v->source = "the running daemon";
 	return true;
@@ -237,7 +238,7 @@ int timing_main(int argc, char **argv)
 	if (apply) {
 		change_begin(&f);
 		timing_write(&f, &v);
-		store_fit(&f, &o, STORE_ALL_BUCKETS);
+		bucket_times_fit(&f, &o, STORE_ALL_BUCKETS);
 		return change_apply(&o, &f);
 	}
 	if (config != NULL || v.token_ms != 0 || v.profile != NULL || !timing_from_daemon(&v)) {
@@ -251,12 +252,12 @@ int timing_main(int argc, char **argv)
 	}
 	timing_view_complete(&v);
 	if (form == FORM_TEXT) {
-		confile_show(stdout, "note: ", &f.reasons);
+		corosync_conf_show(stdout, "note: ", &f.reasons);
 		timing_print(&v);
 		/* Only root can read the saved CIB, and another file may be for another cluster. */
 		if (config == NULL && geteuid() == 0)
-			patient_warn_of_fencing(&v.policy, &lacks);
-		confile_show(stdout, "warning: ", &lacks);
+			end_consensus_warn_of_fencing(&v.policy, &lacks);
+		corosync_conf_show(stdout, "warning: ", &lacks);
 	} else {
 		timing_emit(&v, form);
 	}

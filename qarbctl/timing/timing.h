@@ -32,7 +32,7 @@ struct timing_view {
 	const char *source;	       /* where the policy comes from */
 	const struct ipc_status *live; /* of the running daemon; NULL for a file */
 	struct times_advance advance;  /* with the longest takeover time of a live node */
-	struct outlook outlook;
+	struct expected_times outlook;
 	const struct profile *profile; /* of --profile, or NULL */
 	bool suggest;		       /* --suggest was given */
 	uint64_t token_ms;	       /* of --token, or 0 */
@@ -46,10 +46,10 @@ void timing_qnetd_complete(struct timing_view *v);
 void timing_qnetd_print(const struct timing_view *v);
 
 /* Print one line of the table. */
-void print_time(const char *name, uint64_t ms, const char *why, ...)
+void timing_print_time(const char *name, uint64_t ms, const char *why, ...)
 	__attribute__((format(printf, 3, 4)));
 /* Print the line for a node that has neither its peers nor an arbiter. */
-void print_cutoff(const struct policy *p);
+void timing_print_cutoff(const struct policy *p);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 

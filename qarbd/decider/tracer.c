@@ -12,7 +12,7 @@ size_t tracer_snapshot(const struct protocol *p, char *line, size_t size)
 		line, size,
 		"snapshot version=%s size=%zu crc=%08" PRIx32 " node=%u data=", QARB_VERSION,
 		sizeof(*p), crc32c_sum(p, sizeof(*p)), p->node_id);
-	size_t data = at < size ? tracesnap_write(p, sizeof(*p), line + at, size - at) : 0;
+	size_t data = at < size ? tracesnapshot_write(p, sizeof(*p), line + at, size - at) : 0;
 
 	return data != 0 ? at + data : 0;
 }

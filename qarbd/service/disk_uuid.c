@@ -10,9 +10,9 @@
 #include "sys/clock.h"
 #include "sys/smallfile.h"
 
-enum { DISKRECORD_RETRY_MS = 60000 };
+enum { DISK_UUID_RETRY_MS = 60000 };
 
-void diskrecord_follow(struct diskrecord *r, struct shm *m, const struct config *config)
+void disk_uuid_follow(struct disk_uuid *r, struct shm *m, const struct config *config)
 {
 	for (uint32_t i = 0; i < config->policy.arbiter_count; i++) {
 		const char *label = config->arbiter[i].label;
@@ -39,7 +39,7 @@ void diskrecord_follow(struct diskrecord *r, struct shm *m, const struct config 
 			log_warning(STATE_DIR "/disk-%s cannot be written: at its next start, "
 					      "qarbd will accept any disk with this label",
 				    label);
-		r->again_ms = clock_now_ms() + DISKRECORD_RETRY_MS;
+		r->again_ms = clock_now_ms() + DISK_UUID_RETRY_MS;
 		r->count[i] = 0;
 	}
 }

@@ -48,7 +48,7 @@ static struct {
 /* ---- saving ---- */
 
 /* Append to the saved copy of a live file what it lacks.  returns: 0, or an errno. */
-static int recorder_copy(const char *live, bool flush)
+static int flight_recorder_copy(const char *live, bool flush)
 {
 	char path[PATH_MAX];
 	int from = open(live, O_RDONLY | O_CLOEXEC);
@@ -75,7 +75,7 @@ static int recorder_copy(const char *live, bool flush)
 
 /* Remove one saved file if they are too large together. That is the oldest one, unless all are
  * recent: of a long flapping, the beginning and the end tell most.  returns: whether it did. */
-static bool recorder_prune(void)
+static bool flight_recorder_prune(void)
 {
 	uint64_t total = 0;
 	struct stat st = { 0 };
@@ -97,22 +97,22 @@ static bool recorder_prune(void)
 
 /* Two threads may do this at once, because both would write the same bytes to the same places.
  * returns: 0, or an errno. */
-static int recorder_save(bool flush)
+static int flight_recorder_save(bool flush)
 {
 	glob_t live;
 	int error = 0;
 
 	tracefile_find(tracefile_live_dir, &live);
 	for (size_t i = 0; i < live.gl_pathc && error == 0; i++)
-		error = recorder_copy(live.gl_pathv[i], flush);
+		error = flight_recorder_copy(live.gl_pathv[i], flush);
 	globfree(&live);
-	while (recorder_prune())
+	while (flight_recorder_prune())
 		continue;
 	return error;
 }
 
 /* Events come when the fence bridge needs the service, so another thread waits for the disk. */
-static void *recorder_run_saver(void *shm)
+static void *run_saver(void *shm)
 {
 	struct shm *m = shm;
 	struct pollfd p = { .fd = m->wake_fd[PROC_SAVER], .events = POLLIN };
@@ -125,7 +125,7 @@ static void *recorder_run_saver(void *shm)
 		if (atomic_load(&m->ending) != 0)
 			return NULL;
 		asked = recorder.saves_asked;
-		error = recorder_save(true);
+		error = flight_recorder_save(true);
 		if (error == 0)
 			recorder.saves_done = asked;
 		if (error != 0 && before == 0)
@@ -136,7 +136,7 @@ static void *recorder_run_saver(void *shm)
 	}
 }
 
-static void recorder_ask_to_save(void)
+static void ask_to_save(void)
 {
 	recorder.saves_asked++;
 	shm_wake(recorder.m, PROC_SAVER);
@@ -144,23 +144,23 @@ static void recorder_ask_to_save(void)
 
 /* ---- the live files ---- */
 
-static void recorder_close_file(void)
+static void close_file(void)
 {
 	if (recorder.file != NULL)
 		(void)fclose(recorder.file);
 	recorder.file = NULL;
 }
 
-static void recorder_fail(const char *what)
+static void flight_recorder_fail(const char *what)
 {
 	if (!recorder.failed)
 		log_warning("flight recorder: %s: %s; recording is paused", what, strerror(errno));
 	recorder.failed = true;
 	recorder.retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
-	recorder_close_file();
+	close_file();
 }
 
-static const char *recorder_name(uint32_t number)
+static const char *flight_recorder_name(uint32_t number)
 {
 	(void)snprintf(recorder.path, sizeof(recorder.path), "%s/" TRACEFILE_NAME,
 		       tracefile_live_dir, number);
@@ -169,28 +169,28 @@ static const char *recorder_name(uint32_t number)
 
 /* The previous file stays, because it has what came before an event early in the new one. Older
  * files stay while a save is outstanding. */
-static void recorder_begin_file(void)
+static void begin_file(void)
 {
 	uint32_t stay = recorder.saves_done == recorder.saves_asked ? 1 : RECORDER_LIVE_MAX - 1;
 
-	recorder_close_file();
+	close_file();
 	for (uint32_t age = stay; age < RECORDER_LIVE_MAX; age++)
-		(void)unlink(recorder_name(recorder.number - age));
+		(void)unlink(flight_recorder_name(recorder.number - age));
 	recorder.size = recorder.day_ms = 0;
 	recorder.wanted = false;
-	recorder.file = fopen(recorder_name(++recorder.number), "we");
+	recorder.file = fopen(flight_recorder_name(++recorder.number), "we");
 	if (recorder.file == NULL)
-		recorder_fail(recorder.path);
+		flight_recorder_fail(recorder.path);
 }
 
-static void recorder_want_snapshot(void)
+static void want_snapshot(void)
 {
 	recorder.wanted = true;
 	atomic_fetch_add(&recorder.m->snapshot_wanted, 1);
 	shm_wake(recorder.m, PROC_DECIDER);
 }
 
-static void recorder_note_number(void *unused, const char *path)
+static void note_number(void *unused, const char *path)
 {
 	uint32_t number;
 
@@ -199,22 +199,22 @@ static void recorder_note_number(void *unused, const char *path)
 		recorder.number = max_u32(recorder.number, number);
 }
 
-void recorder_open(struct shm *m)
+void flight_recorder_open(struct shm *m)
 {
 	recorder.m = m;
-	tracefile_visit(recorder_note_number, NULL);
+	tracefile_visit(note_number, NULL);
 	/* A process that crashed has not saved its files. */
-	if (access(recorder_name(recorder.number), F_OK) == 0)
-		recorder_ask_to_save();
-	if (!proc_start_thread(recorder_run_saver, m, RECORDER_STACK))
+	if (access(flight_recorder_name(recorder.number), F_OK) == 0)
+		ask_to_save();
+	if (!proc_start_thread(run_saver, m, RECORDER_STACK))
 		log_warning("flight recorder: cannot create a thread; events are not saved");
 	if (LATEST_COUNT(&m->config) != 0)
-		recorder_want_snapshot(); /* the decider's trace has already begun */
+		want_snapshot(); /* the decider's trace has already begun */
 }
 
 /* Times in the trace count from this node's boot. Record the offset to the time of day, so that
  * `qarbctl timeline` can merge the traces of several nodes. A replay skips this comment line. */
-static void recorder_write_day(void)
+static void write_day(void)
 {
 	uint64_t day_ms = clock_day_ms();
 
@@ -224,21 +224,21 @@ static void recorder_write_day(void)
 	(void)fprintf(recorder.file, "# day_ms=%llu\n", (unsigned long long)day_ms);
 }
 
-static void recorder_line(const char *line, uint32_t length)
+static void flight_recorder_line(const char *line, uint32_t length)
 {
 	bool head = strncmp(line, "begin ", 6) == 0 || strncmp(line, "snapshot ", 9) == 0;
 
 	if (head && (recorder.file == NULL || recorder.size >= RECORDER_SIZE_MAX))
-		recorder_begin_file();
+		begin_file();
 	if (recorder.file == NULL)
 		return;
-	recorder_write_day();
+	write_day();
 	recorder.size += length;
 	if (fwrite(line, 1, length, recorder.file) != length)
-		recorder_fail("write");
+		flight_recorder_fail("write");
 }
 
-void recorder_take(void)
+void flight_recorder_take(void)
 {
 	char line[TRACELINE_SIZE];
 	uint32_t length;
@@ -248,9 +248,9 @@ void recorder_take(void)
 		return;
 	event = atomic_exchange(&recorder.m->trace_event, false);
 	while ((length = queue_take(&recorder.m->trace.queue, line, sizeof(line))) != 0)
-		recorder_line(line, length);
+		flight_recorder_line(line, length);
 	if (recorder.file != NULL && fflush(recorder.file) != 0)
-		recorder_fail("write");
+		flight_recorder_fail("write");
 	if (recorder.file != NULL && recorder.failed) {
 		log_info("flight recorder: recording again");
 		recorder.failed = false;
@@ -258,32 +258,32 @@ void recorder_take(void)
 	if (recorder.file != NULL ? recorder.size >= RECORDER_SIZE_MAX && !recorder.wanted
 				  : recorder.failed && clock_now_ms() >= recorder.retry_ms) {
 		recorder.retry_ms = clock_now_ms() + RECORDER_RETRY_MS;
-		recorder_want_snapshot();
+		want_snapshot();
 	}
 	if (event || clock_now_ms() >= recorder.save_ms) {
 		recorder.save_ms = event ? clock_now_ms() + RECORDER_AFTER_MS : UINT64_MAX;
-		recorder_ask_to_save();
+		ask_to_save();
 	}
 }
 
-uint64_t recorder_retry_ms(void)
+uint64_t flight_recorder_retry_ms(void)
 {
 	return min_u64(recorder.save_ms, recorder.failed ? recorder.retry_ms : UINT64_MAX);
 }
 
-enum rc recorder_flush(char *path, size_t size)
+enum rc flight_recorder_flush(char *path, size_t size)
 {
-	recorder_take();
+	flight_recorder_take();
 	(void)snprintf(path, size, "%s",
 		       recorder.file != NULL ? recorder.path : "nothing is recorded yet");
 	return recorder.file != NULL ? RC_OK : RC_AGAIN;
 }
 
-void recorder_close(void)
+void flight_recorder_close(void)
 {
-	recorder_take();
+	flight_recorder_take();
 	/* Do not wait for the disk: a sole holder keeps its vote only if it restarts quickly. */
 	if (recorder.file != NULL)
-		(void)recorder_save(false);
-	recorder_close_file();
+		(void)flight_recorder_save(false);
+	close_file();
 }

@@ -6,14 +6,14 @@
 
 #include "base/mutant.h"
 
-static struct throttle_kind *throttle_find(struct throttle *t, uint32_t arbiter_index, uint32_t key,
-					   const char *name, uint64_t now_ms)
+static struct log_throttle_kind *log_throttle_find(struct log_throttle *t, uint32_t arbiter_index,
+						   uint32_t key, const char *name, uint64_t now_ms)
 {
-	struct throttle_kind *kind = t->arbiter[arbiter_index].kind;
-	struct throttle_kind *free_kind = NULL;
+	struct log_throttle_kind *kind = t->arbiter[arbiter_index].kind;
+	struct log_throttle_kind *free_kind = NULL;
 
 	for (uint32_t i = 0; i < THROTTLE_KINDS_MAX; i++) {
-		struct throttle_kind *k = &kind[i];
+		struct log_throttle_kind *k = &kind[i];
 
 		if (k->key == key)
 			return k;
@@ -29,10 +29,10 @@ static struct throttle_kind *throttle_find(struct throttle *t, uint32_t arbiter_
 	return free_kind;
 }
 
-bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, const char *name,
-		   uint64_t now_ms)
+bool log_throttle_take(struct log_throttle *t, uint32_t arbiter_index, uint32_t key,
+		       const char *name, uint64_t now_ms)
 {
-	struct throttle_kind *k = throttle_find(t, arbiter_index, key, name, now_ms);
+	struct log_throttle_kind *k = log_throttle_find(t, arbiter_index, key, name, now_ms);
 
 	if (!RULE(repeats_are_throttled))
 		return true;
@@ -46,8 +46,8 @@ bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, con
 	return false;
 }
 
-bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
-		     char *text, size_t size)
+bool log_throttle_counts(struct log_throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
+			 char *text, size_t size)
 {
 	size_t at = 0;
 
@@ -59,7 +59,7 @@ bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *ar
 		t->arbiter[a].due_ms = 0;
 		*arbiter_index = a;
 		for (uint32_t i = 0; i < THROTTLE_KINDS_MAX; i++) {
-			struct throttle_kind *k = &t->arbiter[a].kind[i];
+			struct log_throttle_kind *k = &t->arbiter[a].kind[i];
 
 			if (k->key == 0 || k->held == 0)
 				continue;
@@ -74,7 +74,7 @@ bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *ar
 	return false;
 }
 
-uint64_t throttle_due_ms(const struct throttle *t)
+uint64_t log_throttle_due_ms(const struct log_throttle *t)
 {
 	uint64_t due_ms = UINT64_MAX;
 
@@ -84,7 +84,7 @@ uint64_t throttle_due_ms(const struct throttle *t)
 	return due_ms;
 }
 
-uint32_t throttle_key(const char *text)
+uint32_t log_throttle_key(const char *text)
 {
 	uint32_t key = 0x811c9dc5U;
 

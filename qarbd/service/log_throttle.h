@@ -20,7 +20,7 @@ enum {
 	THROTTLE_OF_NONE = ARBITERS_MAX, /* an index for lines that belong to no arbiter */
 };
 
-struct throttle_kind {
+struct log_throttle_kind {
 	uint32_t key; /* 0: free */
 	uint32_t held;
 	uint64_t shown_ms;
@@ -28,26 +28,26 @@ struct throttle_kind {
 };
 
 /* The initial state is all zero. */
-struct throttle {
+struct log_throttle {
 	struct {
 		uint64_t due_ms; /* when the counts are logged; 0: nothing is counted */
-		struct throttle_kind kind[THROTTLE_KINDS_MAX];
+		struct log_throttle_kind kind[THROTTLE_KINDS_MAX];
 	} arbiter[THROTTLE_OF_NONE + 1];
 };
 
 /* in: key, identifies the kind of line, not 0; name, labels its count.
  * returns: whether to log the line; if not, the line is counted. */
-bool throttle_take(struct throttle *t, uint32_t arbiter_index, uint32_t key, const char *name,
-		   uint64_t now_ms);
+bool log_throttle_take(struct log_throttle *t, uint32_t arbiter_index, uint32_t key,
+		       const char *name, uint64_t now_ms);
 /* Get and reset the counts of one arbiter. Counts are due a minute after the line was logged.
  * in: all, also return counts that are not due yet.
  * out: arbiter_index; text, such as "read-failed=59 ...".
  * returns: false if no counts are left. */
-bool throttle_counts(struct throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
-		     char *text, size_t size);
-/* returns: when to call throttle_counts(), or UINT64_MAX if no line was suppressed. */
-uint64_t throttle_due_ms(const struct throttle *t);
+bool log_throttle_counts(struct log_throttle *t, uint64_t now_ms, bool all, uint32_t *arbiter_index,
+			 char *text, size_t size);
+/* returns: when to call log_throttle_counts(), or UINT64_MAX if no line was suppressed. */
+uint64_t log_throttle_due_ms(const struct log_throttle *t);
 /* returns: a key for a line of text. Lines that differ only in their digits get the same key. */
-uint32_t throttle_key(const char *text);
+uint32_t log_throttle_key(const char *text);
 
 #endif

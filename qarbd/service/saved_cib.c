@@ -15,39 +15,39 @@
 #include "sys/clock.h"
 
 enum {
-	CIBWATCH_INTERVAL_MS = 1000,
-	CIBWATCH_START_MS = 300, /* the longest delay of qarbd's start by a slow file system */
-	CIBWATCH_STACK_SIZE = 512 * 1024,
+	SAVED_CIB_INTERVAL_MS = 1000,
+	SAVED_CIB_START_MS = 300, /* the longest delay of qarbd's start by a slow file system */
+	SAVED_CIB_STACK_SIZE = 512 * 1024,
 };
 
-struct cibwatch {
+struct saved_cib {
 	struct stat file; /* just before it was read */
-	struct cibfence result;
+	struct fences_first result;
 	struct stat sbd_pid; /* just before sbd's times were read */
 	struct sbd_times sbd;
 };
 
-static bool cibwatch_is_same_file(const struct stat *a, const struct stat *b)
+static bool is_same_file(const struct stat *a, const struct stat *b)
 {
 	return a->st_ino == b->st_ino && a->st_size == b->st_size &&
 	       a->st_ctim.tv_sec == b->st_ctim.tv_sec && a->st_ctim.tv_nsec == b->st_ctim.tv_nsec;
 }
 
-static void cibwatch_update(struct cibwatch *w)
+static void saved_cib_update(struct saved_cib *w)
 {
 	struct stat file = { 0 };
 
 	/* The saved CIB stays behind when Pacemaker is removed. */
 	if (access("/usr/sbin/pacemakerd", F_OK) != 0 &&
 	    access("/usr/local/sbin/pacemakerd", F_OK) != 0) {
-		w->result = (struct cibfence){ .reason = "Pacemaker is not installed" };
+		w->result = (struct fences_first){ .reason = "Pacemaker is not installed" };
 		return;
 	}
-	if (stat(CIBFENCE_SAVED, &file) == 0 && w->result.known &&
-	    cibwatch_is_same_file(&file, &w->file))
+	if (stat(FENCES_FIRST_SAVED, &file) == 0 && w->result.known &&
+	    is_same_file(&file, &w->file))
 		return;
 	w->file = file;
-	w->result = cibfence_decide(CIBFENCE_SAVED);
+	w->result = fences_first_decide(FENCES_FIRST_SAVED);
 	/* A disk of sbd may hang, so it is tried again only at such rare moments. */
 	if (w->sbd.watchdog_s == 0)
 		w->sbd_pid = (struct stat){ 0 };
@@ -55,56 +55,56 @@ static void cibwatch_update(struct cibwatch *w)
 
 /* sbd reads its settings only when it starts. At a shutdown it may end before qarbd, and that must
  * not change what the two nodes store. */
-static void cibwatch_update_sbd(struct cibwatch *w)
+static void update_sbd(struct saved_cib *w)
 {
 	struct stat pid;
 
 	if (stat(SBD_PID_FILE, &pid) != 0) {
 		if (!sbd_is_enabled())
 			w->sbd = (struct sbd_times){ 0 };
-	} else if (!w->result.fences_first && !cibwatch_is_same_file(&pid, &w->sbd_pid)) {
+	} else if (!w->result.fences_first && !is_same_file(&pid, &w->sbd_pid)) {
 		w->sbd_pid = pid;
-		w->sbd = sbdfile_times(NULL);
+		w->sbd = sbd_read_times(NULL);
 	}
 }
 
-static void cibwatch_publish_sbd(const struct cibwatch *w, struct shm *m)
+static void publish_sbd(const struct saved_cib *w, struct shm *m)
 {
-	uint32_t spare_s = sbdcover_spare_s(&w->sbd, &w->result);
+	uint32_t spare_s = sbd_cover_spare_s(&w->sbd, &w->result);
 
 	if (atomic_exchange(&m->sbd_spare_s, spare_s) != spare_s)
 		shm_wake(m, PROC_DECIDER);
 	LATEST_PUT(&m->sbd_times, &w->sbd);
 }
 
-static void *cibwatch_run(void *user)
+static void *saved_cib_run(void *user)
 {
 	struct shm *m = user;
-	struct cibwatch w = { 0 };
+	struct saved_cib w = { 0 };
 
 	for (;;) {
-		cibwatch_update(&w);
+		saved_cib_update(&w);
 		if (atomic_exchange(&m->fences_first, w.result.fences_first) !=
 		    w.result.fences_first)
 			shm_wake(m, PROC_DECIDER);
 		if (atomic_exchange(&m->leaves_running, w.result.leaves_running) !=
 		    w.result.leaves_running)
 			shm_wake(m, PROC_DECIDER);
-		cibwatch_update_sbd(&w);
-		cibwatch_publish_sbd(&w, m);
-		LATEST_PUT(&m->cibfence, &w.result);
-		(void)poll(NULL, 0, CIBWATCH_INTERVAL_MS);
+		update_sbd(&w);
+		publish_sbd(&w, m);
+		LATEST_PUT(&m->fences_first_reason, &w.result);
+		(void)poll(NULL, 0, SAVED_CIB_INTERVAL_MS);
 	}
 	return NULL;
 }
 
-enum rc cibwatch_start(struct shm *m)
+enum rc saved_cib_start(struct shm *m)
 {
-	uint64_t until_ms = clock_now_ms() + CIBWATCH_START_MS;
+	uint64_t until_ms = clock_now_ms() + SAVED_CIB_START_MS;
 
-	if (!proc_start_thread(cibwatch_run, m, CIBWATCH_STACK_SIZE))
+	if (!proc_start_thread(saved_cib_run, m, SAVED_CIB_STACK_SIZE))
 		return RC_AGAIN;
-	while (LATEST_COUNT(&m->cibfence) == 0 && clock_now_ms() < until_ms)
+	while (LATEST_COUNT(&m->fences_first_reason) == 0 && clock_now_ms() < until_ms)
 		(void)poll(NULL, 0, 1);
 	return RC_OK;
 }

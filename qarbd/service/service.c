@@ -16,7 +16,7 @@
 #include "client/qdevice.h"
 #include "wire/logline.h"
 
-struct service {
+struct control_socket {
 	struct shm *m;
 	qb_loop_t *loop;
 	struct config config;
@@ -25,7 +25,7 @@ struct service {
 	uint64_t timer_ms; /* when it expires; 0: it is not set */
 };
 
-static void service_set_timer(struct service *s);
+static void service_set_timer(struct control_socket *s);
 
 static void service_log_dropped(const char *what, uint64_t now, uint64_t *before)
 {
@@ -41,14 +41,14 @@ static void service_log_dropped(const char *what, uint64_t now, uint64_t *before
 }
 
 /* Log how often lines were repeated. If `all` is set, include counts that are not due yet. */
-static void service_write_counts(struct service *s, bool all)
+static void service_write_counts(struct control_socket *s, bool all)
 {
 	char counts[320];
 	char line[512];
 	uint32_t arbiter;
 
-	while (throttle_counts(&s->m->logged.throttle, clock_now_ms(), all, &arbiter, counts,
-			       sizeof(counts))) {
+	while (log_throttle_counts(&s->m->logged.throttle, clock_now_ms(), all, &arbiter, counts,
+				   sizeof(counts))) {
 		(void)snprintf(
 			line, sizeof(line),
 			"repeated%s%s within_s=%d %s msg=\"similar lines were only counted\"",
@@ -63,18 +63,19 @@ static void service_write_counts(struct service *s, bool all)
 
 static void service_on_timer(void *user)
 {
-	struct service *s = user;
+	struct control_socket *s = user;
 
 	s->timer_ms = 0;
 	service_write_counts(s, false);
-	recorder_take();
+	flight_recorder_take();
 	service_set_timer(s);
 }
 
 /* Set the timer for the next deadline of the recorder or the throttle. */
-static void service_set_timer(struct service *s)
+static void service_set_timer(struct control_socket *s)
 {
-	uint64_t due_ms = min_u64(recorder_retry_ms(), throttle_due_ms(&s->m->logged.throttle));
+	uint64_t due_ms = min_u64(flight_recorder_retry_ms(),
+				  log_throttle_due_ms(&s->m->logged.throttle));
 	uint64_t wait_ms = due_ms - min_u64(due_ms, clock_now_ms()) + 1;
 
 	if (due_ms == UINT64_MAX || (s->timer_ms != 0 && s->timer_ms <= due_ms))
@@ -87,7 +88,7 @@ static void service_set_timer(struct service *s)
 		s->timer_ms = 0;
 }
 
-static void service_write_line(struct service *s, uint32_t source, struct log_record *r)
+static void service_write_line(struct control_socket *s, uint32_t source, struct log_record *r)
 {
 	uint32_t arbiter = THROTTLE_OF_NONE;
 	const char *counter = NULL; /* set if a lasting failure can repeat this line */
@@ -104,8 +105,8 @@ static void service_write_line(struct service *s, uint32_t source, struct log_re
 	} else if (r->failed_start) {
 		counter = "failed-starts";
 	}
-	if (counter == NULL || throttle_take(&s->m->logged.throttle, arbiter, throttle_key(r->text),
-					     counter, r->now_ms))
+	if (counter == NULL || log_throttle_take(&s->m->logged.throttle, arbiter,
+						 log_throttle_key(r->text), counter, r->now_ms))
 		log_sink_write((enum log_level)r->level, r->text);
 	else if (r->level <= LEVEL_ERR)
 		s->m->logged.error_counted[arbiter] = true;
@@ -126,7 +127,7 @@ static bool service_is_routine(struct shm_logged *logged, const struct log_event
 }
 
 /* This node has taken over its slot. Without the record, a command only refuses more. */
-static void service_note_use(struct service *s, uint32_t arbiter)
+static void service_note_use(struct control_socket *s, uint32_t arbiter)
 {
 	struct shm_disk disk;
 
@@ -134,7 +135,7 @@ static void service_note_use(struct service *s, uint32_t arbiter)
 		(void)!blkdev_note_use(arbiter, s->config.cluster_name, disk.facts.uuid);
 }
 
-static void service_write_log_event(struct service *s, const struct log_event_record *r)
+static void service_write_log_event(struct control_socket *s, const struct log_event_record *r)
 {
 	const struct log_event_type *type = logline_type(&r->log);
 	uint32_t arbiter = (type->flags & PER_ARBITER) != 0 && r->arbiter_index < ARBITERS_MAX
@@ -145,8 +146,8 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 	if (r->log.id == LOG_DISK_READY && arbiter < ARBITERS_MAX)
 		service_note_use(s, arbiter);
 	if (!s->m->debug && (type->flags & THROTTLED) != 0 &&
-	    !throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
-			   r->now_ms)) {
+	    !log_throttle_take(&s->m->logged.throttle, arbiter, (uint32_t)r->log.id + 1, type->word,
+			       r->now_ms)) {
 		s->m->logged.error_counted[arbiter] |= type->level <= LEVEL_ERR;
 		return;
 	}
@@ -158,7 +159,7 @@ static void service_write_log_event(struct service *s, const struct log_event_re
 		log_sink_save_blackbox();
 }
 
-static void service_write_log(struct service *s)
+static void service_write_log(struct control_socket *s)
 {
 	struct log_event_record note;
 	struct log_record line;
@@ -180,12 +181,12 @@ static void service_write_log(struct service *s)
 
 static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 {
-	struct service *s = user;
+	struct control_socket *s = user;
 
 	(void)revents;
 	shm_drain(fd);
 	service_write_log(s);
-	recorder_take();
+	flight_recorder_take();
 	service_set_timer(s);
 	ipc_server_report_ready();
 	ipc_server_verdicts();
@@ -197,7 +198,7 @@ static int32_t service_on_wake(int32_t fd, int32_t revents, void *user)
 }
 
 /* returns: false, after logging the reason, if the service cannot start. */
-static bool service_start(struct service *s)
+static bool service_start(struct control_socket *s)
 {
 	struct shm *m = s->m;
 
@@ -206,14 +207,14 @@ static bool service_start(struct service *s)
 		log_failed_start("cannot start qarbd-service: no event loop: %s", strerror(errno));
 		return false;
 	}
-	recorder_open(m);
-	if (cibwatch_start(m) != RC_OK) {
+	flight_recorder_open(m);
+	if (saved_cib_start(m) != RC_OK) {
 		log_failed_start(
 			"cannot start qarbd-service: cannot create the thread for the CIB (out of "
 			"memory, or too many processes)");
 		return false;
 	}
-	if (cluster_start(m) != RC_OK) {
+	if (corosync_thread_start(m) != RC_OK) {
 		log_failed_start(
 			"cannot start qarbd-service: cannot create the thread for corosync (out of "
 			"memory, or too many processes)");
@@ -232,8 +233,8 @@ static bool service_start(struct service *s)
 
 void service_run(struct shm *m)
 {
-	static struct service service;
-	struct service *s = &service;
+	static struct control_socket service;
+	struct control_socket *s = &service;
 	bool started;
 
 	s->m = m;
@@ -254,7 +255,7 @@ void service_run(struct shm *m)
 	service_write_log(s);
 	if (started)
 		service_write_counts(s, true);
-	recorder_close();
+	flight_recorder_close();
 	qdevice_socket_close();
 	ipc_server_close();
 	log_sink_close();

@@ -48,7 +48,7 @@ static void check_items(void)
 			return;
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s:%s\n", k->key, k->value);
 	}
-	if (confile_parse(text, at, &again, error, sizeof(error)) != RC_OK ||
+	if (corosync_conf_parse(text, at, &again, error, sizeof(error)) != RC_OK ||
 	    again.count != items.count)
 		abort();
 	for (uint32_t i = 0; i < items.count; i++)
@@ -89,8 +89,8 @@ static void begin(void)
 
 	if (running.nodes.count != 0)
 		return;
-	if (confile_parse(running_text, sizeof(running_text) - 1, &items, error, sizeof(error)) !=
-		    RC_OK ||
+	if (corosync_conf_parse(running_text, sizeof(running_text) - 1, &items, error,
+				sizeof(error)) != RC_OK ||
 	    config_parse(&items, &running, &problems) != RC_OK)
 		abort();
 }
@@ -117,7 +117,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	enum rc rc;
 
 	begin();
-	rc = confile_parse((const char *)data, size, &items, error, sizeof(error));
+	rc = corosync_conf_parse((const char *)data, size, &items, error, sizeof(error));
 	if (rc != RC_OK) {
 		check_line(error, sizeof(error));
 		return 0;

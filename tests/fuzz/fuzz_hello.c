@@ -117,13 +117,14 @@ static void check(uint8_t *message, size_t size)
 		return;
 	/* A later release may append fields to the hello of a pair. */
 	if (of_pair) {
-		if (pair_taken.node_id != sender || hellocpg_send_pair(&pair_taken) != RC_OK ||
+		if (pair_taken.node_id != sender || cpg_messages_send_pair(&pair_taken) != RC_OK ||
 		    sent_size > size || memcmp(sent, message, sent_size) != 0)
 			abort();
 		return;
 	}
 	if (taken.hello.node_id != sender || taken.arbiter_index >= ARBITERS_MAX ||
-	    hellocpg_send(&taken) != RC_OK || sent_size != size || memcmp(sent, message, size) != 0)
+	    cpg_messages_send(&taken) != RC_OK || sent_size != size ||
+	    memcmp(sent, message, size) != 0)
 		abort();
 }
 
@@ -131,9 +132,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	uint8_t *message;
 
-	if (deliver == NULL && hellocpg_connect(take, NULL) != RC_OK)
+	if (deliver == NULL && cpg_messages_connect(take, NULL) != RC_OK)
 		abort();
-	hellocpg_take_pair(take_pair);
+	cpg_messages_take_pair(take_pair);
 	if (size > HELLO_SIZE_MAX)
 		size = HELLO_SIZE_MAX;
 	/* Allocate the exact size, so that a read past the end is detected. */

@@ -89,14 +89,14 @@ static void check_snapshot(const char *text, size_t length)
 		return;
 	data += strlen(key);
 	length -= (size_t)(data - text);
-	if (!tracesnap_read(data, length, first, sizeof(first)))
+	if (!tracesnapshot_read(data, length, first, sizeof(first)))
 		return;
 	/* The same data are too many for a smaller state, and too few if they are cut. */
-	if (tracesnap_read(data, length, second + 1, sizeof(second) - 1) ||
-	    tracesnap_read(data, length - 1, second, sizeof(second)))
+	if (tracesnapshot_read(data, length, second + 1, sizeof(second) - 1) ||
+	    tracesnapshot_read(data, length - 1, second, sizeof(second)))
 		abort();
-	written = tracesnap_write(first, sizeof(first), line, sizeof(line));
-	if (!tracesnap_read(line, written, second, sizeof(second)) ||
+	written = tracesnapshot_write(first, sizeof(first), line, sizeof(line));
+	if (!tracesnapshot_read(line, written, second, sizeof(second)) ||
 	    memcmp(first, second, sizeof(first)) != 0)
 		abort();
 }

@@ -14,7 +14,7 @@ static void (*meanwhile)(void); /* happens while the question waits */
 enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter);
 uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
 				 const struct members *nodes);
-void __wrap_change_confirm(const struct change_options *o);
+void __wrap_local_confirm(const struct change_options *o);
 
 enum disk_service __wrap_disk_look(const struct config *c, uint32_t arbiter)
 {
@@ -35,7 +35,7 @@ uint32_t __wrap_disk_find_writer(const struct config *c, uint32_t arbiter,
 	return node2_writes && members_contain(nodes, 2) ? 2 : 0;
 }
 
-void __wrap_change_confirm(const struct change_options *o)
+void __wrap_local_confirm(const struct change_options *o)
 {
 	(void)o;
 	if (meanwhile != NULL)

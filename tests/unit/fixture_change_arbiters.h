@@ -16,11 +16,12 @@ bool __wrap_credentials_load(struct credentials *c, const char *dir, const char 
 			     const struct witness_address *a, char *why);
 void __wrap_disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose);
 bool __wrap_disk_is_among(const struct config *c, uint32_t arbiter, const struct config *others);
-bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
-const char *__wrap_qnetd_why_unreachable(const char *host, const char *port);
-struct qnetd_trial __wrap_qnetd_try(const struct config *c);
+bool __wrap_round_trip_measure(const struct config *c, uint32_t arbiter,
+			       struct disk_latency *reads);
+const char *__wrap_find_qnetd_why_unreachable(const char *host, const char *port);
+struct qnetd_trial __wrap_find_qnetd_try(const struct config *c);
 
-struct qnetd_trial __wrap_qnetd_try(const struct config *c)
+struct qnetd_trial __wrap_find_qnetd_try(const struct config *c)
 {
 	(void)c;
 	if (mock->no_qnetd)
@@ -30,17 +31,17 @@ struct qnetd_trial __wrap_qnetd_try(const struct config *c)
 	return (struct qnetd_trial){ FAILURE_NONE, NULL };
 }
 
-const char *__wrap_qnetd_why_unreachable(const char *host, const char *port)
+const char *__wrap_find_qnetd_why_unreachable(const char *host, const char *port)
 {
 	(void)host, (void)port;
 	return mock->no_qnetd ? "Connection refused" : NULL;
 }
 
-bool __wrap_line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
+bool __wrap_round_trip_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
 {
 	(void)c, (void)arbiter;
 	*reads = (struct disk_latency){ 0 };
-	disk_latency_add(reads, mock->node[mock_here].line_us);
+	disk_probe_add(reads, mock->node[mock_here].line_us);
 	return true;
 }
 

@@ -9,9 +9,10 @@
 
 int __real_child_run(const char *const argv[], const struct child_options *o, char **output);
 int __wrap_child_run(const char *const argv[], const struct child_options *o, char **output);
-enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n);
-bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
-bool __real_change_write(const char *path, const char *text, unsigned int mode);
+enum rc __wrap_corosync_conf_load(const char *path, char **text, size_t *size, char *error,
+				  size_t n);
+bool __wrap_local_write(const char *path, const char *text, unsigned int mode);
+bool __real_local_write(const char *path, const char *text, unsigned int mode);
 int __wrap_access(const char *path, int mode);
 const char *__wrap_writable_why_not(const char *path);
 
@@ -90,9 +91,9 @@ static inline int mock_cmap(char **output)
 	static struct config_items items;
 	const char *text = mock->node[mock_here].loaded;
 	const char *lines = "nodelist.local_node_pos (u32) = 0\n";
-	struct confile in = confile_begin(text, strlen(text), &items);
+	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), &items);
 
-	while (confile_next(&in))
+	while (corosync_conf_next(&in))
 		if (in.mark == ':')
 			lines = status_text("%s%s (str) = %s\n", lines, in.path,
 					    config_find(&items, in.path));
@@ -170,7 +171,8 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	return mock_attempt(argv, line, output);
 }
 
-enum rc __wrap_confile_load(const char *path, char **text, size_t *size, char *error, size_t n)
+enum rc __wrap_corosync_conf_load(const char *path, char **text, size_t *size, char *error,
+				  size_t n)
 {
 	const char *found = mock_text(mock_here, path);
 
@@ -187,7 +189,7 @@ static inline long mock_version(const char *text)
 	return strtol(strstr(text, "config_version:") + 15, NULL, 10);
 }
 
-bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
+bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
 {
 	bool pve = strcmp(path, MOCK_PVE) == 0;
 

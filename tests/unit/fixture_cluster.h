@@ -136,7 +136,7 @@ static inline void cluster_bridge(struct lab *l, uint32_t i, enum unable unable)
 }
 
 /* Start qarbd. A corosync with another host life is in no ring yet. */
-static inline void cluster_start(struct lab *l, uint32_t i, uint64_t host_life)
+static inline void corosync_thread_start(struct lab *l, uint32_t i, uint64_t host_life)
 {
 	if (corosync[i].host_life != host_life) {
 		corosync[i] = (struct voter_report){ .host_life = host_life, .registered = true };
@@ -201,7 +201,7 @@ static inline struct lab *cluster_new(struct shape wanted)
 	for (uint32_t k = 0; k < shape.arbiters; k++)
 		cluster_initialise(l, k);
 	for (uint32_t i = 0; i < shape.nodes; i++)
-		cluster_start(l, i, 101 + i);
+		corosync_thread_start(l, i, 101 + i);
 	cluster_ring(l, slot_bit(shape.nodes) - 1);
 	lab_run(l, 4000);
 	for (uint32_t i = 0; i < shape.nodes; i++)

@@ -37,10 +37,10 @@ bool __wrap_health_fencer_runs(void);
 uint64_t __real_clock_now_ms(void);
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_local(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_this_node(struct health *h) __attribute__((alias("__wrap_detect_links")));
 void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_resources(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_failed_actions(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_unmanaged(struct health *h) __attribute__((alias("__wrap_detect_links")));
 
 /* The clock is slow, so that no simulation times out on a busy machine. */
 uint64_t __wrap_clock_now_ms(void)

@@ -63,7 +63,7 @@ static inline xmlNode *scheduler_start(xmlNode *cib)
 
 	assert_int_equal(close(mkstemp(path)), 0);
 	assert_true(xmlSaveFile(path, cib->doc) > 0);
-	output = cibsim_output_of(argv, SCHEDULER_WAIT_MS);
+	output = cibsimulate_output_of(argv, SCHEDULER_WAIT_MS);
 	next = cibxml_read(path);
 	assert_int_equal(unlink(path), 0);
 	assert_non_null(output);

@@ -28,13 +28,14 @@ static char path[BLKDEV_PATH_SIZE];
 static FILE *input;
 static const struct health *judged;
 
-void __wrap_detect_local(struct health *h);
-void __wrap_detect_links(struct health *h) __attribute__((alias("__wrap_detect_local")));
-void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_local")));
-void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_local")));
-void __wrap_detect_resources(struct health *h) __attribute__((alias("__wrap_detect_local")));
+void __wrap_detect_this_node(struct health *h);
+void __wrap_detect_links(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
+void __wrap_detect_cib(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
+void __wrap_detect_failed_actions(struct health *h)
+	__attribute__((alias("__wrap_detect_this_node")));
+void __wrap_detect_unmanaged(struct health *h) __attribute__((alias("__wrap_detect_this_node")));
 
-void __wrap_detect_local(struct health *h)
+void __wrap_detect_this_node(struct health *h)
 {
 	(void)h;
 }

@@ -20,7 +20,7 @@
 #define NO_SCORE "<nvpair name='master-db'/>"
 #define FAILURE "<nvpair name='fail-count-db#monitor_10000' value='1'/>"
 
-static struct erased erased;
+static struct erased_attributes erased;
 static struct cluster_state cib;
 static uint64_t now_ms;
 static uint32_t refreshes;
@@ -49,7 +49,7 @@ static uint32_t show(const char *state, const char *attributes, uint32_t seconds
 	cibxml_free(xml);
 	refreshes = 0;
 	for (uint32_t i = 0; i < 2 * seconds; i++) {
-		erased_follow(&erased, &cib, now_ms, refresh);
+		erased_attributes_follow(&erased, &cib, now_ms, refresh);
 		now_ms += 500;
 	}
 	return refreshes;

@@ -205,7 +205,7 @@ static void the_links_are_those_of_this_node(void **state)
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(keys); i++)
 		config_add(&items, keys[i][0], keys[i][1]);
-	confmap_links(&items, 3, &links);
+	cmap_config_links(&items, 3, &links);
 	assert_int_equal(links.count, 2);
 	assert_string_equal(links.host[0], "b0");
 	assert_string_equal(links.host[1], "b7");

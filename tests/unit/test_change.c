@@ -175,19 +175,19 @@ static void a_change_is_unfinished_only_while_its_saved_files_fit(void **state)
 {
 	(void)state;
 	begin(two_node);
-	assert_false(change_is_unfinished());
+	assert_false(unfinished_exists());
 	mock->fault = FAULT_KILL;
 	mock->fault_at = 25;
-	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && change_is_unfinished());
-	assert_false(change_keeps_the_arbiters());
+	demand(setup("--yes", "witness:w3") == 128 + SIGKILL && unfinished_exists());
+	assert_false(unfinished_keeps_the_arbiters());
 	mock_put(0, CTL_CONFIG, qdevice);
-	assert_false(change_is_unfinished());
+	assert_false(unfinished_exists());
 	mock_put(0, CTL_CONFIG, "totem {\n");
-	assert_false(change_is_unfinished());
+	assert_false(unfinished_exists());
 	mock_put(0, CTL_CONFIG, two_node);
-	assert_true(change_is_unfinished());
+	assert_true(unfinished_exists());
 	mock_put(0, NODE_SAVED_NEW, "}\n");
-	assert_false(change_is_unfinished());
+	assert_false(unfinished_exists());
 }
 
 /* The other two would wait for it after their initialisation. */
@@ -313,7 +313,7 @@ static void a_key_does_not_inherit_the_mode_of_a_readable_file(void **state)
 	char path[] = "/tmp/qarb-key-XXXXXX";
 	int fd = mkstemp(path);
 	struct stat st;
-	bool good = fchmod(fd, 0644) == 0 && __real_change_write(path, "key", 0600) &&
+	bool good = fchmod(fd, 0644) == 0 && __real_local_write(path, "key", 0600) &&
 		    stat(path, &st) == 0 && (st.st_mode & 0777) == 0600;
 
 	(void)state;

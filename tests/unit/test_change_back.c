@@ -107,11 +107,11 @@ static void a_file_keeps_its_links_owner_and_group(void **state)
 	(void)snprintf(file, sizeof(file), "%s/file", directory);
 	(void)snprintf(soft, sizeof(soft), "%s/soft", directory);
 	(void)snprintf(hard, sizeof(hard), "%s/hard", directory);
-	good = __real_change_write(file, "old\n", 0640) && symlink("file", soft) == 0;
+	good = __real_local_write(file, "old\n", 0640) && symlink("file", soft) == 0;
 	(void)!chown(file, 3, 4); /* Only root can. */
-	good = good && stat(file, &before) == 0 && __real_change_write(soft, "longer\n", 0644) &&
+	good = good && stat(file, &before) == 0 && __real_local_write(soft, "longer\n", 0644) &&
 	       file_has(file, "longer") && stat(file, &after) == 0;
-	good = good && link(file, hard) == 0 && __real_change_write(soft, "new", 0644) &&
+	good = good && link(file, hard) == 0 && __real_local_write(soft, "new", 0644) &&
 	       file_has(hard, "new");
 	(void)unlink(file);
 	(void)unlink(soft);
@@ -304,7 +304,7 @@ static void remove_keeps_what_others_have_changed(void **state)
 static void remove_follows_a_new_node_list(void **state)
 {
 	static struct conf f;
-	struct history_change setup = {
+	struct past_changes_change setup = {
 		.before = FILE_OF(PAIR, " expected_votes: 2\n" TWO_NODE),
 		.after = FILE_OF(
 			NODE(1) " node {\n  ring0_addr: 10.0.0.2\n  nodeid: 2\n  name: b\n }\n",
@@ -373,7 +373,7 @@ static void try_faults(int (*command)(int, char **), const char *text, enum mock
 		mock->fault_at = at;
 		(void)mock_run(command, argv);
 		mock->lost = false;
-		if (back && change_is_unfinished())
+		if (back && unfinished_exists())
 			demand(run(setup, "--undo", "--yes") == 0 &&
 			       cluster_has(start.node[0].loaded));
 		else
@@ -400,8 +400,8 @@ static void undo_takes_back_an_unfinished_change_before_a_finished_one(void **st
 	demand(run(set, "--yes", "evict=off") == 0);
 	mock->fault = FAULT_KILL;
 	mock->fault_at = mock->changes + 12;
-	demand(run(set, "--yes", "cold_start=all") == 128 + SIGKILL && change_is_unfinished());
-	demand(change_keeps_the_arbiters());
+	demand(run(set, "--yes", "cold_start=all") == 128 + SIGKILL && unfinished_exists());
+	demand(unfinished_keeps_the_arbiters());
 	demand(run(undo, "--yes") == 0 && loaded("evict: off") && !loaded("cold_start"));
 	demand(run(undo, "--yes") == 0 && cluster_has(one_witness));
 }

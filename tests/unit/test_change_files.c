@@ -16,8 +16,8 @@
 		assert_string_equal(node.file, node.loaded);                                       \
 	} while (0)
 
-bool __wrap_history_had_arbiter(const char *word);
-bool __wrap_history_had_arbiter(const char *word)
+bool __wrap_past_changes_had_arbiter(const char *word);
+bool __wrap_past_changes_had_arbiter(const char *word)
 {
 	return strcmp(word, "w2") == 0;
 }

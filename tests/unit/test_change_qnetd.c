@@ -171,7 +171,7 @@ static void try_faults(bool in, enum mock_fault fault, bool back)
 		mock->fault_at = at;
 		(void)mock_run(command, argv);
 		mock->lost = false;
-		if (back && change_is_unfinished())
+		if (back && unfinished_exists())
 			demand(run(setup, "--undo", "--yes") == 0 && program_is(!in));
 		else
 			demand(mock_run(command, argv) == 0 && program_is(in));
@@ -231,7 +231,7 @@ static void a_copy_of_the_unit_is_found_before_any_change(void **state)
 	mock_reset(pair);
 	mock_put(1, UNIT_WHOLE, "ExecStart=/usr/sbin/corosync-qdevice -f -d");
 	demand(run(setup, "--yes", "witness:w1") == COMMAND_FAILED && said("is in the way"));
-	demand(file_is_untouched() && !change_is_unfinished());
+	demand(file_is_untouched() && !unfinished_exists());
 }
 
 static void a_file_without_ids_stays_without(void **state)

@@ -289,16 +289,16 @@ static void guest_nodes_and_bundles(void **state)
 static void node_states_may_hold_times(void **state)
 {
 	xmlNode *cib = cibxml_read("tests/golden/cib/running.xml");
-	struct cibactive a;
+	struct cibrunning a;
 
 	(void)state;
 	edit(cib->doc, "//node_state", "in_ccm=1798292799");
 	edit(cib->doc, "//node_state", "crmd=1798292799");
-	cibactive_open(&a, cib);
-	assert_int_equal(cibactive_count(&a, cibxml_find(a.c.ids, "db"), ROLE_STARTED), 2);
-	cibsim_replace_dc(cib, cibxml_child(a.c.status, "node_state"));
+	cibrunning_open(&a, cib);
+	assert_int_equal(cibrunning_count(&a, cibxml_find(a.c.ids, "db"), ROLE_STARTED), 2);
+	cibsimulate_replace_dc(cib, cibxml_child(a.c.status, "node_state"));
 	assert_string_equal(cibxml_attribute(cib, "dc-uuid"), "2");
-	cibactive_close(&a);
+	cibrunning_close(&a);
 }
 
 static void node2_is_banned_if_obstacles_keep_all_services_away(void **state)
@@ -364,7 +364,8 @@ static void the_scheduler_accepts_a_recorded_transition_as_done(void **state)
 	skip_without_scheduler();
 	cib = cibxml_read("tests/golden/cib/database.xml");
 	for (int pass = 0; pass < 2; pass++) {
-		xmlNode *graph = cibsim_plan(cib, clock_now_ms() + SCHEDULER_WAIT_MS, &failure);
+		xmlNode *graph = cibsimulate_plan(cib, clock_now_ms() + SCHEDULER_WAIT_MS,
+						  &failure);
 
 		assert_non_null(graph);
 		assert_int_equal(cibgraph_record_all(cib, graph), pass == 0);

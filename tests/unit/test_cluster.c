@@ -45,36 +45,38 @@ static char log_text[8192];
 static char mark[NAME_SIZE]; /* the cluster that has run before */
 static uint32_t marks_written;
 
-enum rc __wrap_confmap_connect(void);
-int __wrap_confmap_fd(void);
-enum rc __wrap_confmap_dispatch(bool *changed);
-enum rc __wrap_confmap_read(struct config_items *items);
-bool __wrap_totemmap_connect(void);
-bool __wrap_totemmap_counts(struct gather_counts *counts);
-bool __wrap_totemmap_force_gather(void);
-bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
-bool __real_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p);
-enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
+enum rc __wrap_cmap_config_connect(void);
+int __wrap_cmap_config_fd(void);
+enum rc __wrap_cmap_config_dispatch(bool *changed);
+enum rc __wrap_cmap_config_read(struct config_items *items);
+bool __wrap_cmap_totem_connect(void);
+bool __wrap_cmap_totem_counts(struct gather_counts *counts);
+bool __wrap_cmap_totem_force_gather(void);
+bool __wrap_sbd_allows(const char *path, const struct policy *y, struct config_problems *p);
+bool __real_sbd_allows(const char *path, const struct policy *y, struct config_problems *p);
+enum rc __wrap_cpg_messages_connect(void (*take)(const struct hello_record *r, void *user),
+				    void *user);
 enum rc __wrap_statefile_read(const char *dir, const char *name, char *line, size_t size);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 void __wrap_nowayout_warn(const char *root, const struct config *c,
 			  struct config_problems *warnings);
-bool __wrap_keptconf_load(const char *path, const struct config_items *refused, struct config *c);
-void __wrap_keptconf_save(const char *path, const struct config_items *items);
-void __wrap_keptconf_forget(const char *path);
+bool __wrap_kept_config_load(const char *path, const struct config_items *refused,
+			     struct config *c);
+void __wrap_kept_config_save(const char *path, const struct config_items *items);
+void __wrap_kept_config_forget(const char *path);
 
-void __wrap_keptconf_forget(const char *path)
+void __wrap_kept_config_forget(const char *path)
 {
 	(void)path;
 }
 
-void __wrap_keptconf_save(const char *path, const struct config_items *items)
+void __wrap_kept_config_save(const char *path, const struct config_items *items)
 {
 	(void)path;
 	(void)items;
 }
 
-bool __wrap_keptconf_load(const char *path, const struct config_items *refused, struct config *c)
+bool __wrap_kept_config_load(const char *path, const struct config_items *refused, struct config *c)
 {
 	(void)path;
 	(void)refused;
@@ -82,19 +84,19 @@ bool __wrap_keptconf_load(const char *path, const struct config_items *refused, 
 	return false;
 }
 
-enum rc __wrap_confmap_connect(void)
+enum rc __wrap_cmap_config_connect(void)
 {
 	return RC_OK;
 }
 
 /* The thread asks for it before it waits again. */
-int __wrap_confmap_fd(void)
+int __wrap_cmap_config_fd(void)
 {
 	atomic_store(&map.handled, atomic_load(&map.reads));
 	return map.fd;
 }
 
-enum rc __wrap_confmap_dispatch(bool *changed)
+enum rc __wrap_cmap_config_dispatch(bool *changed)
 {
 	uint64_t count;
 
@@ -102,7 +104,7 @@ enum rc __wrap_confmap_dispatch(bool *changed)
 	return RC_OK;
 }
 
-enum rc __wrap_confmap_read(struct config_items *items)
+enum rc __wrap_cmap_config_read(struct config_items *items)
 {
 	const uint64_t one = 1;
 	char key[CONFIG_KEY_SIZE];
@@ -117,12 +119,12 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "quorum.device.timeout", "1000");
 	config_add(items, "quorum.device.sync_timeout", "2000");
 	config_add(items, "quorum.device.qarb.end_consensus", map.end_consensus ? "on" : "off");
-	config_add(items, CONFMAP_RELOAD_STATUS, map.refused ? "7" : "1");
-	config_add(items, CONFMAP_READING, map.unread ? "1" : "0");
+	config_add(items, CMAP_CONFIG_RELOAD_STATUS, map.refused ? "7" : "1");
+	config_add(items, CMAP_CONFIG_READING, map.unread ? "1" : "0");
 	if (!map.lacks_key)
-		config_add(items, CONFMAP_FORCE_GATHER, "no");
+		config_add(items, CMAP_CONFIG_FORCE_GATHER, "no");
 	if (map.waits != NULL)
-		config_add(items, CONFMAP_WAIT_FOR_ALL, map.waits);
+		config_add(items, CMAP_CONFIG_WAIT_FOR_ALL, map.waits);
 	if (map.hook != NULL)
 		config_add(items, "quorum.device.qarb.on_arbiter", map.hook);
 	for (const char *const *name = map.arbiters; *name != NULL; name++) {
@@ -140,12 +142,12 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	return RC_OK;
 }
 
-bool __wrap_totemmap_connect(void)
+bool __wrap_cmap_totem_connect(void)
 {
 	return true;
 }
 
-bool __wrap_totemmap_counts(struct gather_counts *counts)
+bool __wrap_cmap_totem_counts(struct gather_counts *counts)
 {
 	uint32_t gathers = atomic_load(&map.gathers);
 
@@ -154,19 +156,20 @@ bool __wrap_totemmap_counts(struct gather_counts *counts)
 	return true;
 }
 
-bool __wrap_totemmap_force_gather(void)
+bool __wrap_cmap_totem_force_gather(void)
 {
 	atomic_fetch_add(&map.forced, 1);
 	return true;
 }
 
-bool __wrap_sbdfile_allows(const char *path, const struct policy *y, struct config_problems *p)
+bool __wrap_sbd_allows(const char *path, const struct policy *y, struct config_problems *p)
 {
 	assert_null(path);
-	return !map.sbd || __real_sbdfile_allows("/proc/version", y, p);
+	return !map.sbd || __real_sbd_allows("/proc/version", y, p);
 }
 
-enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
+enum rc __wrap_cpg_messages_connect(void (*take)(const struct hello_record *r, void *user),
+				    void *user)
 {
 	(void)take;
 	(void)user;
@@ -260,7 +263,7 @@ static void a_daemon_is_not_started_with_what_a_refused_reload_left(void **state
 	log_init(m, PROC_SERVICE);
 	map.arbiters = left;
 	map.refused = true;
-	assert_int_equal(cluster_start(m), RC_OK);
+	assert_int_equal(corosync_thread_start(m), RC_OK);
 	wait_for_reads(1);
 	assert_int_equal(arbiters_in_force(), 0);
 	assert_true(logged("so qarbd waits until a reload succeeds; correct corosync.conf"));

@@ -52,7 +52,7 @@ static void each_cause_is_logged_once(void **state)
 			    "msg=\"corosync refused a request\"");
 	assert_string_equal(next_line(m), "");
 	refusal = CS_ERR_NO_MEMORY;
-	assert_int_equal(confmap_connect(), RC_GONE);
+	assert_int_equal(cmap_config_connect(), RC_GONE);
 	assert_string_equal(next_line(m),
 			    "corosync-call-failed call=cmap_initialize error=CS_ERR_NO_MEMORY "
 			    "msg=\"corosync refused a request\"");

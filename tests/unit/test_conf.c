@@ -332,7 +332,7 @@ static void rests_after(uint32_t rest_ms, const char *first, const char *second)
 	conf_begin(&f, last);
 	f.origin = last;
 	assert_int_equal(EDIT(first, second), COMMAND_DONE);
-	rest_follow_arbiters(&f);
+	rest_key_follow_arbiters(&f);
 	ctl_validate(&f.items, &config);
 	assert_int_equal(config.policy.rest_ms, rest_ms);
 	assert_int_equal(conf_has(&f, "totem.seqno_unchanged_const", "5"), rest_ms != 0);
@@ -351,7 +351,7 @@ static void a_bucket_has_its_own_rest(void **state)
 	rests_after(30000, "witness:w1", BUCKET);
 	conf_set(&f, QARB "rest_ms", "60000");
 	rests_after(60000, BUCKET, NULL);
-	rest_switch_off(&f, "of the profile");
+	rest_key_switch_off(&f, "of the profile");
 	rests_after(60000, BUCKET, NULL);
 }
 

@@ -17,7 +17,7 @@ static char error[200];
 
 static enum rc parse(const char *text)
 {
-	return confile_parse(text, strlen(text), &items, error, sizeof(error));
+	return corosync_conf_parse(text, strlen(text), &items, error, sizeof(error));
 }
 
 static void faults_in_corosync_conf_name_their_line(void **state)
@@ -60,7 +60,7 @@ static void faults_in_corosync_conf_name_their_line(void **state)
 	memset(text, 'a', sizeof(text) - 1);
 	text[sizeof(text) - 1] = 0;
 	assert_int_equal(parse(text), RC_SYNTAX);
-	assert_int_equal(confile_parse("a: \0b", 5, &items, error, sizeof(error)), RC_SYNTAX);
+	assert_int_equal(corosync_conf_parse("a: \0b", 5, &items, error, sizeof(error)), RC_SYNTAX);
 	/* Sections deeper than any real file, and names longer than any key. */
 	for (size_t i = 0; i < 100; i++)
 		memcpy(text + 4 * i, "a {\n", 5);
@@ -78,10 +78,10 @@ static void a_line_is_as_long_as_corosync_takes_it(void **state)
 	(void)state;
 	memset(text, '#', sizeof(text));
 	text[510] = '\n';
-	assert_int_equal(confile_parse(text, 511, &items, error, sizeof(error)), RC_OK);
+	assert_int_equal(corosync_conf_parse(text, 511, &items, error, sizeof(error)), RC_OK);
 	text[510] = '#';
 	text[511] = '\n';
-	assert_int_equal(confile_parse(text, 512, &items, error, sizeof(error)), RC_SYNTAX);
+	assert_int_equal(corosync_conf_parse(text, 512, &items, error, sizeof(error)), RC_SYNTAX);
 	assert_string_equal(error, "line 1: longer than 510 bytes");
 }
 
@@ -122,14 +122,14 @@ static void a_missing_corosync_conf_is_reported_by_its_name(void **state)
 	int fd;
 
 	(void)state;
-	assert_int_equal(confile_read("/nonexistent/c.conf", &items, error, sizeof(error)),
+	assert_int_equal(corosync_conf_read("/nonexistent/c.conf", &items, error, sizeof(error)),
 			 RC_NOTFOUND);
 	assert_non_null(strstr(error, "/nonexistent/c.conf"));
 	fd = mkstemp(path);
 	assert_true(fd >= 0);
 	assert_int_equal(write(fd, "totem {\n", 8), 8);
 	(void)close(fd);
-	assert_int_equal(confile_read(path, &items, error, sizeof(error)), RC_SYNTAX);
+	assert_int_equal(corosync_conf_read(path, &items, error, sizeof(error)), RC_SYNTAX);
 	assert_non_null(strstr(error, ": line 1: the section totem is not closed"));
 	assert_int_equal(strncmp(error, path, strlen(path)), 0);
 	(void)unlink(path);

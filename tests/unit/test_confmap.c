@@ -129,7 +129,7 @@ cs_error_t __wrap_cmap_get(cmap_handle_t handle, const char *key, void *value, s
 	if (i == MAP_COUNT)
 		return CS_ERR_NOT_EXIST;
 	if (map[i].text == NULL) {
-		*(uint8_t *)value = strcmp(key, CONFMAP_READING) == 0 ? reading : flag;
+		*(uint8_t *)value = strcmp(key, CMAP_CONFIG_READING) == 0 ? reading : flag;
 		*type = CMAP_VALUETYPE_UINT8;
 		*size = 1;
 		return CS_OK;
@@ -195,20 +195,20 @@ static int connect_to_map(void **state)
 	flag = reading = 0;
 	reload_status = 0;
 	failing = NULL;
-	return confmap_connect() == RC_OK ? 0 : -1;
+	return cmap_config_connect() == RC_OK ? 0 : -1;
 }
 
 static int leave_map(void **state)
 {
 	(void)state;
-	confmap_close();
+	cmap_config_close();
 	return 0;
 }
 
 static void all_keys_are_read_and_those_not_set_left_out(void **state)
 {
 	(void)state;
-	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(items.count, 6);
 	assert_string_equal(config_find(&items, "totem.cluster_name"), "lab");
 	assert_string_equal(config_find(&items, "nodelist.node.0.nodeid"), "1");
@@ -216,7 +216,7 @@ static void all_keys_are_read_and_those_not_set_left_out(void **state)
 	/* A key that went between its name and its value. */
 	failing = "quorum.device.model";
 	error = CS_ERR_NOT_EXIST;
-	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(items.count, 5);
 }
 
@@ -224,20 +224,20 @@ static void a_reload_under_way_is_waited_for(void **state)
 {
 	(void)state;
 	flag = 1;
-	assert_int_equal(confmap_read(&items), RC_AGAIN);
+	assert_int_equal(cmap_config_read(&items), RC_AGAIN);
 	failing = "config.reload_in_progress";
 	error = CS_ERR_NOT_EXIST;
-	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_int_equal(cmap_config_read(&items), RC_OK);
 }
 
 /* If corosync ends, or is busy, between two keys, the result is no configuration. */
 static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 {
-	static const char *const keys[] = { "quorum.device.model", "nodelist.node.0.nodeid",
-					    "totem.cluster_name",  "totem.token",
-					    "totem.consensus",	   "config.reload_in_progress",
-					    CONFMAP_RELOAD_STATUS, CONFMAP_READING,
-					    CONFMAP_WAIT_FOR_ALL };
+	static const char *const keys[] = { "quorum.device.model",     "nodelist.node.0.nodeid",
+					    "totem.cluster_name",      "totem.token",
+					    "totem.consensus",	       "config.reload_in_progress",
+					    CMAP_CONFIG_RELOAD_STATUS, CMAP_CONFIG_READING,
+					    CMAP_CONFIG_WAIT_FOR_ALL };
 	static const cs_error_t errors[] = { CS_ERR_LIBRARY, CS_ERR_TRY_AGAIN, CS_ERR_BAD_HANDLE,
 					     CS_ERR_NO_MEMORY };
 
@@ -246,7 +246,7 @@ static void a_value_that_cannot_be_had_is_not_one_that_is_not_set(void **state)
 		for (size_t e = 0; e < ARRAY_SIZE(errors); e++) {
 			failing = keys[i];
 			error = errors[e];
-			if (confmap_read(&items) == RC_OK)
+			if (cmap_config_read(&items) == RC_OK)
 				fail_msg("%s with error %d: the read counts as good", keys[i],
 					 (int)error);
 		}
@@ -260,32 +260,32 @@ static void a_value_that_is_too_long_is_named_and_refused(void **state)
 	(void)state;
 	failing = "nodelist.node.0.nodeid";
 	error = CS_ERR_INVALID_PARAM; /* the buffer is too small */
-	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(config_parse(&items, &config, &problems), RC_REFUSED);
 	for (uint32_t i = 0; i < problems.count; i++)
 		if (strncmp(problems.line[i], "nodelist.node.0.nodeid = ", 25) == 0 &&
 		    strstr(problems.line[i], "at most 255 characters") != NULL)
 			failing = NULL;
 	assert_null(failing);
-	assert_int_equal(confmap_read(&items), RC_OK);
+	assert_int_equal(cmap_config_read(&items), RC_OK);
 	assert_int_equal(items.too_long[0], 0);
 }
 
 static void the_state_of_corosync_is_read_as_text(void **state)
 {
 	(void)state;
-	assert_int_equal(confmap_read(&items), RC_OK);
-	assert_null(config_find(&items, CONFMAP_RELOAD_STATUS));
-	assert_string_equal(config_find(&items, CONFMAP_READING), "0");
-	assert_string_equal(config_find(&items, CONFMAP_WAIT_FOR_ALL), "0");
+	assert_int_equal(cmap_config_read(&items), RC_OK);
+	assert_null(config_find(&items, CMAP_CONFIG_RELOAD_STATUS));
+	assert_string_equal(config_find(&items, CMAP_CONFIG_READING), "0");
+	assert_string_equal(config_find(&items, CMAP_CONFIG_WAIT_FOR_ALL), "0");
 	reload_status = CS_OK;
 	reading = 1;
-	assert_int_equal(confmap_read(&items), RC_OK);
-	assert_string_equal(config_find(&items, CONFMAP_RELOAD_STATUS), "1");
-	assert_string_equal(config_find(&items, CONFMAP_READING), "1");
+	assert_int_equal(cmap_config_read(&items), RC_OK);
+	assert_string_equal(config_find(&items, CMAP_CONFIG_RELOAD_STATUS), "1");
+	assert_string_equal(config_find(&items, CMAP_CONFIG_READING), "1");
 	reload_status = -5;
-	assert_int_equal(confmap_read(&items), RC_OK);
-	assert_string_equal(config_find(&items, CONFMAP_RELOAD_STATUS), "-5");
+	assert_int_equal(cmap_config_read(&items), RC_OK);
+	assert_string_equal(config_find(&items, CMAP_CONFIG_RELOAD_STATUS), "-5");
 }
 
 static void no_request_is_sent_during_a_synchronisation(void **state)
@@ -295,15 +295,15 @@ static void no_request_is_sent_during_a_synchronisation(void **state)
 
 	(void)state;
 	probes = 0;
-	assert_int_equal(confmap_read(&all), RC_OK);
+	assert_int_equal(cmap_config_read(&all), RC_OK);
 	requests = probes;
 	assert_true(requests > 10);
 	for (held_from = 1; held_from <= requests; held_from += 3) {
 		probes = 0;
-		assert_int_equal(confmap_read(&all), RC_AGAIN);
+		assert_int_equal(cmap_config_read(&all), RC_AGAIN);
 	}
 	held_from = 0;
-	assert_int_equal(confmap_read(&all), RC_OK);
+	assert_int_equal(cmap_config_read(&all), RC_OK);
 }
 
 int main(void)

@@ -125,13 +125,13 @@ static int start_server(void **state)
 	mock_server_answer_size = sizeof(answer);
 	pid = mock_server_start(mock_server_serve);
 	*state = &pid;
-	return totemmap_connect() ? 0 : -1;
+	return cmap_totem_connect() ? 0 : -1;
 }
 
 static int end_server(void **state)
 {
 	mock_server_end(*(pid_t *)*state);
-	totemmap_close();
+	cmap_totem_close();
 	return 0;
 }
 
@@ -141,13 +141,13 @@ static void no_request_is_sent_during_a_synchronisation(void **state)
 
 	(void)state;
 	for (uint32_t i = 1; i <= 5; i++) {
-		assert_true(totemmap_counts(&counts));
+		assert_true(cmap_totem_counts(&counts));
 		assert_int_equal(counts.commits, 3 * i - 2);
 		assert_int_equal(counts.gathers, 3 * i);
 		ipc_pause(10);
 	}
 	synchronise();
-	assert_false(totemmap_counts(&counts));
+	assert_false(cmap_totem_counts(&counts));
 	assert_int_equal(reads, 15);
 }
 
@@ -157,7 +157,7 @@ static void a_synchronisation_may_begin_between_the_reads(void **state)
 
 	(void)state;
 	synchronise_at = 1;
-	assert_false(totemmap_counts(&counts));
+	assert_false(cmap_totem_counts(&counts));
 	assert_int_equal(reads, 1);
 }
 
@@ -167,10 +167,10 @@ static void a_synchronisation_may_begin_before_the_write(void **state)
 
 	(void)state;
 	synchronise_at = 6;
-	assert_true(totemmap_counts(&counts));
-	assert_true(totemmap_force_gather());
-	assert_true(totemmap_counts(&counts));
-	assert_false(totemmap_force_gather());
+	assert_true(cmap_totem_counts(&counts));
+	assert_true(cmap_totem_force_gather());
+	assert_true(cmap_totem_counts(&counts));
+	assert_false(cmap_totem_force_gather());
 	assert_int_equal(writes, 1);
 }
 
@@ -180,10 +180,10 @@ static void a_long_synchronisation_gets_new_connections(void **state)
 
 	(void)state;
 	synchronise();
-	assert_false(totemmap_connect());
-	assert_true(totemmap_connect());
-	assert_true(totemmap_counts(&counts));
-	assert_true(totemmap_force_gather());
+	assert_false(cmap_totem_connect());
+	assert_true(cmap_totem_connect());
+	assert_true(cmap_totem_counts(&counts));
+	assert_true(cmap_totem_force_gather());
 }
 
 static void only_the_packets_of_links_that_are_up_count(void **state)
@@ -191,9 +191,9 @@ static void only_the_packets_of_links_that_are_up_count(void **state)
 	uint64_t packets;
 
 	(void)state;
-	assert_true(totemmap_packets(2, &packets));
+	assert_true(cmap_totem_packets(2, &packets));
 	assert_int_equal(packets, 200);
-	assert_false(totemmap_packets(3, &packets));
+	assert_false(cmap_totem_packets(3, &packets));
 	assert_int_equal(packets, 0);
 }
 

@@ -16,10 +16,11 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_detect_links(struct health *h);
 void __wrap_detect_pauses(struct health *h) __attribute__((alias("__wrap_detect_links")));
-void __wrap_detect_resources(struct health *h);
-void __wrap_detect_actions(struct health *h) __attribute__((alias("__wrap_detect_resources")));
+void __wrap_detect_unmanaged(struct health *h);
+void __wrap_detect_failed_actions(struct health *h)
+	__attribute__((alias("__wrap_detect_unmanaged")));
 
-void __wrap_detect_resources(struct health *h)
+void __wrap_detect_unmanaged(struct health *h)
 {
 	(void)h;
 }
@@ -29,9 +30,9 @@ void __wrap_detect_links(struct health *h)
 	(void)h;
 }
 
-void __wrap_detect_local(struct health *h);
+void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_local(struct health *h)
+void __wrap_detect_this_node(struct health *h)
 {
 	(void)h;
 }

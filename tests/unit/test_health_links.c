@@ -18,16 +18,18 @@ static struct {
 	uint32_t reads; /* of conf */
 } host;
 
-enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size);
+enum rc __wrap_corosync_conf_read(const char *path, struct config_items *items, char *error,
+				  size_t size);
 enum rc __wrap_peer_name_check(const char *name);
 cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map);
 cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t *value);
 
-enum rc __wrap_confile_read(const char *path, struct config_items *items, char *error, size_t size)
+enum rc __wrap_corosync_conf_read(const char *path, struct config_items *items, char *error,
+				  size_t size)
 {
 	(void)path;
 	host.reads++;
-	return confile_parse(host.conf, strlen(host.conf), items, error, size);
+	return corosync_conf_parse(host.conf, strlen(host.conf), items, error, size);
 }
 
 enum rc __wrap_peer_name_check(const char *name)
@@ -62,9 +64,9 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 	return CS_ERR_NOT_EXIST;
 }
 
-void __wrap_detect_local(struct health *h);
+void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_local(struct health *h)
+void __wrap_detect_this_node(struct health *h)
 {
 	(void)h;
 }

@@ -31,7 +31,7 @@ static void look(struct lab *l, uint32_t i)
 static void restart_both(struct lab *l)
 {
 	for (uint32_t i = 0; i < NODE3; i++)
-		cluster_start(l, i, 101 + i);
+		corosync_thread_start(l, i, 101 + i);
 	lab_run(l, 20000);
 	for (uint32_t i = 0; i < NODE3; i++)
 		assert_int_equal(l->node[i].last_poll, ANSWER_YES);
@@ -54,7 +54,7 @@ static struct lab *replace_without_node3(void)
 static void boot_node3(struct lab *l, uint64_t ring)
 {
 	cluster_cut(NODE3, 0, NO_ANSWER);
-	cluster_start(l, NODE3, 203);
+	corosync_thread_start(l, NODE3, 203);
 	cluster_ring(l, ring);
 	lab_run(l, 20000);
 }
@@ -146,7 +146,7 @@ static void the_sync_gives_all_nodes_the_vote(void **state)
 
 	(void)state;
 	paths[NODE3][0].leads_further = NEW - OLD;
-	cluster_start(l, NODE3, 203);
+	corosync_thread_start(l, NODE3, 203);
 	lab_run(l, 20000);
 	has_lists = false;
 	health_of(l, 0, 0);
@@ -162,7 +162,7 @@ static void only_a_restart_forgets_a_node_that_has_left(void **state)
 	(void)state;
 	cluster_ring(l, 3);
 	cluster_ring(l, 4);
-	cluster_start(l, NODE3, 203);
+	corosync_thread_start(l, NODE3, 203);
 	lab_run(l, 60000);
 	assert_true(l->node[NODE3].arb.quorate);
 	assert_false(l->node[0].arb.quorate);

@@ -21,7 +21,7 @@ cs_error_t __wrap_cmap_get_uint64(cmap_handle_t handle, const char *key, uint64_
 cs_error_t __wrap_cmap_get_float(cmap_handle_t handle, const char *key, float *value);
 const struct inquiry *__wrap_inquiry_await(const struct health *h);
 void __wrap_detect_links(struct health *h);
-void __wrap_detect_local(struct health *h) __attribute__((alias("__wrap_detect_links")));
+void __wrap_detect_this_node(struct health *h) __attribute__((alias("__wrap_detect_links")));
 
 enum rc __wrap_peer_name_check(const char *name)
 {

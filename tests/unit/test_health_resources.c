@@ -53,9 +53,9 @@ void __wrap_detect_links(struct health *h)
 	(void)h;
 }
 
-void __wrap_detect_local(struct health *h);
+void __wrap_detect_this_node(struct health *h);
 
-void __wrap_detect_local(struct health *h)
+void __wrap_detect_this_node(struct health *h)
 {
 	(void)h;
 }

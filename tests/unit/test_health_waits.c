@@ -46,7 +46,7 @@ static void each_wait_after_a_power_cut_has_its_countdown(void **state)
 
 	(void)state;
 	l->node[1].up = false;
-	cluster_start(l, 0, 111);
+	corosync_thread_start(l, 0, 111);
 	cluster_ring(l, 1);
 	waits = follow_waits(l);
 	assert_int_not_equal(waits & WAIT_BIT(OWN_SLOT), 0);
@@ -66,7 +66,7 @@ static void each_wait_after_a_clean_stop_has_its_countdown(void **state)
 	lab_run(l, 3000);
 	assert_true(l->node[0].left);
 	l->policy.cold_start = COLD_START_ANY;
-	cluster_start(l, 0, 111);
+	corosync_thread_start(l, 0, 111);
 	cluster_ring(l, 1);
 	assert_int_equal(follow_waits(l) & expected, expected);
 	free(l);
@@ -119,7 +119,7 @@ static void a_cold_start_has_no_countdown(void **state)
 	cluster_ring(l, 1);
 	lab_run(l, 4000);
 	l->node[0].up = false;
-	cluster_start(l, 1, 202);
+	corosync_thread_start(l, 1, 202);
 	cluster_ring(l, 2);
 	lab_run(l, 45000);
 	cluster_ask(l, 1, 0);
@@ -153,7 +153,7 @@ static void no_countdown_runs_without_the_arbiters(void **state)
 
 	(void)state;
 	l->node[1].up = false;
-	cluster_start(l, 0, 111);
+	corosync_thread_start(l, 0, 111);
 	cluster_ring(l, 1);
 	lab_run(l, 200);
 	cluster_ask(l, 0, 0);

@@ -138,13 +138,13 @@ static void a_new_daemon_has_the_weights_without_a_lease(void **state)
 
 	assert_true(dprintf(fd, "no-number\nold 1\nlarge 4294967296\n") > 0);
 	assert_int_equal(close(fd), 0);
-	weightfile_load(shm, path);
+	weight_file_load(shm, path);
 	assert_int_equal(published_sum(0), 1);
 	assert_int_equal(ask(IPC_WEIGHT, "kept", 20, 0, 0), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT, "leased", 300, 3000, 0), RC_OK);
 	assert_int_equal(ask(IPC_WEIGHT_CLEAR, "old", 0, 0, 0), RC_OK);
 	assert_int_equal(open_shm(state), 0);
-	weightfile_load(shm, path);
+	weight_file_load(shm, path);
 	assert_int_equal(unlink(path), 0);
 	assert_int_equal(published_sum(0), 20);
 }

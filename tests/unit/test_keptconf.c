@@ -44,7 +44,7 @@ static int save(void **state)
 	config_add(&items, "quorum.device.sync_timeout", "2000");
 	config_add(&items, "quorum.device.qarb.disk", "san1");
 	config_add(&items, "quorum.device.qarb.on_arbiter", "/bin/true a b");
-	keptconf_save(path, &items);
+	kept_config_save(path, &items);
 	return 0;
 }
 
@@ -58,9 +58,9 @@ static void a_typo_or_a_missing_arbiter_leaves_it_in_force(void **state)
 {
 	(void)state;
 	config_add(&items, "quorum.device.qarb.dead_msec", "1");
-	assert_true(keptconf_load(path, &items, &config));
+	assert_true(kept_config_load(path, &items, &config));
 	items.count = 0;
-	assert_true(keptconf_load(path, &items, &config));
+	assert_true(kept_config_load(path, &items, &config));
 	assert_string_equal(config.arbiter[0].label, "san1");
 	assert_string_equal(config.on_arbiter, "/bin/true a b");
 }
@@ -69,7 +69,7 @@ static void a_new_arbiter_ends_it(void **state)
 {
 	(void)state;
 	config_add(&items, "quorum.device.qarb.disk", "san2");
-	assert_false(keptconf_load(path, &items, &config));
+	assert_false(kept_config_load(path, &items, &config));
 }
 
 static void another_corosync_must_have_the_same_cluster(void **state)
@@ -85,7 +85,7 @@ static void another_corosync_must_have_the_same_cluster(void **state)
 	(void)state;
 	corosync_pid = getppid();
 	config_add(&items, "quorum.device.qarb.dead_msec", "1");
-	assert_true(keptconf_load(path, &items, &config));
+	assert_true(kept_config_load(path, &items, &config));
 	for (size_t i = 0; i < ARRAY_SIZE(changes); i++) {
 		changed.count = 0;
 		for (uint32_t k = 0; k < items.count; k++) {
@@ -94,7 +94,7 @@ static void another_corosync_must_have_the_same_cluster(void **state)
 		}
 		if (changes[i][1] != NULL)
 			config_add(&changed, changes[i][0], changes[i][1]);
-		assert_false(keptconf_load(path, &changed, &config));
+		assert_false(kept_config_load(path, &changed, &config));
 	}
 }
 
@@ -102,17 +102,17 @@ static void it_is_checked_again(void **state)
 {
 	(void)state;
 	config_add(&items, "quorum.device.qarb.of_a_later_release", "1");
-	keptconf_save(path, &items);
-	assert_false(keptconf_load(path, &items, &config));
+	kept_config_save(path, &items);
+	assert_false(kept_config_load(path, &items, &config));
 }
 
 static void a_damaged_file_is_ignored(void **state)
 {
 	(void)state;
 	assert_int_equal(truncate(path, 4096), 0);
-	assert_false(keptconf_load(path, &items, &config));
+	assert_false(kept_config_load(path, &items, &config));
 	assert_int_equal(truncate(path, 0), 0);
-	assert_false(keptconf_load(path, &items, &config));
+	assert_false(kept_config_load(path, &items, &config));
 }
 
 int main(void)

@@ -206,44 +206,44 @@ enum rc __wrap_peer_name_check(const char *name)
 static void echo_hello(const struct hello_record *r, void *user)
 {
 	(void)user;
-	assert_int_equal(hellocpg_send(r), RC_OK);
+	assert_int_equal(cpg_messages_send(r), RC_OK);
 }
 
 static void echo_pair(const struct pair_heard *heard, void *user)
 {
 	(void)user;
-	assert_int_equal(hellocpg_send_pair(&heard->hello), RC_OK);
+	assert_int_equal(cpg_messages_send_pair(&heard->hello), RC_OK);
 }
 
 static void echo_decree(uint32_t node_id, const struct decree_notice *notice, void *user)
 {
 	(void)node_id;
 	(void)user;
-	assert_int_equal(hellocpg_send_decree(notice), RC_OK);
+	assert_int_equal(cpg_messages_send_decree(notice), RC_OK);
 }
 
 static void echo_poison(uint32_t node_id, uint32_t target_id, void *user)
 {
 	(void)node_id;
 	(void)user;
-	assert_int_equal(hellocpg_send_poison(target_id), RC_OK);
+	assert_int_equal(cpg_messages_send_poison(target_id), RC_OK);
 }
 
 static void echo_renewal(uint32_t node_id, const struct renewal_message *r, void *user)
 {
 	(void)node_id;
 	(void)user;
-	assert_int_equal(hellocpg_send_renewal(r), RC_OK);
+	assert_int_equal(cpg_messages_send_renewal(r), RC_OK);
 }
 
 static int join_group(void **state)
 {
 	(void)state;
-	hellocpg_take_pair(echo_pair);
-	hellocpg_take_decrees(echo_decree);
-	hellocpg_take_poison(echo_poison);
-	hellocpg_take_renewals(echo_renewal);
-	return hellocpg_connect(echo_hello, NULL) == RC_OK ? 0 : -1;
+	cpg_messages_take_pair(echo_pair);
+	cpg_messages_take_decrees(echo_decree);
+	cpg_messages_take_poison(echo_poison);
+	cpg_messages_take_renewals(echo_renewal);
+	return cpg_messages_connect(echo_hello, NULL) == RC_OK ? 0 : -1;
 }
 
 static void hear(size_t size)
@@ -318,7 +318,7 @@ static void hello_of_a_pair(void **state)
 	};
 
 	(void)state;
-	assert_int_equal(hellocpg_send_pair(&hello), RC_OK);
+	assert_int_equal(cpg_messages_send_pair(&hello), RC_OK);
 	assert_exchanged("hello-pair", assert_begins_as_recorded);
 }
 

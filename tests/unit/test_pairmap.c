@@ -35,15 +35,15 @@ enum rc __wrap_statefile_write(const char *dir, const char *name, const char *li
 }
 
 static struct shm m;
-static struct pairmap map;
+static struct cmap_pair map;
 
 /* returns: the pact that the decider gets. */
 static uint32_t boot(void)
 {
-	map = (struct pairmap){ 0 };
+	map = (struct cmap_pair){ 0 };
 	atomic_store(&m.sbd_pact, SBD_PACT_NONE);
-	pairmap_recall(&map, &m);
-	(void)pairmap_follow(&map, &m);
+	cmap_pair_recall(&map, &m);
+	(void)cmap_pair_follow(&map, &m);
 	return atomic_load(&m.sbd_pact);
 }
 
@@ -67,7 +67,7 @@ static void each_pact_outlasts_a_boot(void **state)
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(pacts); i++) {
 		atomic_store(&m.sbd_pact, pacts[i]);
-		(void)pairmap_follow(&map, &m);
+		(void)cmap_pair_follow(&map, &m);
 		assert_int_equal(boot(), pacts[i]);
 	}
 	assert_string_equal(stored, "current");

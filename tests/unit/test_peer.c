@@ -25,17 +25,17 @@ static enum rc connect_votes(void)
 
 static enum rc connect_map(void)
 {
-	enum rc rc = confmap_connect();
+	enum rc rc = cmap_config_connect();
 
-	confmap_close();
+	cmap_config_close();
 	return rc;
 }
 
 static enum rc connect_group(void)
 {
-	enum rc rc = hellocpg_connect(NULL, NULL);
+	enum rc rc = cpg_messages_connect(NULL, NULL);
 
-	hellocpg_close();
+	cpg_messages_close();
 	return rc;
 }
 

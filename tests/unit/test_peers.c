@@ -102,10 +102,10 @@ static int meet(int argc, char **argv)
 	uint32_t self;
 
 	(void)argc, (void)argv;
-	(void)peers_join(&c.nodes, &self);
-	peers_refuse_if_claimed(&c);
-	peers_await(&c, 0);
-	(void)peers_meet(0, &lost);
+	(void)cpg_barrier_join(&c.nodes, &self);
+	cpg_barrier_refuse_if_claimed(&c);
+	cpg_barrier_await(&c, 0);
+	(void)cpg_barrier_meet(0, &lost);
 	return COMMAND_DONE;
 }
 

@@ -182,16 +182,16 @@ static void sums_are_those_of_the_values(void **state)
 	(void)state;
 	memset(&s, 0, sizeof(s));
 	for (int i = 0; i < 99; i++)
-		disk_latency_add(&s, 124);
-	disk_latency_add(&s, 125);
+		disk_probe_add(&s, 124);
+	disk_probe_add(&s, 125);
 	assert_int_equal(s.bucket[0], 99);
 	assert_int_equal(s.bucket[1], 1);
-	assert_int_equal(disk_latency_within_us(&s, 990), 125);
-	assert_int_equal(disk_latency_within_us(&s, 1000), 125);
+	assert_int_equal(disk_probe_within_us(&s, 990), 125);
+	assert_int_equal(disk_probe_within_us(&s, 1000), 125);
 	assert_int_equal(s.worst_us, 125);
-	disk_latency_add(&s, UINT64_MAX / 2);
-	assert_int_equal(s.bucket[DISK_LATENCY_BUCKETS - 1], 1);
-	assert_int_equal(disk_latency_within_us(&s, 1000), UINT64_MAX / 2);
+	disk_probe_add(&s, UINT64_MAX / 2);
+	assert_int_equal(s.bucket[DISK_PROBE_BUCKETS - 1], 1);
+	assert_int_equal(disk_probe_within_us(&s, 1000), UINT64_MAX / 2);
 }
 
 static void dead_ms_leaves_the_beat_its_room(void **state)
@@ -229,7 +229,7 @@ static void no_dead_ms_is_advised_that_is_refused(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		const char *line = disk_latency_advise(table[i].beat_us);
+		const char *line = disk_probe_advise(table[i].beat_us);
 
 		if (strncmp(line, table[i].line, strlen(table[i].line)) != 0)
 			fail_msg("'%s' is not '%s...'", line, table[i].line);
@@ -260,11 +260,11 @@ static void a_witness_is_judged_by_its_line_and_its_storage(void **state)
 		uint64_t round_trip_ms;
 
 		for (int k = 1; k >= 0; k--) {
-			disk_latency_add(&reads, table[i].read[k] * 1000);
+			disk_probe_add(&reads, table[i].read[k] * 1000);
 			if (table[i].write[k] != 0)
-				disk_latency_add(&writes, table[i].write[k] * 1000);
+				disk_probe_add(&writes, table[i].write[k] * 1000);
 		}
-		assert_int_equal(disk_latency_of_witness(&reads, &writes, &round_trip_ms),
+		assert_int_equal(disk_probe_of_witness(&reads, &writes, &round_trip_ms),
 				 table[i].beat * 1000);
 		assert_int_equal(round_trip_ms, table[i].round_trip);
 	}

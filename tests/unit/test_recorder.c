@@ -58,7 +58,7 @@ int __wrap_sync_file_range(int fd, off_t offset, off_t count, unsigned int flags
 static void record(const char *line)
 {
 	assert_true(queue_put(&m->trace.queue, line, (uint32_t)strlen(line)));
-	recorder_take();
+	flight_recorder_take();
 }
 
 static void record_event(void)
@@ -137,7 +137,7 @@ static int start(void **state)
 	m = shm_create();
 	assert_non_null(m);
 	log_init(m, PROC_SERVICE);
-	recorder_open(m);
+	flight_recorder_open(m);
 	return 0;
 }
 
@@ -155,7 +155,7 @@ static void the_time_of_day_stands_before_what_it_is_for(void **state)
 	record(TICK);
 	day_ms += 3600000;
 	record(TICK);
-	assert_int_equal(recorder_flush(file, sizeof(file)), RC_OK);
+	assert_int_equal(flight_recorder_flush(file, sizeof(file)), RC_OK);
 	assert_string_equal(file, path_of(live_dir, 101));
 	assert_int_equal(call(replay_main, "replay", file, NULL), 0);
 	assert_non_null(strstr(out, "all actions match: 3 events"));
@@ -175,7 +175,7 @@ static void an_idle_node_keeps_two_files_and_saves_none(void **state)
 	(void)usleep(100000);
 	assert_int_equal(count_of(live_dir), 2);
 	assert_int_equal(count_of(saved_dir), 2);
-	assert_true(recorder_retry_ms() == UINT64_MAX);
+	assert_true(flight_recorder_retry_ms() == UINT64_MAX);
 }
 
 static void an_event_is_saved_with_what_came_before_and_after(void **state)
@@ -186,10 +186,10 @@ static void an_event_is_saved_with_what_came_before_and_after(void **state)
 	assert_true(size_of(saved_dir, 103) >= MIB && is_saved(103) && is_saved(104));
 	record(TICK);
 	assert_false(is_saved(104));
-	ahead_ms += recorder_retry_ms() - clock_now_ms();
-	recorder_take();
+	ahead_ms += flight_recorder_retry_ms() - clock_now_ms();
+	flight_recorder_take();
 	WAIT_UNTIL(flushes == 4);
-	assert_true(is_saved(104) && recorder_retry_ms() == UINT64_MAX);
+	assert_true(is_saved(104) && flight_recorder_retry_ms() == UINT64_MAX);
 	assert_int_equal(call(replay_main, "replay", path_of(saved_dir, 104), NULL), 0);
 	assert_non_null(strstr(out, "all actions match: 2 events"));
 }
@@ -288,7 +288,7 @@ static void a_clean_stop_saves_the_rest(void **state)
 	(void)state;
 	record(TICK);
 	atomic_store(&m->ending, 1);
-	recorder_close();
+	flight_recorder_close();
 	assert_true(is_saved(190));
 }
 
@@ -297,7 +297,7 @@ static void a_start_saves_what_a_crash_has_left(void **state)
 	(void)state;
 	text("run/trace-000000191.txt", BEGIN);
 	atomic_store(&m->ending, 0);
-	recorder_open(m);
+	flight_recorder_open(m);
 	WAIT_UNTIL(is_saved(191));
 	assert_int_equal(size_of(saved_dir, 191), strlen(BEGIN));
 }

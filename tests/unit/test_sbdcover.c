@@ -20,7 +20,7 @@
 
 static const struct {
 	struct sbd_times sbd;
-	struct cibfence cib;
+	struct fences_first cib;
 	bool covers;
 	const char *cure; /* a part of it; NULL: nothing is lacking */
 } table[] = {
@@ -50,9 +50,9 @@ static void pacemaker_must_wait_35_s_longer_than_the_watchdog(void **state)
 {
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		uint32_t spare_s = sbdcover_spare_s(&table[i].sbd, &table[i].cib);
-		char cure[SBDCOVER_CURE_SIZE];
-		bool lacks = sbdcover_is_lacking(&table[i].sbd, &table[i].cib, &usual, cure);
+		uint32_t spare_s = sbd_cover_spare_s(&table[i].sbd, &table[i].cib);
+		char cure[SBD_COVER_CURE_SIZE];
+		bool lacks = sbd_cover_is_lacking(&table[i].sbd, &table[i].cib, &usual, cure);
 
 		if (timing_sbd_covers(&usual, spare_s) != table[i].covers ||
 		    lacks != (table[i].cure != NULL) || lacks != (cure[0] != 0) ||

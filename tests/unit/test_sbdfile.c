@@ -6,7 +6,7 @@
 
 static struct config_problems warnings;
 static char path[BLKDEV_PATH_SIZE];
-static sbdfile_ask *ask; /* NULL: no disk may be waited for */
+static sbd_ask *ask; /* NULL: no disk may be waited for */
 
 static enum rc check_text(const char *text, uint32_t sync_timeout_ms)
 {
@@ -16,7 +16,7 @@ static enum rc check_text(const char *text, uint32_t sync_timeout_ms)
 	y.sync_timeout_ms = sync_timeout_ms;
 	assert_true(fixture_file("disk", 0, path));
 	assert_true(fixture_put(path, text, strlen(text), 0));
-	return sbdfile_warn(path, ask, &y, &warnings);
+	return sbd_warn(path, ask, &y, &warnings);
 }
 
 /* Two disks of sbd, the first of which cannot be read. */
@@ -111,7 +111,7 @@ static void what_is_no_file_is_reported(void **state)
 	(void)state;
 	memset(&y, 0, sizeof(y));
 	warnings.count = 0;
-	assert_int_equal(sbdfile_warn("/", NULL, &y, &warnings), RC_IO);
+	assert_int_equal(sbd_warn("/", NULL, &y, &warnings), RC_IO);
 	assert_int_equal(warnings.count, 0);
 }
 
@@ -135,7 +135,7 @@ static void a_given_file_that_is_not_there_is_reported(void **state)
 	(void)state;
 	memset(&y, 0, sizeof(y));
 	warnings.count = 0;
-	assert_int_equal(sbdfile_warn("/nonexistent/sbd", NULL, &y, &warnings), RC_NOTFOUND);
+	assert_int_equal(sbd_warn("/nonexistent/sbd", NULL, &y, &warnings), RC_NOTFOUND);
 	assert_int_equal(warnings.count, 0);
 }
 
@@ -143,7 +143,7 @@ static uint32_t limit_of(const char *text)
 {
 	assert_true(fixture_file("disk", 0, path));
 	assert_true(fixture_put(path, text, strlen(text), 0));
-	return sbdfile_sync_limit_ms(path);
+	return sbd_sync_limit_ms(path);
 }
 
 static void sync_timeout_is_limited_by_the_watchdog(void **state)
@@ -163,7 +163,7 @@ static void sync_timeout_is_limited_by_the_watchdog(void **state)
 	};
 
 	(void)state;
-	assert_int_equal(sbdfile_sync_limit_ms("/nonexistent/sbd"), 3000);
+	assert_int_equal(sbd_sync_limit_ms("/nonexistent/sbd"), 3000);
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++)
 		assert_int_equal(limit_of(table[i].text), table[i].limit_ms);
 }
@@ -193,7 +193,7 @@ static struct sbd_times times_of(const char *text)
 {
 	assert_true(fixture_file("disk", 0, path));
 	assert_true(fixture_put(path, text, strlen(text), 0));
-	return sbdfile_times(path);
+	return sbd_read_times(path);
 }
 
 static void the_times_count_only_if_sbd_watches_the_quorum(void **state)

@@ -134,8 +134,8 @@ static bool is_snapshot(const char *line, size_t length)
 	const char *data = memmem(line, length, " data=", 6);
 	uint8_t bytes[256]; /* as in fuzz_trace.c */
 
-	return data != NULL &&
-	       tracesnap_read(data + 6, (size_t)(line + length - data) - 6, bytes, sizeof(bytes));
+	return data != NULL && tracesnapshot_read(data + 6, (size_t)(line + length - data) - 6,
+						  bytes, sizeof(bytes));
 }
 
 static void take_trace(const char *name)

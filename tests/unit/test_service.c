@@ -29,8 +29,8 @@ enum { LOG_SIZE = 16384 };
 
 static const char *failing; /* the function that fails */
 
-enum rc __wrap_cibwatch_start(struct shm *shm);
-enum rc __wrap_cluster_start(struct shm *shm);
+enum rc __wrap_saved_cib_start(struct shm *shm);
+enum rc __wrap_corosync_thread_start(struct shm *shm);
 enum rc __wrap_ipc_server_open(struct shm *shm, void *loop);
 qb_loop_t *__real_qb_loop_create(void);
 qb_loop_t *__wrap_qb_loop_create(void);
@@ -38,7 +38,7 @@ void __wrap_qb_loop_run(qb_loop_t *loop);
 void __wrap_log_sink_open(bool foreground, bool debug);
 void __wrap_log_sink_write(enum log_level level, const char *text);
 void __wrap_log_sink_close(void);
-void __wrap_recorder_open(struct shm *shm);
+void __wrap_flight_recorder_open(struct shm *shm);
 void __wrap_log_sink_save_blackbox(void);
 void __wrap_qdevice_socket_open(struct shm *shm, qb_loop_t *loop, const char *dir);
 
@@ -47,13 +47,13 @@ static bool fails(const char *what)
 	return failing != NULL && strcmp(failing, what) == 0;
 }
 
-enum rc __wrap_cibwatch_start(struct shm *shm)
+enum rc __wrap_saved_cib_start(struct shm *shm)
 {
 	(void)shm;
 	return RC_OK;
 }
 
-enum rc __wrap_cluster_start(struct shm *shm)
+enum rc __wrap_corosync_thread_start(struct shm *shm)
 {
 	(void)shm;
 	if (fails("all"))
@@ -99,7 +99,7 @@ void __wrap_log_sink_close(void)
 {
 }
 
-void __wrap_recorder_open(struct shm *shm)
+void __wrap_flight_recorder_open(struct shm *shm)
 {
 	(void)shm;
 }

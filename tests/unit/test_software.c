@@ -8,7 +8,7 @@
 static const char *report(const char *resources)
 {
 	static char text[1024];
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 	xmlNode *cib;
 	FILE *out;
 
@@ -16,12 +16,12 @@ static const char *report(const char *resources)
 		       "<cib><configuration><resources>%s</resources></configuration></cib>",
 		       resources);
 	cib = cibxml_parse(text);
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	text[0] = 0;
 	out = fmemopen(text, sizeof(text), "w");
 	software_report(&c, out);
 	assert_int_equal(fclose(out), 0);
-	cibusage_close(&c);
+	cibservices_close(&c);
 	cibxml_free(cib);
 	return text;
 }

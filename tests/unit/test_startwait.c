@@ -50,9 +50,9 @@ uint64_t __wrap_clock_now_ms(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
 bool __wrap_notify_ready(void);
 xmlNode *__wrap_cibxml_read(const char *path);
-const struct ipc_status *__wrap_change_ask_qarbd(void);
-bool __wrap_change_run(const char *const argv[], bool report);
-bool __wrap_change_write(const char *path, const char *text, unsigned int mode);
+const struct ipc_status *__wrap_local_ask_qarbd(void);
+bool __wrap_local_run(const char *const argv[], bool report);
+bool __wrap_local_write(const char *path, const char *text, unsigned int mode);
 bool __wrap_node_mark(const char *path, bool present);
 char *__wrap_node_load(const char *path);
 int __wrap_access(const char *path, int mode);
@@ -89,7 +89,7 @@ xmlNode *__wrap_cibxml_read(const char *path)
 	return cibxml_parse(boot->cib != NULL ? boot->cib : CIB("", CLONE("true")));
 }
 
-const struct ipc_status *__wrap_change_ask_qarbd(void)
+const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
 	static struct ipc_status s = { .node_count = 3, .arb.node_id = 2 };
 
@@ -105,7 +105,7 @@ const struct ipc_status *__wrap_change_ask_qarbd(void)
 	return has_passed(boot->silent_s) ? NULL : &s;
 }
 
-bool __wrap_change_run(const char *const argv[], bool report)
+bool __wrap_local_run(const char *const argv[], bool report)
 {
 	const char *answer = "";
 
@@ -123,7 +123,7 @@ bool __wrap_change_run(const char *const argv[], bool report)
 	} else {
 		answer = boot->pacemaker_ran ? "8123456" : "0";
 	}
-	change_output = status_text("%s", answer);
+	local_output = status_text("%s", answer);
 	return true;
 }
 
@@ -133,7 +133,7 @@ bool __wrap_node_mark(const char *path, bool present)
 	return true;
 }
 
-bool __wrap_change_write(const char *path, const char *text, unsigned int mode)
+bool __wrap_local_write(const char *path, const char *text, unsigned int mode)
 {
 	(void)mode;
 	if (strstr(path, "reason") == NULL)
@@ -175,7 +175,7 @@ static void play(const struct boot *cases, size_t count)
 		started_s = UNTOUCHED;
 		has_reason = boot->crashed;
 		record[0] = joined[0] = '\0';
-		assert_true(startwait_run());
+		assert_true(boot_wait_run());
 		assert_int_equal(started_s, boot->start_s);
 		assert_true(ready_ms <= 10000);
 		assert_false(has_record);

@@ -28,37 +28,38 @@ static void (*deliver)(const struct hello_record *r, void *user);
 static void *deliver_to;
 static struct hello_record in_ring;
 
-enum rc __wrap_confmap_connect(void);
-int __wrap_confmap_fd(void);
-enum rc __wrap_confmap_dispatch(bool *changed);
-enum rc __wrap_confmap_read(struct config_items *items);
-enum rc __wrap_confmap_set(const char *key, uint32_t value);
-enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user);
-int __wrap_hellocpg_fd(void);
-enum rc __wrap_hellocpg_send(const struct hello_record *r);
-enum rc __wrap_hellocpg_dispatch(void);
+enum rc __wrap_cmap_config_connect(void);
+int __wrap_cmap_config_fd(void);
+enum rc __wrap_cmap_config_dispatch(bool *changed);
+enum rc __wrap_cmap_config_read(struct config_items *items);
+enum rc __wrap_cmap_config_set(const char *key, uint32_t value);
+enum rc __wrap_cpg_messages_connect(void (*take)(const struct hello_record *r, void *user),
+				    void *user);
+int __wrap_cpg_messages_fd(void);
+enum rc __wrap_cpg_messages_send(const struct hello_record *r);
+enum rc __wrap_cpg_messages_dispatch(void);
 enum rc __wrap_statefile_write(const char *dir, const char *name, const char *line);
 bool __wrap_sbd_is_in_use(void);
-uint32_t __wrap_sbdfile_sync_limit_ms(const char *path);
-void __wrap_keptconf_save(const char *path, const struct config_items *items);
+uint32_t __wrap_sbd_sync_limit_ms(const char *path);
+void __wrap_kept_config_save(const char *path, const struct config_items *items);
 
-void __wrap_keptconf_save(const char *path, const struct config_items *items)
+void __wrap_kept_config_save(const char *path, const struct config_items *items)
 {
 	(void)path;
 	(void)items;
 }
 
-enum rc __wrap_confmap_connect(void)
+enum rc __wrap_cmap_config_connect(void)
 {
 	return RC_OK;
 }
 
-int __wrap_confmap_fd(void)
+int __wrap_cmap_config_fd(void)
 {
 	return map_fd;
 }
 
-enum rc __wrap_confmap_dispatch(bool *changed)
+enum rc __wrap_cmap_config_dispatch(bool *changed)
 {
 	eventfd_t count;
 
@@ -74,7 +75,7 @@ static void add_number(struct config_items *items, const char *key, uint32_t val
 	config_add(items, key, text);
 }
 
-enum rc __wrap_confmap_read(struct config_items *items)
+enum rc __wrap_cmap_config_read(struct config_items *items)
 {
 	memset(items, 0, sizeof(*items));
 	config_add(items, "totem.cluster_name", "lab");
@@ -86,28 +87,28 @@ enum rc __wrap_confmap_read(struct config_items *items)
 	config_add(items, "quorum.device.qarb.rest_ms", "10000");
 	config_add(items, "quorum.device.qarb.arbiter.a.type", "disk");
 	config_add(items, "quorum.device.qarb.arbiter.a.label", "a");
-	config_add(items, CONFMAP_RELOAD_STATUS, refused ? "7" : "1");
+	config_add(items, CMAP_CONFIG_RELOAD_STATUS, refused ? "7" : "1");
 	add_number(items, "quorum.device.sync_timeout", sync_ms);
-	add_number(items, CONFMAP_SYNC_TIMEOUT, recorded_ms);
-	add_number(items, CONFMAP_STRETCH, recorded_stretch_ms);
-	add_number(items, CONFMAP_WAIT, recorded_wait_ms);
+	add_number(items, CMAP_CONFIG_SYNC_TIMEOUT, recorded_ms);
+	add_number(items, CMAP_CONFIG_STRETCH, recorded_stretch_ms);
+	add_number(items, CMAP_CONFIG_WAIT, recorded_wait_ms);
 	add_number(items, "quorum.device.timeout", timeout_ms);
-	add_number(items, CONFMAP_TIMEOUT, recorded_timeout_ms);
-	add_number(items, CONFMAP_GRACE, recorded_grace_ms);
+	add_number(items, CMAP_CONFIG_TIMEOUT, recorded_timeout_ms);
+	add_number(items, CMAP_CONFIG_GRACE, recorded_grace_ms);
 	return RC_OK;
 }
 
-enum rc __wrap_confmap_set(const char *key, uint32_t value)
+enum rc __wrap_cmap_config_set(const char *key, uint32_t value)
 {
-	if (strcmp(key, CONFMAP_SYNC_TIMEOUT) == 0) {
+	if (strcmp(key, CMAP_CONFIG_SYNC_TIMEOUT) == 0) {
 		recorded_ms = value;
-	} else if (strcmp(key, CONFMAP_STRETCH) == 0) {
+	} else if (strcmp(key, CMAP_CONFIG_STRETCH) == 0) {
 		recorded_stretch_ms = value;
-	} else if (strcmp(key, CONFMAP_WAIT) == 0) {
+	} else if (strcmp(key, CMAP_CONFIG_WAIT) == 0) {
 		recorded_wait_ms = value;
-	} else if (strcmp(key, CONFMAP_TIMEOUT) == 0) {
+	} else if (strcmp(key, CMAP_CONFIG_TIMEOUT) == 0) {
 		recorded_timeout_ms = value;
-	} else if (strcmp(key, CONFMAP_GRACE) == 0) {
+	} else if (strcmp(key, CMAP_CONFIG_GRACE) == 0) {
 		recorded_grace_ms = value;
 	} else if (strcmp(key, "quorum.device.timeout") == 0) {
 		timeout_ms = value;
@@ -119,19 +120,20 @@ enum rc __wrap_confmap_set(const char *key, uint32_t value)
 	return RC_OK;
 }
 
-enum rc __wrap_hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
+enum rc __wrap_cpg_messages_connect(void (*take)(const struct hello_record *r, void *user),
+				    void *user)
 {
 	deliver = take;
 	deliver_to = user;
 	return RC_OK;
 }
 
-int __wrap_hellocpg_fd(void)
+int __wrap_cpg_messages_fd(void)
 {
 	return ring_fd;
 }
 
-enum rc __wrap_hellocpg_send(const struct hello_record *r)
+enum rc __wrap_cpg_messages_send(const struct hello_record *r)
 {
 	in_ring = *r;
 	if (!ring_broken)
@@ -139,7 +141,7 @@ enum rc __wrap_hellocpg_send(const struct hello_record *r)
 	return RC_OK;
 }
 
-enum rc __wrap_hellocpg_dispatch(void)
+enum rc __wrap_cpg_messages_dispatch(void)
 {
 	eventfd_t count;
 
@@ -161,7 +163,7 @@ bool __wrap_sbd_is_in_use(void)
 	return sbd;
 }
 
-uint32_t __wrap_sbdfile_sync_limit_ms(const char *path)
+uint32_t __wrap_sbd_sync_limit_ms(const char *path)
 {
 	(void)path;
 	return sbd ? CONFIGURED_MS + 1000 : UINT32_MAX;
@@ -214,7 +216,7 @@ static void a_new_daemon_finds_the_stretch_and_takes_it_back(void **state)
 	recorded_ms = CONFIGURED_MS;
 	recorded_stretch_ms = STRETCH_MS;
 	sync_ms = CONFIGURED_MS + STRETCH_MS;
-	assert_int_equal(cluster_start(m), RC_OK);
+	assert_int_equal(corosync_thread_start(m), RC_OK);
 	EVENTUALLY(in_force().stretch_ms == STRETCH_MS, (void)0);
 	assert_int_equal(in_force().sync_timeout_ms, CONFIGURED_MS);
 	EVENTUALLY(in_force().stretch_ms == 0, send_hello());

@@ -17,7 +17,7 @@ static uint64_t now_ms, asked;
 
 uint64_t __wrap_clock_now_ms(void);
 void __wrap_clock_sleep_ms(uint64_t ms);
-const struct ipc_status *__wrap_change_ask_qarbd(void);
+const struct ipc_status *__wrap_local_ask_qarbd(void);
 struct quorumstate __wrap_quorumstate_ask(void);
 
 uint64_t __wrap_clock_now_ms(void)
@@ -30,7 +30,7 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 	now_ms += ms;
 }
 
-const struct ipc_status *__wrap_change_ask_qarbd(void)
+const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
 	asked++;
 	return runs ? &status : NULL;

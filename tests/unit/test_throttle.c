@@ -11,7 +11,7 @@
 
 #include "qarbd/service/log_throttle.h"
 
-static struct throttle t;
+static struct log_throttle t;
 
 static int begin(void **state)
 {
@@ -24,9 +24,9 @@ static void the_first_of_each_kind_and_arbiter_is_written_at_once(void **state)
 {
 	(void)state;
 	for (uint32_t a = 0; a <= THROTTLE_OF_NONE; a++) {
-		assert_true(throttle_take(&t, a, 1, "one", 5000));
-		assert_true(throttle_take(&t, a, 2, "two", 5000));
-		assert_false(throttle_take(&t, a, 1, "one", 5001));
+		assert_true(log_throttle_take(&t, a, 1, "one", 5000));
+		assert_true(log_throttle_take(&t, a, 2, "two", 5000));
+		assert_false(log_throttle_take(&t, a, 1, "one", 5001));
 	}
 }
 
@@ -42,11 +42,11 @@ static void what_fails_each_second_costs_one_line_a_minute(void **state)
 	for (uint64_t now_ms = 10000; now_ms < 10000 + 3600 * 1000; now_ms += 1000) {
 		unsigned int n = 0;
 
-		if (throttle_take(&t, 3, 7, "read-failed", now_ms)) {
+		if (log_throttle_take(&t, 3, 7, "read-failed", now_ms)) {
 			written++;
 			last_ms = now_ms;
 		}
-		if (!throttle_counts(&t, now_ms, false, &arbiter, text, sizeof(text)))
+		if (!log_throttle_counts(&t, now_ms, false, &arbiter, text, sizeof(text)))
 			continue;
 		lines++;
 		assert_int_equal(arbiter, 3);
@@ -57,10 +57,10 @@ static void what_fails_each_second_costs_one_line_a_minute(void **state)
 	}
 	assert_int_equal(written, 1);
 	assert_int_equal(lines, 59);
-	assert_true(throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
+	assert_true(log_throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
 	counted += (uint32_t)strtoul(strchr(text, '=') + 1, NULL, 10);
 	assert_int_equal(written + counted, 3600);
-	assert_false(throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
+	assert_false(log_throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
 }
 
 static void several_kinds_share_one_line(void **state)
@@ -69,27 +69,29 @@ static void several_kinds_share_one_line(void **state)
 	char text[64];
 
 	(void)state;
-	assert_true(throttle_take(&t, 0, 1, "write-failed", 1000));
-	assert_true(throttle_take(&t, 0, 2, "read-failed", 1500));
-	assert_int_equal(throttle_due_ms(&t), UINT64_MAX);
+	assert_true(log_throttle_take(&t, 0, 1, "write-failed", 1000));
+	assert_true(log_throttle_take(&t, 0, 2, "read-failed", 1500));
+	assert_int_equal(log_throttle_due_ms(&t), UINT64_MAX);
 	for (uint32_t i = 0; i < 5; i++) {
-		assert_false(throttle_take(&t, 0, 1, "write-failed", 2000));
-		assert_false(throttle_take(&t, 0, 2, "read-failed", 2000));
+		assert_false(log_throttle_take(&t, 0, 1, "write-failed", 2000));
+		assert_false(log_throttle_take(&t, 0, 2, "read-failed", 2000));
 	}
-	assert_false(throttle_take(&t, 0, 2, "read-failed", 2000));
-	assert_int_equal(throttle_due_ms(&t), 1000 + THROTTLE_MS);
-	assert_false(throttle_counts(&t, 999 + THROTTLE_MS, false, &arbiter, text, sizeof(text)));
-	assert_true(throttle_counts(&t, 1000 + THROTTLE_MS, false, &arbiter, text, sizeof(text)));
+	assert_false(log_throttle_take(&t, 0, 2, "read-failed", 2000));
+	assert_int_equal(log_throttle_due_ms(&t), 1000 + THROTTLE_MS);
+	assert_false(
+		log_throttle_counts(&t, 999 + THROTTLE_MS, false, &arbiter, text, sizeof(text)));
+	assert_true(
+		log_throttle_counts(&t, 1000 + THROTTLE_MS, false, &arbiter, text, sizeof(text)));
 	assert_string_equal(text, "write-failed=5 read-failed=6");
-	assert_int_equal(throttle_due_ms(&t), UINT64_MAX);
+	assert_int_equal(log_throttle_due_ms(&t), UINT64_MAX);
 }
 
 static void a_minute_of_silence_makes_an_edge_again(void **state)
 {
 	(void)state;
-	assert_true(throttle_take(&t, 0, 1, "one", 1000));
-	assert_true(throttle_take(&t, 0, 1, "one", 1000 + THROTTLE_MS));
-	assert_false(throttle_take(&t, 0, 1, "one", 999 + 2 * THROTTLE_MS));
+	assert_true(log_throttle_take(&t, 0, 1, "one", 1000));
+	assert_true(log_throttle_take(&t, 0, 1, "one", 1000 + THROTTLE_MS));
+	assert_false(log_throttle_take(&t, 0, 1, "one", 999 + 2 * THROTTLE_MS));
 }
 
 static void more_kinds_than_there_is_room_for_are_counted_and_not_lost(void **state)
@@ -99,9 +101,9 @@ static void more_kinds_than_there_is_room_for_are_counted_and_not_lost(void **st
 
 	(void)state;
 	for (uint32_t key = 1; key <= 100; key++)
-		written += throttle_take(&t, 0, key, "kind", 1000) ? 1 : 0;
+		written += log_throttle_take(&t, 0, key, "kind", 1000) ? 1 : 0;
 	assert_int_equal(written, THROTTLE_KINDS_MAX);
-	assert_true(throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
+	assert_true(log_throttle_counts(&t, 0, true, &arbiter, text, sizeof(text)));
 	for (const char *p = text; (p = strchr(p, '=')) != NULL; p++)
 		counted += (uint32_t)strtoul(p + 1, NULL, 10);
 	assert_int_equal(written + counted, 100);
@@ -110,9 +112,10 @@ static void more_kinds_than_there_is_room_for_are_counted_and_not_lost(void **st
 static void numbers_in_a_line_do_not_make_it_another(void **state)
 {
 	(void)state;
-	assert_int_equal(throttle_key("write took 17 ms"), throttle_key("write took 4711 ms"));
-	assert_int_not_equal(throttle_key("write failed"), throttle_key("read failed"));
-	assert_int_not_equal(throttle_key(""), 0);
+	assert_int_equal(log_throttle_key("write took 17 ms"),
+			 log_throttle_key("write took 4711 ms"));
+	assert_int_not_equal(log_throttle_key("write failed"), log_throttle_key("read failed"));
+	assert_int_not_equal(log_throttle_key(""), 0);
 }
 
 /* Lines come from rings of several processes, one ring after the other. */
@@ -120,9 +123,9 @@ static void a_line_that_is_older_than_one_before_it_gives_nothing_free(void **st
 {
 	(void)state;
 	memset(&t, 0, sizeof(t));
-	assert_true(throttle_take(&t, 0, 1, "one", 1000));
-	assert_true(throttle_take(&t, 0, 2, "other", 999));
-	assert_false(throttle_take(&t, 0, 1, "one", 1001));
+	assert_true(log_throttle_take(&t, 0, 1, "one", 1000));
+	assert_true(log_throttle_take(&t, 0, 2, "other", 999));
+	assert_false(log_throttle_take(&t, 0, 1, "one", 1001));
 }
 
 int main(void)

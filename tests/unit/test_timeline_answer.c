@@ -104,9 +104,9 @@ static void read_journals(struct timeline *t, uint64_t limit_ms)
 
 	free(t->entry);
 	*t = (struct timeline){ .all_nodes = true, .own_id = 1 };
-	timelinenodes_read(t, conf);
+	node_names_read(t, conf);
 	assert_int_equal(setenv("PATH", dir, 1), 0);
-	timelinejournal_read(t, 0, clock_now_ms() + limit_ms);
+	read_journal(t, 0, clock_now_ms() + limit_ms);
 	assert_int_equal(setenv("PATH", path, 1), 0);
 }
 
@@ -287,14 +287,14 @@ static void nodes_are_found_by_the_names_of_the_cib_and_by_short_host_names(void
 	    "<primitive id='app' class='ocf'/><group id='g'><primitive id='bmc' class='stonith'/>"
 	    "</group></resources></configuration></cib>",
 	    other);
-	timelinenodes_read(&t, conf);
-	timelinenodes_read_cib(&t, other);
+	node_names_read(&t, conf);
+	node_names_read_cib(&t, other);
 	assert_string_equal(t.fence_devices, " bmc ");
-	assert_int_equal(timelinenodes_find_name(&t, "DB.north"), 2);
-	assert_int_equal(timelinenodes_find_name(&t, "old"), 0);
-	assert_int_equal(timelinenodes_find_host(&t, "web"), 1);
-	assert_int_equal(timelinenodes_find_host(&t, "web.south"), 0);
-	assert_int_equal(timelinenodes_find_host(&t, "db"), 0);
+	assert_int_equal(node_names_find_name(&t, "DB.north"), 2);
+	assert_int_equal(node_names_find_name(&t, "old"), 0);
+	assert_int_equal(node_names_find_host(&t, "web"), 1);
+	assert_int_equal(node_names_find_host(&t, "web.south"), 0);
+	assert_int_equal(node_names_find_host(&t, "db"), 0);
 }
 
 int main(void)

@@ -45,7 +45,7 @@ static void begin(void)
 	static struct timeline empty;
 
 	if (empty.names.nodes.count == 0)
-		timelinenodes_read(&empty, GOLDEN "corosync.conf");
+		node_names_read(&empty, GOLDEN "corosync.conf");
 	free(t.entry);
 	free(t.incident);
 	t = empty;
@@ -64,7 +64,7 @@ static void read_lines(const char *text, const char *host)
 		    strncmp(line + strcspn(line, " "), word, strlen(word)) == 0)
 			(void)fprintf(f, "%s\n", line);
 	rewind(f);
-	(void)timelinelog_read(&t, f, host);
+	(void)read_log(&t, f, host);
 	(void)fclose(f);
 }
 
@@ -75,16 +75,16 @@ static const char *answer(void)
 	const char *text = "";
 	uint64_t lost = 0;
 
-	timelinecut_incidents(&t);
+	incidents_find(&t);
 	for (const struct timeline_incident *i = t.incident; i < t.incident + t.incident_count;
 	     i++) {
-		if (!timelinecut_same_event(t.incident, i))
+		if (!incidents_same_event(t.incident, i))
 			continue;
-		text = status_text("%s %s %s", text, timelinenodes_name(&t, i->node_id),
+		text = status_text("%s %s %s", text, node_names_one(&t, i->node_id),
 				   i->cause.group->code);
-		lost |= timelinenodes_bit(&t, i->node_id);
+		lost |= node_names_bit(&t, i->node_id);
 	}
-	obstacle = timelinecause_find_obstacle(&t, lost);
+	obstacle = cause_find_obstacle(&t, lost);
 	if (obstacle.line != NULL && (lost == 0 || obstacle.line != t.incident->cause.line))
 		text = status_text("%s %s", text, obstacle.group->code);
 	return text[0] != 0 ? text + 1 : "nothing";
@@ -118,7 +118,7 @@ static void check_case(const char *name, const char *text, const char *earlier)
 			uint64_t first_ms;
 
 			read_lines(text, "all");
-			timelinemerge_settle(&t);
+			events_settle(&t);
 			first_ms = t.entry[0].at_ms;
 			begin();
 			read_lines(earlier, host);
@@ -145,7 +145,7 @@ static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **state)
 	(void)state;
 	begin();
 	read_lines(load(GOLDEN "incidents/two-daemons-killed.log"), "all");
-	timelinecut_incidents(&t);
+	incidents_find(&t);
 	assert_non_null(strstr(t.incident->cause.line->text, "pacemaker-based"));
 }
 
@@ -156,12 +156,12 @@ static bool ends_whole(const char *text)
 
 	begin();
 	read_lines(text, "all");
-	timelinemerge_settle(&t);
+	events_settle(&t);
 	for (const struct timeline_entry *e = t.entry; e < TIMELINE_END(&t); e++)
 		if (e->fact == FACT_RING)
 			last = e;
-	return last != NULL && timelinemerge_joiners(&t, last) == 3 &&
-	       timelinecause_find_obstacle(&t, 0).line == NULL;
+	return last != NULL && events_joiners(&t, last) == 3 &&
+	       cause_find_obstacle(&t, 0).line == NULL;
 }
 
 static void an_incident_just_before_does_not_change_the_answer(void **state)

@@ -65,13 +65,13 @@ static void find_incidents(struct timeline *t, const struct series *s, const cha
 	free(t->entry);
 	free(t->incident);
 	*t = (struct timeline){ .count = 0 };
-	timelinenodes_read(t, s->config);
+	node_names_read(t, s->config);
 	make_other(status_text("grep '^[^ ]* %s ' " SERIES "%s.journal", hosts, s->name));
 	f = fopen(other, "re");
 	assert_non_null(f);
-	assert_null(timelinelog_read(t, f, other));
+	assert_null(read_log(t, f, other));
 	(void)fclose(f);
-	timelinecut_incidents(t);
+	incidents_find(t);
 }
 
 /* Is a claim from fewer journals true of this incident? They may know less, but nothing else. */

@@ -22,23 +22,23 @@ static const struct machine {
 static const char *marks;
 static uint64_t waited_ms;
 
-bool __wrap_change_run(const char *const argv[], bool report);
+bool __wrap_local_run(const char *const argv[], bool report);
 bool __wrap_node_mark(const char *path, bool present);
 char *__wrap_node_load_conf(const char *path);
 void __wrap_clock_sleep_ms(uint64_t ms);
 
-bool __wrap_change_run(const char *const argv[], bool report)
+bool __wrap_local_run(const char *const argv[], bool report)
 {
 	const char *job;
 
 	(void)report;
 	if (strcmp(argv[1], "is-system-running") == 0) {
-		change_output = status_text("%s", machine->state);
+		local_output = status_text("%s", machine->state);
 		return strcmp(machine->state, "running") == 0;
 	}
 	job = strcmp(argv[3], "corosync.service") == 0 ? machine->corosync_job : machine->qarbd_job;
-	change_output = job != NULL ? status_text("412 %s %s waiting", argv[3], job)
-				    : status_text("%s", "");
+	local_output = job != NULL ? status_text("412 %s %s waiting", argv[3], job)
+				   : status_text("%s", "");
 	return true;
 }
 
@@ -66,7 +66,7 @@ static int run(const char *word)
 
 	marks = "";
 	waited_ms = 0;
-	return unithook_main(2, argv);
+	return unit_hook_main(2, argv);
 }
 
 static void an_unknown_word_is_refused(void **state)

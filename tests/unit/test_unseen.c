@@ -123,7 +123,7 @@ static int start(UNUSED void **state)
 	memset(&t, 0, sizeof(t));
 	t.cib = cibxml_parse("<cib><status/></cib>");
 	t.controllers = (struct members){ .count = 1, .node_id = { 1 } };
-	unseen_follow(&starting, no_log);
+	lost_at_start_follow(&starting, no_log);
 	while (t.lists == 0)
 		(void)g_main_context_iteration(NULL, TRUE);
 	return 0;
@@ -133,7 +133,7 @@ static int end(UNUSED void **state)
 {
 	static const struct cluster_state gone;
 
-	unseen_follow(&gone, no_log);
+	lost_at_start_follow(&gone, no_log);
 	cibxml_free(t.cib);
 	return 0;
 }

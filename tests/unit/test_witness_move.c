@@ -185,19 +185,19 @@ static void a_damaged_file_changes_nothing(void **state)
 }
 
 /* Write $T/file with one item, as of this many seconds ago. */
-static void make_parcel(enum parcel_kind kind, const char *name, uint64_t age_s)
+static void make_parcel(enum export_file_kind kind, const char *name, uint64_t age_s)
 {
 	static char path[BLKDEV_PATH_SIZE];
-	struct parcel p;
+	struct export_file p;
 	uint8_t then[8];
 
 	fixture_path("file", path);
 	(void)unlink(path);
 	bytes_store_u64(then, (uint64_t)time(NULL) - age_s);
-	parcel_create(&p, path);
-	parcel_add(&p, kind, name, then, sizeof(then));
-	parcel_add(&p, PARCEL_END, "", then, sizeof(then));
-	parcel_seal(&p);
+	export_file_create(&p, path);
+	export_file_add(&p, kind, name, then, sizeof(then));
+	export_file_add(&p, PARCEL_END, "", then, sizeof(then));
+	export_file_seal(&p);
 	assert_int_equal(close(p.fd), 0);
 	free(p.buffer);
 }
@@ -209,7 +209,7 @@ static void an_item_must_suit_its_kind(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
-		make_parcel((enum parcel_kind)kinds[i], names[i], 0);
+		make_parcel((enum export_file_kind)kinds[i], names[i], 0);
 		assert_int_equal(witness(IMPORT), 1);
 		assert_printed("damaged");
 	}

@@ -119,10 +119,10 @@ static void be_parent(uint32_t port, int signal_number, int to_test)
 	}
 	(void)!write(to_test, &pid, sizeof(pid));
 	for (int i = 0; i < WITNESS_START_TRIES; i++) {
-		struct service s;
+		struct control_socket s;
 		int dir = open(witness_state, O_RDONLY | O_CLOEXEC);
 
-		if (service_ask(dir, SERVICE_WAIT_MS, &s) == 0 && s.state == SERVICE_ANSWERS)
+		if (control_socket_ask(dir, SERVICE_WAIT_MS, &s) == 0 && s.state == SERVICE_ANSWERS)
 			_exit(0);
 		(void)close(dir);
 		(void)usleep(10000);

@@ -63,7 +63,7 @@ static struct nbd_handle *connect_node(const char *export)
 /* Be a service that holds the lock and gives this answer to everybody. */
 static void start_mock(const char *answer)
 {
-	struct sockaddr_un a = service_address(dir);
+	struct sockaddr_un a = control_socket_address(dir);
 	int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	assert_int_equal(flock(dir, LOCK_EX), 0);
@@ -117,7 +117,7 @@ static void the_path_of_the_directory_may_be_long(void **state)
 
 static void a_stopped_process_does_not_answer(void **state)
 {
-	struct service s;
+	struct control_socket s;
 
 	(void)state;
 	witness_start();
@@ -125,7 +125,7 @@ static void a_stopped_process_does_not_answer(void **state)
 	assert_int_equal(waitpid(witness_pid, NULL, WUNTRACED), witness_pid);
 	/* Often enough to fill the socket's backlog, so that connect() blocks too. */
 	for (int i = 0; i < 20; i++) {
-		assert_int_equal(service_ask(dir, 1, &s), 0);
+		assert_int_equal(control_socket_ask(dir, 1, &s), 0);
 		assert_int_equal(s.state, SERVICE_SILENT);
 	}
 	assert_int_equal(kill(witness_pid, SIGCONT), 0);
@@ -217,8 +217,8 @@ static int status_with(struct journal_stats stats)
 	witness_pid = fork();
 	if (witness_pid == 0) {
 		(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-		service_listen(dir);
-		(void)service_start_answering();
+		control_socket_listen(dir);
+		(void)control_socket_start_answering();
 		(void)close(ready[1]);
 		_exit(pause());
 	}
@@ -362,7 +362,7 @@ static const char troubled[] = "clusters_max=2\nfrom_a_later_release=1\nflush_la
 
 static void trouble_shows_in_every_form(void **state)
 {
-	struct service s;
+	struct control_socket s;
 
 	(void)state;
 	start_mock(troubled);
@@ -383,8 +383,8 @@ static void trouble_shows_in_every_form(void **state)
 	assert_printed("\"state\": \"failing\"");
 	assert_printed("\"key_name\": \"old key\"");
 	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
-	assert_int_equal(service_ask(dir, SERVICE_WAIT_MS, &s), 0);
-	assert_int_equal(service_count_nodes(&s, "web", "web@1"), 1);
+	assert_int_equal(control_socket_ask(dir, SERVICE_WAIT_MS, &s), 0);
+	assert_int_equal(control_socket_count_nodes(&s, "web", "web@1"), 1);
 }
 
 static void a_witness_that_never_ran_has_json_and_metrics(void **state)

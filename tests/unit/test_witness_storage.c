@@ -68,7 +68,7 @@ static uint64_t progress(void)
 	uint64_t sequence[NODES_MAX];
 	int dir = open(witness_state, O_RDONLY | O_CLOEXEC);
 
-	progress_read(dir, "demo", sequence);
+	statedir_read_progress(dir, "demo", sequence);
 	(void)close(dir);
 	return sequence[0];
 }

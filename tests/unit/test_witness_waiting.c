@@ -57,11 +57,11 @@ static void a_control_group_limits_the_waiting_connections(void **state)
 	    sysconf(_SC_OPEN_MAX) < MANY_FILES)
 		skip_because("needs 1024 files, and no limit on memory");
 	memory_max = "max";
-	assert_in_range(waiting_limit(), 128, 512);
+	assert_in_range(handshake_limit(), 128, 512);
 	memory_max = "33554432";
-	assert_int_equal(waiting_limit(), 64);
+	assert_int_equal(handshake_limit(), 64);
 	memory_max = "1";
-	assert_int_equal(waiting_limit(), 8);
+	assert_int_equal(handshake_limit(), 8);
 }
 
 int main(void)

@@ -26,14 +26,14 @@ enum { SEAL_SIZE = 8, ITEM_HEAD = 10, ITEM_SUM = 4 };
 
 static const char *unsealed; /* the file to remove at the exit */
 
-static void need(const struct parcel *p, int error)
+static void need(const struct export_file *p, int error)
 {
 	if (error != 0)
 		COMMAND_FAIL(error == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s: %s",
 			     p->path, strerror(error));
 }
 
-static uint8_t *make_buffer(struct parcel *p, size_t size)
+static uint8_t *make_buffer(struct export_file *p, size_t size)
 {
 	free(p->buffer);
 	p->buffer = malloc(size);
@@ -42,7 +42,7 @@ static uint8_t *make_buffer(struct parcel *p, size_t size)
 	return p->buffer;
 }
 
-static void write_seal(const struct parcel *p, const char *seal)
+static void write_seal(const struct export_file *p, const char *seal)
 {
 	need(p, statedir_write(p->fd, (const uint8_t *)seal, SEAL_SIZE, 0));
 	need(p, fsync(p->fd) != 0 ? errno : 0);
@@ -56,9 +56,9 @@ static void remove_unsealed(void)
 		(void)unlink(unsealed);
 }
 
-void parcel_create(struct parcel *p, const char *path)
+void export_file_create(struct export_file *p, const char *path)
 {
-	*p = (struct parcel){ .path = path, .offset = SEAL_SIZE };
+	*p = (struct export_file){ .path = path, .offset = SEAL_SIZE };
 	p->fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	need(p, p->fd < 0 ? errno : 0);
 	unsealed = path;
@@ -66,8 +66,8 @@ void parcel_create(struct parcel *p, const char *path)
 	write_seal(p, SEAL_UNFINISHED);
 }
 
-void parcel_add(struct parcel *p, enum parcel_kind kind, const char *name, const uint8_t *data,
-		size_t size)
+void export_file_add(struct export_file *p, enum export_file_kind kind, const char *name,
+		     const uint8_t *data, size_t size)
 {
 	size_t length = strlen(name);
 	size_t end = ITEM_HEAD + length + size;
@@ -84,21 +84,21 @@ void parcel_add(struct parcel *p, enum parcel_kind kind, const char *name, const
 	p->offset += end + ITEM_SUM;
 }
 
-void parcel_finish(struct parcel *p)
+void export_file_finish(struct export_file *p)
 {
 	char path[PATH_MAX];
 	uint8_t now[8];
 	int dir;
 
 	bytes_store_u64(now, (uint64_t)time(NULL));
-	parcel_add(p, PARCEL_END, "", now, sizeof(now));
+	export_file_add(p, PARCEL_END, "", now, sizeof(now));
 	(void)snprintf(path, sizeof(path), "%s", p->path);
 	dir = open(dirname(path), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	need(p, dir < 0 || fsync(p->fd) != 0 || fsync(dir) != 0 ? errno : 0);
 	(void)close(dir);
 }
 
-void parcel_seal(struct parcel *p)
+void export_file_seal(struct export_file *p)
 {
 	unsealed = NULL;
 	write_seal(p, SEAL);
@@ -106,13 +106,13 @@ void parcel_seal(struct parcel *p)
 
 /* ---- reading ---- */
 
-static _Noreturn void refuse(const struct parcel *p, const char *why)
+static _Noreturn void refuse(const struct export_file *p, const char *why)
 {
 	COMMAND_FAIL(COMMAND_FAILED, "%s: %s", p->path, why);
 }
 
 /* returns: whether the file is long enough. */
-static bool read_at(const struct parcel *p, void *data, size_t size, uint64_t offset)
+static bool read_at(const struct export_file *p, void *data, size_t size, uint64_t offset)
 {
 	ssize_t n = pread(p->fd, data, size, (off_t)offset);
 
@@ -120,11 +120,11 @@ static bool read_at(const struct parcel *p, void *data, size_t size, uint64_t of
 	return (size_t)n == size;
 }
 
-void parcel_open(struct parcel *p, const char *path)
+void export_file_open(struct export_file *p, const char *path)
 {
 	char seal[SEAL_SIZE + 1] = "";
 
-	*p = (struct parcel){ .path = path, .offset = SEAL_SIZE };
+	*p = (struct export_file){ .path = path, .offset = SEAL_SIZE };
 	p->fd = open(path, O_RDWR | O_CLOEXEC | O_NONBLOCK);
 	if (p->fd < 0 && (errno == EROFS || errno == EACCES))
 		refuse(p, "the file must be writable, because import uses it up");
@@ -141,7 +141,7 @@ void parcel_open(struct parcel *p, const char *path)
 		refuse(p, "a later release has written it");
 }
 
-static bool is_valid(const struct parcel_item *item)
+static bool is_valid(const struct export_file_item *item)
 {
 	const char *name = item->name;
 
@@ -161,7 +161,7 @@ static bool is_valid(const struct parcel_item *item)
 	return false;
 }
 
-bool parcel_next(struct parcel *p, struct parcel_item *item)
+bool export_file_next(struct export_file *p, struct export_file_item *item)
 {
 	static const char damaged[] = "the file is damaged or incomplete: copy it again";
 	uint8_t head[ITEM_HEAD];
@@ -171,7 +171,7 @@ bool parcel_next(struct parcel *p, struct parcel_item *item)
 	if (!read_at(p, head, sizeof(head), p->offset) ||
 	    bytes_load_u32(head + 2) > JOURNAL_FILE_MAX || bytes_load_u32(head + 6) != p->count)
 		refuse(p, damaged);
-	*item = (struct parcel_item){ .kind = head[0], .size = bytes_load_u32(head + 2) };
+	*item = (struct export_file_item){ .kind = head[0], .size = bytes_load_u32(head + 2) };
 	end = ITEM_HEAD + (size_t)head[1] + item->size;
 	bytes = make_buffer(p, end + ITEM_SUM);
 	if (!read_at(p, bytes, end + ITEM_SUM, p->offset) ||
@@ -190,7 +190,7 @@ bool parcel_next(struct parcel *p, struct parcel_item *item)
 	return false;
 }
 
-void parcel_use_up(struct parcel *p)
+void export_file_use_up(struct export_file *p)
 {
 	write_seal(p, SEAL_USED);
 }

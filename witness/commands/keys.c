@@ -362,12 +362,13 @@ int keys_rotate(const struct witness_options *c, int dir, const char *cluster)
 }
 
 /* Ask the service before a command that may cost nodes their vote, and exit if it does not answer.
- * in: except_key, as for service_count_nodes().  returns: the connected nodes; 0 with --force. */
+ * in: except_key, as for control_socket_count_nodes().  returns: the connected nodes; 0 with
+ * --force. */
 static uint32_t count_nodes(const struct witness_options *c, int dir, const char *cluster,
 			    const char *except_key)
 {
-	struct service s = { 0 };
-	int error = c->force ? 0 : service_ask(dir, SERVICE_WAIT_MS, &s);
+	struct control_socket s = { 0 };
+	int error = c->force ? 0 : control_socket_ask(dir, SERVICE_WAIT_MS, &s);
 
 	if (error != 0)
 		command_exit(commands_refuse_state(c, error));
@@ -376,7 +377,7 @@ static uint32_t count_nodes(const struct witness_options *c, int dir, const char
 			     "the service runs but does not answer, so nodes of cluster %s "
 			     "may be connected (--force skips this check)",
 			     cluster);
-	return service_count_nodes(&s, cluster, except_key);
+	return control_socket_count_nodes(&s, cluster, except_key);
 }
 
 int keys_revoke(const struct witness_options *c, int dir, const char *cluster)

@@ -29,7 +29,7 @@ struct move {
 	const struct witness_options *options;
 	int dir;
 	int keys; /* "tls" in the state directory; -1 if there is none */
-	struct parcel parcel;
+	struct export_file parcel;
 	uint32_t disks, key_files;
 };
 
@@ -159,10 +159,10 @@ static void add_disk(void *move, const char *cluster)
 	need(m, why != NULL || store.disk.fd < 0 ? ESTALE : 0, cluster);
 	memcpy(data, store.disk.image, HEADWIRE_DISK_SIZE);
 	statedir_unload(&store.disk);
-	progress_read(m->dir, cluster, seen);
+	statedir_read_progress(m->dir, cluster, seen);
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		bytes_store_u64(data + HEADWIRE_DISK_SIZE + 8 * i, seen[i]);
-	parcel_add(&m->parcel, PARCEL_DISK, cluster, data, sizeof(data));
+	export_file_add(&m->parcel, PARCEL_DISK, cluster, data, sizeof(data));
 	m->disks++;
 }
 
@@ -173,7 +173,7 @@ static void add_journal(struct move *m, const char *file)
 
 	need(m, journal_read_file(file, &data, &size), file);
 	if (data != NULL)
-		parcel_add(&m->parcel, PARCEL_JOURNAL, file, data, size);
+		export_file_add(&m->parcel, PARCEL_JOURNAL, file, data, size);
 	free(data);
 }
 
@@ -198,7 +198,7 @@ static void add_key(struct move *m, const char *file)
 			     m->options->keys, file);
 	n = smallfile_read(m->keys, file, O_NOFOLLOW | O_NONBLOCK, data, sizeof(data));
 	need(m, n < 0 ? errno : n != st.st_size ? EIO : 0, file);
-	parcel_add(&m->parcel, PARCEL_KEY, file, data, (size_t)n);
+	export_file_add(&m->parcel, PARCEL_KEY, file, data, (size_t)n);
 	m->key_files++;
 }
 
@@ -213,16 +213,16 @@ int move_export(const struct witness_options *c, int dir, const char *file)
 	error = journal_open(dir);
 	if (error != 0)
 		return commands_refuse_state(c, error);
-	parcel_create(&m.parcel, file);
+	export_file_create(&m.parcel, file);
 	need(&m, statedir_walk(dir, add_disk, &m), ".");
 	for (uint32_t i = 0; i < JOURNAL_FILES; i++)
 		add_journal(&m, journal_file_name[i]);
 	if (c->own_keys)
 		walk_keys(&m, add_key);
-	parcel_finish(&m.parcel);
+	export_file_finish(&m.parcel);
 	block(&m, "an export has not finished: import its file. Only if that is refused as "
 		  "unfinished, remove the file '" STATEDIR_BLOCK "'");
-	parcel_seal(&m.parcel);
+	export_file_seal(&m.parcel);
 	remove_state(&m, c->own_keys);
 	block(&m, "this witness was exported: import it, or remove the file '" STATEDIR_BLOCK
 		  "' to begin a new witness here");
@@ -241,9 +241,9 @@ int move_export(const struct witness_options *c, int dir, const char *file)
 /* Read the whole file before anything is changed. */
 static void check_parcel(struct move *m)
 {
-	struct parcel_item item;
+	struct export_file_item item;
 
-	while (parcel_next(&m->parcel, &item)) {
+	while (export_file_next(&m->parcel, &item)) {
 		m->disks += item.kind == PARCEL_DISK;
 		m->key_files += item.kind == PARCEL_KEY;
 	}
@@ -293,7 +293,7 @@ static void check_place(struct move *m)
 		walk_keys(m, refuse_key);
 }
 
-static int put_disk(const struct move *m, const struct parcel_item *item)
+static int put_disk(const struct move *m, const struct export_file_item *item)
 {
 	uint64_t seen[NODES_MAX];
 	int fd = statedir_create(m->dir, item->name, item->data);
@@ -303,10 +303,10 @@ static int put_disk(const struct move *m, const struct parcel_item *item)
 	(void)close(fd);
 	for (uint32_t i = 0; i < NODES_MAX; i++)
 		seen[i] = bytes_load_u64(item->data + HEADWIRE_DISK_SIZE + 8 * i);
-	return progress_save(m->dir, item->name, seen) ? 0 : EIO;
+	return statedir_save_progress(m->dir, item->name, seen) ? 0 : EIO;
 }
 
-static int put_file(int dir, const struct parcel_item *item)
+static int put_file(int dir, const struct export_file_item *item)
 {
 	int fd = openat(dir, item->name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	int error;
@@ -324,14 +324,14 @@ static int put_file(int dir, const struct parcel_item *item)
 
 static void put_all(struct move *m)
 {
-	struct parcel_item item;
+	struct export_file_item item;
 
 	if (m->keys < 0 && m->key_files != 0) {
 		need(m, errno_unless(mkdirat(m->dir, "tls", 0700) == 0), "tls");
 		m->keys = openat(m->dir, "tls", O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
 		need(m, errno_unless(m->keys >= 0), "tls");
 	}
-	while (parcel_next(&m->parcel, &item)) {
+	while (export_file_next(&m->parcel, &item)) {
 		if (item.kind == PARCEL_DISK)
 			need(m, put_disk(m, &item), item.name);
 		else
@@ -345,7 +345,7 @@ int move_import(const struct witness_options *c, int dir, const char *file)
 {
 	struct move m = begin(c, dir);
 
-	parcel_open(&m.parcel, file);
+	export_file_open(&m.parcel, file);
 	check_parcel(&m);
 	check_place(&m);
 	block(&m, "an import has not finished: repeat it. Only if that is refused as already "
@@ -354,7 +354,7 @@ int move_import(const struct witness_options *c, int dir, const char *file)
 	remove_state(&m, m.key_files != 0);
 	put_all(&m);
 	become_self();
-	parcel_use_up(&m.parcel);
+	export_file_use_up(&m.parcel);
 	need(&m, statedir_unblock(dir), STATEDIR_BLOCK);
 	if (unlink(file) != 0)
 		command_warn("%s: %s: remove this file, because it has the keys", file,

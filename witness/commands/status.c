@@ -24,7 +24,7 @@ static void add_cluster(void *context, const char *name)
 		exit(command_refuse(COMMAND_FAILED, "out of memory"));
 	s->cluster = more;
 	(void)snprintf(more[s->count].name, sizeof(more->name), "%s", name);
-	more[s->count++].nodes = service_count_nodes(&s->service, name, NULL);
+	more[s->count++].nodes = control_socket_count_nodes(&s->service, name, NULL);
 }
 
 const char *commands_load_disk(struct store *store, int dir, const char *cluster, const char **kind)
@@ -107,7 +107,7 @@ static const char *time_text(int64_t time_s, char text[STATUS_TIME_SIZE])
 	return text;
 }
 
-static void print_connections(const struct service *s)
+static void print_connections(const struct control_socket *s)
 {
 	if (s->count == 0)
 		(void)puts("nobody is connected");
@@ -115,7 +115,7 @@ static void print_connections(const struct service *s)
 		(void)printf("%-20s %-10s %-28s %-19s %8s %s\n", "CLUSTER", "NODE", "ADDRESS",
 			     "SINCE", "IDLE", "KEY");
 	for (uint32_t i = 0; i < s->count; i++) {
-		const struct service_connection *c = &s->connection[i];
+		const struct control_socket_connection *c = &s->connection[i];
 		char since[STATUS_TIME_SIZE];
 		char client[16] = "qarbctl";
 
@@ -136,7 +136,7 @@ static bool has_disk(const struct status *s, const char *cluster)
 	return false;
 }
 
-static void print_key(const struct status *s, const struct service_key *k)
+static void print_key(const struct status *s, const struct control_socket_key *k)
 {
 	switch (k->use) {
 	case KEY_SHARED:
@@ -157,12 +157,12 @@ static void print_key(const struct status *s, const struct service_key *k)
 	}
 }
 
-static bool has_only_shared_key(const struct service *s, const char *cluster)
+static bool has_only_shared_key(const struct control_socket *s, const char *cluster)
 {
 	bool shared = false;
 
 	for (uint32_t i = 0; i < s->key_count; i++) {
-		const struct service_key *k = &s->key[i];
+		const struct control_socket_key *k = &s->key[i];
 
 		if (k->use != KEY_PREVIOUS && strcmp(k->cluster, cluster) == 0)
 			return false;
@@ -173,7 +173,7 @@ static bool has_only_shared_key(const struct service *s, const char *cluster)
 
 static void print_details(const struct status *status)
 {
-	const struct service *s = &status->service;
+	const struct control_socket *s = &status->service;
 	char date[STATUS_TIME_SIZE];
 
 	print_connections(s);
@@ -211,7 +211,7 @@ static void print_details(const struct status *status)
 static void print_text(const struct status *s)
 {
 	static const char *const words[] = { "served", "failing", "not answering", "not served" };
-	enum service_state state = s->service.state;
+	enum control_socket_state state = s->service.state;
 
 	(void)printf("%s: %s, disks of %u clusters\n", s->directory, words[status_judge(s)],
 		     s->count);
@@ -249,7 +249,7 @@ static void check_disks(int dir, struct status *s)
 }
 
 /* What the service itself reports is more urgent. */
-static void check_filesystem(int dir, struct service *s)
+static void check_filesystem(int dir, struct control_socket *s)
 {
 	struct filesystem_flaw flaw;
 	char *text;
@@ -265,7 +265,7 @@ static void check_filesystem(int dir, struct service *s)
 static int collect(int dir, struct status *s)
 {
 	struct statvfs space;
-	int error = service_ask(dir, SERVICE_WAIT_MS, &s->service);
+	int error = control_socket_ask(dir, SERVICE_WAIT_MS, &s->service);
 
 	s->space_known = fstatvfs(dir, &space) == 0;
 	s->free_bytes = s->space_known ? (uint64_t)space.f_bavail * space.f_frsize : 0;

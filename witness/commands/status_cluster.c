@@ -12,12 +12,12 @@
 #define ROW "%-10s %-8s %-9s %-10s %-14s %s\n"
 
 /* returns: the time since the node's last request, or UINT64_MAX if it is not connected. */
-static uint64_t idle_ms_of(const struct service *s, const char *cluster, uint32_t node_id)
+static uint64_t idle_ms_of(const struct control_socket *s, const char *cluster, uint32_t node_id)
 {
 	uint64_t idle_ms = UINT64_MAX;
 
 	for (uint32_t i = 0; i < s->count; i++) {
-		const struct service_connection *c = &s->connection[i];
+		const struct control_socket_connection *c = &s->connection[i];
 
 		if (c->name.node_id == node_id && strcmp(c->name.cluster, cluster) == 0)
 			idle_ms = min_u64(idle_ms, c->idle_ms);
@@ -26,7 +26,7 @@ static uint64_t idle_ms_of(const struct service *s, const char *cluster, uint32_
 }
 
 /* returns: the time since the node's last request, or why there is none. */
-static const char *idle_text(const struct service *s, const char *cluster, uint32_t node_id,
+static const char *idle_text(const struct control_socket *s, const char *cluster, uint32_t node_id,
 			     char *text, size_t size)
 {
 	uint64_t idle_ms = idle_ms_of(s, cluster, node_id);
@@ -44,8 +44,8 @@ static const char *vote_word(const struct votes *v, uint32_t node_id)
 	return members_contain(&v->pending, node_id) ? "pending" : "no";
 }
 
-static void print_node(const struct service *service, const char *cluster, const struct votes *v,
-		       const struct slot *s)
+static void print_node(const struct control_socket *service, const char *cluster,
+		       const struct votes *v, const struct slot *s)
 {
 	static const char *const states[] = { [SLOT_NEVER] = "never",
 					      [SLOT_STARTING] = "starting",
@@ -63,7 +63,7 @@ static void print_node(const struct service *service, const char *cluster, const
 }
 
 /* Leave out the holders that are connected, but have been silent for longer than a vote lasts. */
-static void drop_silent(const struct service *service, const struct store *store,
+static void drop_silent(const struct control_socket *service, const struct store *store,
 			const struct slot_map *map, struct members *holders)
 {
 	struct members left = { 0 };
@@ -81,7 +81,7 @@ static void drop_silent(const struct service *service, const struct store *store
 	*holders = left;
 }
 
-static void print_cluster(const struct service *service, const struct store *store)
+static void print_cluster(const struct control_socket *service, const struct store *store)
 {
 	char text[VOTES_TEXT_SIZE];
 	struct slot_map map;
@@ -104,17 +104,17 @@ static void print_cluster(const struct service *service, const struct store *sto
 		(void)printf("error: the service does not %s, so no node can renew its vote here\n",
 			     service->state == SERVICE_STOPPED ? "run" : "answer");
 	else if (service_knows_nodes(service) &&
-		 service_count_nodes(service, store->name, NULL) == 0)
+		 control_socket_count_nodes(service, store->name, NULL) == 0)
 		(void)puts("warning: no node is connected, so this is only what they wrote last");
 	if (service->error[0] != 0)
 		(void)printf("error: %s\n", service->error);
 }
 
 /* A service without a socket has an error only if its storage is read-only. */
-static bool may_be_in_memory(const struct service *service, const char *cluster)
+static bool may_be_in_memory(const struct control_socket *service, const char *cluster)
 {
 	for (uint32_t i = 0; i < service->count; i++) {
-		const struct service_connection *c = &service->connection[i];
+		const struct control_socket_connection *c = &service->connection[i];
 
 		if (c->in_memory && strcmp(c->name.cluster, cluster) == 0)
 			return true;
@@ -127,7 +127,7 @@ int commands_status_of(const struct witness_options *c, int dir, const char *clu
 	struct status s = { 0 };
 	struct store store;
 	const char *why;
-	int error = service_ask(dir, SERVICE_WAIT_MS, &s.service);
+	int error = control_socket_ask(dir, SERVICE_WAIT_MS, &s.service);
 
 	/* The files may still show the old disk. */
 	if (error == 0 && may_be_in_memory(&s.service, cluster))

@@ -56,7 +56,7 @@ static void print_numbers(struct emit *e, const struct status *s)
 	SERVICE_NUMBERS(PRINT_NUMBER)
 }
 
-static void print_connection(struct emit *e, const struct service_connection *c)
+static void print_connection(struct emit *e, const struct control_socket_connection *c)
 {
 	field_open(e, FIELD_OBJECT, "connection", "A connection of qarbd or qarbctl.");
 	FIELD(e, "cluster", c->name.cluster, "Name of the cluster.");
@@ -71,7 +71,7 @@ static void print_connection(struct emit *e, const struct service_connection *c)
 	field_close(e);
 }
 
-static void print_key(struct emit *e, const struct service_key *k)
+static void print_key(struct emit *e, const struct control_socket_key *k)
 {
 	static const char *const uses[] = { "shared", "own", "previous", "revoked" };
 
@@ -96,7 +96,7 @@ static void print_refusal(struct emit *e, const struct refusal *r)
 void status_print_json(const struct status *s)
 {
 	static const char *const words[] = { "served", "failing", "not-answering", "not-served" };
-	const struct service *service = &s->service;
+	const struct control_socket *service = &s->service;
 	struct emit e;
 
 	field_begin(&e, FORM_JSON, "status");
@@ -132,13 +132,13 @@ void status_print_json(const struct status *s)
 }
 
 /* A node may have two connections for a moment. They are next to each other. */
-static void print_votes(const struct service *s)
+static void print_votes(const struct control_socket *s)
 {
 	const struct export_name *last = NULL;
 
 	print_header("node_vote", "Whether a connected node has the vote, as the disk shows it.");
 	for (uint32_t i = 0; i < s->count; i++) {
-		const struct service_connection *c = &s->connection[i];
+		const struct control_socket_connection *c = &s->connection[i];
 
 		if (!c->vote_known || (last != NULL && last->node_id == c->name.node_id &&
 				       strcmp(last->cluster, c->name.cluster) == 0))

@@ -46,7 +46,8 @@ static bool admit(struct connection *c)
 	return false;
 }
 
-static bool gate_open(const struct channel *channel, const char *name, struct dialogue_export *e)
+static bool admission_open(const struct channel *channel, const char *name,
+			   struct dialogue_export *e)
 {
 	struct connection *c = calloc(1, sizeof(*c));
 
@@ -70,7 +71,7 @@ static bool gate_open(const struct channel *channel, const char *name, struct di
 	return true;
 }
 
-static void gate_close(void *connection)
+static void admission_close(void *connection)
 {
 	struct connection *c = connection;
 
@@ -87,23 +88,24 @@ static void gate_close(void *connection)
 	free(c);
 }
 
-static int gate_read(void *connection, uint8_t *out, uint32_t size, uint64_t offset)
+static int admission_read(void *connection, uint8_t *out, uint32_t size, uint64_t offset)
 {
 	struct connection *c = connection;
 
 	return window_read(&c->session, out, size, offset);
 }
 
-static int gate_write(void *connection, const uint8_t *data, uint32_t size, uint64_t offset)
+static int admission_write(void *connection, const uint8_t *data, uint32_t size, uint64_t offset)
 {
 	struct connection *c = connection;
 
 	return window_write(&c->session, data, size, offset);
 }
 
-const struct dialogue_exports gate_exports = { gate_open, gate_close, gate_read, gate_write };
+const struct dialogue_exports admission_exports = { admission_open, admission_close, admission_read,
+						    admission_write };
 
-void gate_print_sessions(FILE *file)
+void admission_print_sessions(FILE *file)
 {
 	(void)pthread_mutex_lock(&gate_mutex);
 	for (struct connection *c = gate_admitted; c != NULL; c = c->next) {
@@ -163,7 +165,7 @@ static void *watch(void *unused)
 	return unused;
 }
 
-int gate_start(void)
+int admission_start(void)
 {
 	pthread_t thread;
 

@@ -11,13 +11,13 @@
 #include "witness/nbd/dialogue.h"
 
 /* The disks of all clusters, for the server. */
-extern const struct dialogue_exports gate_exports;
+extern const struct dialogue_exports admission_exports;
 
 /* Start the thread that closes connections with a revoked key. returns: 0 or an errno. */
-int gate_start(void);
+int admission_start(void);
 
 /* Print a line for each active session, as witness/server/control_socket.h describes it. No client can connect
  * meanwhile, so writing to the file must not block. */
-void gate_print_sessions(FILE *file);
+void admission_print_sessions(FILE *file);
 
 #endif

@@ -25,7 +25,7 @@ enum { ANSWER_BACKLOG = 16, ANSWER_WAIT_MS = 1000, ANSWER_KEYS_MAX = 4 * STATEDI
 static int listener = -1;
 
 /* The path of the directory itself may be longer than the 107 bytes that an address can hold. */
-struct sockaddr_un service_address(int dir)
+struct sockaddr_un control_socket_address(int dir)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 
@@ -33,7 +33,7 @@ struct sockaddr_un service_address(int dir)
 	return a;
 }
 
-static bool service_set_timeouts(int fd, uint32_t ms)
+static bool set_timeouts(int fd, uint32_t ms)
 {
 	struct timeval t = { .tv_sec = (time_t)(ms / 1000),
 			     .tv_usec = (suseconds_t)(ms % 1000) * 1000 };
@@ -45,7 +45,7 @@ static bool service_set_timeouts(int fd, uint32_t ms)
 /* ---- the service ---- */
 
 /* The journal needs no free space, so it works on when only a new file does not fit. */
-static void explain_memory(struct service *s, const char *cluster)
+static void explain_memory(struct control_socket *s, const char *cluster)
 {
 	enum storage_state state = storage_state_of_number(s->storage_state);
 
@@ -58,7 +58,7 @@ static void explain_memory(struct service *s, const char *cluster)
 		       s->disks_in_memory > 1 ? ", like others," : "", storage_state_remedy(state));
 }
 
-static void fill(struct service *s)
+static void fill(struct control_socket *s)
 {
 	const char *overloaded = clusters_overloaded();
 	struct journal_stats journal;
@@ -67,20 +67,20 @@ static void fill(struct service *s)
 
 	journal_stats(&journal);
 	keyring_health(&keys);
-	*s = (struct service){ .connections_open = clusters.connections,
-			       .connections_max = clusters.connections_max,
-			       .clusters_max = clusters.disks_max,
-			       .overloaded = overloaded != NULL,
-			       .refusals = refusals_total(),
-			       .storage_state = storage_watch_judge(&journal),
-			       .disks_in_memory = clusters_in_memory(unsaved),
-			       .flushes = journal.flushes,
-			       .written_bytes = journal.bytes,
-			       .storage_errors = journal.errors,
-			       .flush_total_us = journal.flush_us_sum,
-			       .flush_last_us = journal.flush_us_last,
-			       .flush_max_us = journal.flush_us_recent_max,
-			       .certificate_expiry_s = (uint64_t)keys.certificate_expiry_s };
+	*s = (struct control_socket){ .connections_open = clusters.connections,
+				      .connections_max = clusters.connections_max,
+				      .clusters_max = clusters.disks_max,
+				      .overloaded = overloaded != NULL,
+				      .refusals = refusals_total(),
+				      .storage_state = storage_watch_judge(&journal),
+				      .disks_in_memory = clusters_in_memory(unsaved),
+				      .flushes = journal.flushes,
+				      .written_bytes = journal.bytes,
+				      .storage_errors = journal.errors,
+				      .flush_total_us = journal.flush_us_sum,
+				      .flush_last_us = journal.flush_us_last,
+				      .flush_max_us = journal.flush_us_recent_max,
+				      .certificate_expiry_s = (uint64_t)keys.certificate_expiry_s };
 	(void)snprintf(s->error, sizeof(s->error), "%s", keys.problem);
 	(void)snprintf(s->warning, sizeof(s->warning), "%s", keys.warning);
 	if (overloaded != NULL)
@@ -99,7 +99,7 @@ static void fill(struct service *s)
 /* The answer is complete before it is sent, so that a slow reader holds up no session. */
 static void answer(int fd)
 {
-	struct service s;
+	struct control_socket s;
 	char *text = NULL;
 	size_t size = 0;
 	FILE *f = open_memstream(&text, &size);
@@ -112,14 +112,14 @@ static void answer(int fd)
 	utf8_make_printable(s.error);
 	utf8_make_printable(s.warning);
 	(void)fprintf(f, "error=%s\nwarning=%s\n", s.error, s.warning);
-	gate_print_sessions(f);
+	admission_print_sessions(f);
 	keyring_print(f);
 	for (const struct refusal *r = s.refusal; r < s.refusal + s.refusal_count; r++)
 		(void)fprintf(f, "refusal=%" PRIu64 " %" PRIu64 " %s\n", r->count, r->age_ms,
 			      r->text);
 	if (!ferror(f))
 		(void)fputs("end\n", f);
-	if (fclose(f) == 0 && service_set_timeouts(fd, ANSWER_WAIT_MS))
+	if (fclose(f) == 0 && set_timeouts(fd, ANSWER_WAIT_MS))
 		(void)send(fd, text, size, MSG_NOSIGNAL);
 	free(text);
 }
@@ -139,9 +139,9 @@ static void *answer_forever(void *unused)
 	return unused;
 }
 
-void service_listen(int dir)
+void control_socket_listen(int dir)
 {
-	struct sockaddr_un a = service_address(dir);
+	struct sockaddr_un a = control_socket_address(dir);
 
 	(void)unlinkat(dir, SERVICE_SOCKET, 0);
 	listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -154,7 +154,7 @@ void service_listen(int dir)
 	listener = -1;
 }
 
-int service_start_answering(void)
+int control_socket_start_answering(void)
 {
 	pthread_t thread;
 
@@ -164,9 +164,9 @@ int service_start_answering(void)
 /* ---- a command ---- */
 
 /* These two return whether the line is of their kind. */
-static bool read_key(struct service *s, const char *line)
+static bool read_key(struct control_socket *s, const char *line)
 {
-	struct service_key k = { 0 };
+	struct control_socket_key k = { 0 };
 	unsigned int use;
 
 	if (sscanf(line, "key=%u %63s %128[^\n]", &use, k.cluster, k.name) < 2)
@@ -177,7 +177,7 @@ static bool read_key(struct service *s, const char *line)
 	return true;
 }
 
-static bool read_refusal(struct service *s, const char *line)
+static bool read_refusal(struct control_socket *s, const char *line)
 {
 	struct refusal r = { 0 };
 
@@ -191,9 +191,9 @@ static bool read_refusal(struct service *s, const char *line)
 _Static_assert(NAME_SIZE > 63 && KEYFILE_NAME_SIZE > 128 && REFUSAL_TEXT_SIZE > 511,
 	       "the field widths above");
 
-static void read_line(struct service *s, const char *line)
+static void read_line(struct control_socket *s, const char *line)
 {
-	struct service_connection c = { 0 };
+	struct control_socket_connection c = { 0 };
 	char name[128];
 
 #define READ_NUMBER(name, metric, about) sscanf(line, #name "=%" SCNu64, &s->name) == 1 ||
@@ -215,9 +215,9 @@ _Static_assert(SERVICE_TEXT_SIZE > 511 && SESSION_PEER_SIZE > 63 && SESSION_KEY_
 	       "the field widths in read_line()");
 
 /* returns: 0, or an errno. EAGAIN: no complete answer came in time. */
-static int ask_socket(int dir, uint32_t wait_ms, struct service *s)
+static int ask_socket(int dir, uint32_t wait_ms, struct control_socket *s)
 {
-	struct sockaddr_un a = service_address(dir);
+	struct sockaddr_un a = control_socket_address(dir);
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 	FILE *f = fdopen(fd, "r");
 	char line[2 * SERVICE_TEXT_SIZE];
@@ -225,8 +225,7 @@ static int ask_socket(int dir, uint32_t wait_ms, struct service *s)
 
 	if (f == NULL)
 		return errno;
-	if (!service_set_timeouts(fd, wait_ms) ||
-	    connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0)
+	if (!set_timeouts(fd, wait_ms) || connect(fd, (const struct sockaddr *)&a, sizeof(a)) != 0)
 		error = errno;
 	while (error == EAGAIN && fgets(line, sizeof(line), f) != NULL) {
 		read_line(s, line);
@@ -238,8 +237,8 @@ static int ask_socket(int dir, uint32_t wait_ms, struct service *s)
 
 static int compare_connections(const void *left, const void *right)
 {
-	const struct service_connection *a = left;
-	const struct service_connection *b = right;
+	const struct control_socket_connection *a = left;
+	const struct control_socket_connection *b = right;
 	int order = strcmp(a->name.cluster, b->name.cluster);
 
 	return order != 0
@@ -247,20 +246,23 @@ static int compare_connections(const void *left, const void *right)
 		       : (a->name.node_id > b->name.node_id) - (a->name.node_id < b->name.node_id);
 }
 
-int service_ask(int dir, uint32_t wait_ms, struct service *s)
+int control_socket_ask(int dir, uint32_t wait_ms, struct control_socket *s)
 {
-	static struct service_connection connections[SESSIONS_MAX];
-	static struct service_key keys[ANSWER_KEYS_MAX];
+	static struct control_socket_connection connections[SESSIONS_MAX];
+	static struct control_socket_key keys[ANSWER_KEYS_MAX];
 	int error;
 
-	*s = (struct service){ .state = SERVICE_ANSWERS, .connection = connections, .key = keys };
+	*s = (struct control_socket){ .state = SERVICE_ANSWERS,
+				      .connection = connections,
+				      .key = keys };
 	error = ask_socket(dir, wait_ms, s);
 	qsort(connections, s->count, sizeof(*connections), compare_connections);
 	if (error != EAGAIN && error != ENOENT && error != ECONNREFUSED)
 		return error;
 	/* Without an answer, the lock of the directory shows whether a service runs. A service that
 	 * starts meanwhile waits for this shared lock (statedir_lock()). */
-	*s = (struct service){ .state = error == EAGAIN ? SERVICE_SILENT : SERVICE_NO_SOCKET };
+	*s = (struct control_socket){ .state = error == EAGAIN ? SERVICE_SILENT
+							       : SERVICE_NO_SOCKET };
 	if (flock(dir, LOCK_SH | LOCK_NB) == 0) {
 		s->state = SERVICE_STOPPED;
 		return flock(dir, LOCK_UN) == 0 ? 0 : errno;
@@ -276,13 +278,14 @@ int service_ask(int dir, uint32_t wait_ms, struct service *s)
 	return 0;
 }
 
-uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key)
+uint32_t control_socket_count_nodes(const struct control_socket *s, const char *cluster,
+				    const char *except_key)
 {
 	uint32_t count = 0;
 	uint32_t last_id = 0; /* that of qarbctl, which is sorted first */
 
 	for (uint32_t i = 0; i < s->count; i++) {
-		const struct service_connection *c = &s->connection[i];
+		const struct control_socket_connection *c = &s->connection[i];
 
 		if (strcmp(c->name.cluster, cluster) != 0 ||
 		    (except_key != NULL && strcmp(c->key_name, except_key) == 0))

@@ -5,13 +5,11 @@
  * The service writes its answer as soon as a command connects. The answer is text, so that a
  * command can read it after an upgrade, while the earlier service still runs:
  *
- *   NAME=VALUE                            a member of struct service; unknown names are skipped
- *   EXPORT PEER SINCE_S IDLE_MS KEY_NAME  a connection
- *   vote=0|1                              whether the node of that connection has the vote
- *   memory                                the disk of that connection is only in memory
- *   key=USE CLUSTER NAME                  a struct service_key
- *   refusal=COUNT AGE_MS TEXT             a struct refusal
- *   end
+ *   NAME=VALUE                            a member of struct control_socket; unknown names are
+ * skipped EXPORT PEER SINCE_S IDLE_MS KEY_NAME  a connection vote=0|1 whether the node of that
+ * connection has the vote memory                                the disk of that connection is only
+ * in memory key=USE CLUSTER NAME                  a struct control_socket_key refusal=COUNT AGE_MS
+ * TEXT             a struct refusal end
  */
 #ifndef WITNESS_SERVER_CONTROL_SOCKET_H
 #define WITNESS_SERVER_CONTROL_SOCKET_H
@@ -49,14 +47,14 @@ enum { SERVICE_WAIT_MS = 5000, SERVICE_TEXT_SIZE = 512 };
 /* clang-format on */
 #define SERVICE_MEMBER(name, metric, about) uint64_t name;
 
-enum service_state {
+enum control_socket_state {
 	SERVICE_STOPPED = 0,
 	SERVICE_SILENT,	   /* it runs, but does not answer */
 	SERVICE_NO_SOCKET, /* it runs and could not create its socket */
 	SERVICE_ANSWERS,
 };
 
-struct service_connection {
+struct control_socket_connection {
 	struct export_name name;
 	char peer[SESSION_PEER_SIZE];
 	int64_t since_s;		      /* since 1970 */
@@ -70,46 +68,47 @@ struct service_connection {
 /* The numbers are part of the answer. */
 enum key_use { KEY_SHARED = 0, KEY_OWN, KEY_PREVIOUS, KEY_REVOKED };
 
-struct service_key {
+struct control_socket_key {
 	enum key_use use;
 	char cluster[NAME_SIZE]; /* "-" for a shared key */
 	/* Empty for a revoked key, and for the shared keys as the previous key of a cluster. */
 	char name[KEYFILE_NAME_SIZE];
 };
 
-struct service {
-	enum service_state state;
+struct control_socket {
+	enum control_socket_state state;
 	SERVICE_NUMBERS(SERVICE_MEMBER)
 	/* These are empty if all is well. */
 	char error[SERVICE_TEXT_SIZE];	 /* why it cannot serve every node */
 	char warning[SERVICE_TEXT_SIZE]; /* about overload, or else about its certificate */
-	/* Sorted by cluster and node id, and valid until the next service_ask(). */
-	struct service_connection *connection;
+	/* Sorted by cluster and node id, and valid until the next control_socket_ask(). */
+	struct control_socket_connection *connection;
 	uint32_t count;
-	struct service_key *key; /* valid as long as the connections */
+	struct control_socket_key *key; /* valid as long as the connections */
 	uint32_t key_count;
 	struct refusal refusal[REFUSALS_KEPT]; /* newest first */
 	uint32_t refusal_count;
 };
 
-struct sockaddr_un service_address(int dir);
+struct sockaddr_un control_socket_address(int dir);
 
 /* In the service: create the socket once the directory is locked, and start the thread that answers
  * after the fork. Without the socket, the witness serves all the same.
  * returns: 0 or an errno. */
-void service_listen(int dir);
-int service_start_answering(void);
+void control_socket_listen(int dir);
+int control_socket_start_answering(void);
 
 /* In a command. returns: 0, or an errno if the state is unknown, such as EACCES. */
-int service_ask(int dir, uint32_t wait_ms, struct service *s);
+int control_socket_ask(int dir, uint32_t wait_ms, struct control_socket *s);
 
-static inline bool service_knows_nodes(const struct service *s)
+static inline bool service_knows_nodes(const struct control_socket *s)
 {
 	return s->state != SERVICE_SILENT && s->state != SERVICE_NO_SOCKET;
 }
 
 /* in: except_key, do not count connections with the key of this name; may be NULL.
  * returns: how many different nodes of this cluster are connected. */
-uint32_t service_count_nodes(const struct service *s, const char *cluster, const char *except_key);
+uint32_t control_socket_count_nodes(const struct control_socket *s, const char *cluster,
+				    const char *except_key);
 
 #endif

@@ -47,7 +47,7 @@ static uint64_t limit_of_group(void)
 	return bytes;
 }
 
-uint32_t waiting_limit(void)
+uint32_t handshake_limit(void)
 {
 	uint64_t reserved = min_u64(limit_of(RLIMIT_DATA), limit_of(RLIMIT_AS));
 	uint64_t by_memory = min_u64(reserved / WAITING_RESERVED, limit_of_group() / WAITING_USED);

@@ -6,6 +6,6 @@
 #include <stdint.h>
 
 /* returns: how many connections may be in their handshake, under the limits of this process. */
-uint32_t waiting_limit(void);
+uint32_t handshake_limit(void);
 
 #endif

@@ -310,12 +310,12 @@ bool keyring_opens(const struct keyfile_key *key, const char *cluster, char why[
 }
 
 /* out: k, without its name.  returns: whether the entry is worth a line. */
-static bool describe(const struct entry *e, struct service_key *k)
+static bool describe(const struct entry *e, struct control_socket_key *k)
 {
 	const char *ending = strrchr(e->file, '.');
 	const char *cluster = e->file + strlen(KEYRING_PREFIX);
 
-	*k = (struct service_key){ .use = KEY_SHARED, .cluster = "-" };
+	*k = (struct control_socket_key){ .use = KEY_SHARED, .cluster = "-" };
 	if (strcmp(e->file, KEYRING_SHARED) == 0)
 		return e->key.size != 0;
 	if (ending - cluster >= NAME_SIZE)
@@ -335,7 +335,7 @@ void keyring_print(FILE *file)
 {
 	(void)pthread_mutex_lock(&keyring_mutex);
 	for (const struct entry *e = ring.entries; e != NULL; e = e->next) {
-		struct service_key k;
+		struct control_socket_key k;
 
 		if (!describe(e, &k))
 			continue;

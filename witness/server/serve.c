@@ -101,7 +101,7 @@ static void open_state(const struct witness_options *c, int dir)
 	check_block(c, dir); /* an export may have had the lock until now */
 	clusters.dir = dir;
 	clusters.disks_max = (uint32_t)c->clusters;
-	service_listen(dir);
+	control_socket_listen(dir);
 	error = journal_open(dir);
 	if (has_failed_storage(c) && (error == EROFS || error == EIO))
 		journal_abandon(error);
@@ -196,8 +196,8 @@ static int start_threads(void)
 	if (error == 0)
 		error = storage_watch_start();
 	if (error == 0)
-		error = gate_start();
-	return error != 0 ? error : service_start_answering();
+		error = admission_start();
+	return error != 0 ? error : control_socket_start_answering();
 }
 
 /* in: parent, from go_background(), or -1. */
@@ -224,7 +224,7 @@ static void log_refusal(const char *peer, const char *text)
 
 int serve_run(const struct witness_options *c, int dir)
 {
-	struct server_config server = { .exports = &gate_exports,
+	struct server_config server = { .exports = &admission_exports,
 					.patience_ms = SERVE_PATIENCE_MS,
 					.report = log_refusal };
 	int parent;
@@ -244,7 +244,7 @@ int serve_run(const struct witness_options *c, int dir)
 		command_warn("--clusters=%u: there are connections for only %u pairs, so no more "
 			     "clusters are taken",
 			     clusters.disks_max, clusters_pairs_max());
-	server.waiting_max = waiting_limit();
+	server.waiting_max = handshake_limit();
 	/* A connection that was closed to make room needs a moment to end, so it counts twice. */
 	server.threads_max = clusters.connections_max + 2 * server.waiting_max;
 	if (!report_ready(parent))

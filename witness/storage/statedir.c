@@ -134,7 +134,7 @@ static int id_compare(int dir, const char *cluster, int disk, bool *same)
 
 /* ---- progress ---- */
 
-bool progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
+bool statedir_save_progress(int dir, const char *cluster, const uint64_t sequence[NODES_MAX])
 {
 	struct file_name name = name_of(cluster, SEEN);
 	int fd = openat(dir, name.text, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
@@ -152,7 +152,7 @@ bool progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_M
 	return good;
 }
 
-void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX])
+void statedir_read_progress(int dir, const char *cluster, uint64_t sequence[NODES_MAX])
 {
 	uint64_t stored[NODES_MAX];
 	ssize_t n = smallfile_read(dir, name_of(cluster, SEEN).text, O_NOFOLLOW, stored,

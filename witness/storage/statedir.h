@@ -76,11 +76,11 @@ int statedir_remove(int dir, const char *cluster);
 
 /* Record only sequences that are durable. The record itself need not be durable. If writing it
  * fails, a later rollback may go unnoticed. in: dir, the state directory. */
-bool progress_save(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
+bool statedir_save_progress(int dir, const char *cluster, const uint64_t sequence[NODES_MAX]);
 
 /* Call this before reading the disk, or a running witness could move the record ahead of it.
  * out: sequence, of each slot; 0 if nothing was recorded. */
-void progress_read(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
+void statedir_read_progress(int dir, const char *cluster, uint64_t sequence[NODES_MAX]);
 
 /* returns: HEADWIRE_DISK_SIZE zeroed bytes, or NULL. Free them with statedir_image_free(). */
 uint8_t *statedir_image_make(void);

@@ -155,7 +155,7 @@ int store_load(struct store *s)
 	s->in_memory = false;
 	if (journal_abandoned() != 0)
 		return journal_abandoned();
-	progress_read(s->dir, s->name, seen);
+	statedir_read_progress(s->dir, s->name, seen);
 	error = statedir_load(s->dir, s->name, &s->disk, &s->unused);
 	begin_disk(s);
 	if (s->disk.fd >= 0 && s->unused == NULL)
@@ -223,7 +223,7 @@ static void save_progress(struct store *s)
 	write_check_sequences(s->disk.image, seen);
 	FOR_EACH_SLOT (i, s->journaled)
 		seen[i] = PROGRESS_IN_JOURNAL;
-	s->marked = progress_save(s->dir, s->name, seen) ? s->journaled : 0;
+	s->marked = statedir_save_progress(s->dir, s->name, seen) ? s->journaled : 0;
 	s->dirty = true;
 }
 

@@ -137,7 +137,7 @@ static void cibfencer_require(const struct cibfencer_question *q, const char *li
 {
 	while (list != NULL && list[0] != 0) {
 		size_t length = strcspn(list, ",");
-		char id[CIBUSAGE_ID_SIZE];
+		char id[CIBSERVICES_ID_SIZE];
 		struct method m;
 
 		(void)snprintf(id, sizeof(id), "%.*s", (int)length, list);

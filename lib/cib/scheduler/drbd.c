@@ -22,7 +22,7 @@ struct drbd_view {
 static char *cibdrbd_read_status(void)
 {
 	static const char *const argv[] = { "drbdsetup", "status", NULL };
-	const struct child_options options = { .prepare = cibsim_prepare_child,
+	const struct child_options options = { .prepare = cibsimulate_prepare_child,
 					       .drop_stderr = true,
 					       .timeout_ms = CIBDRBD_TIMEOUT_MS };
 	char *status;
@@ -91,16 +91,16 @@ static bool cibdrbd_is_stale(const struct drbd_view *v, enum role own_role)
 
 /* A single instance, such as a stacked one, replicates to another cluster.
  * returns: DRBD's name for a resource that has one primary and another copy, or NULL. */
-static const char *cibdrbd_name(const struct cibactive *live, const xmlNode *rsc)
+static const char *cibdrbd_name(const struct cibrunning *live, const xmlNode *rsc)
 {
-	if (!cibscore_is_drbd(&live->c, rsc) || cibactive_count(live, rsc, ROLE_PROMOTED) != 1 ||
-	    cibactive_count(live, rsc, ROLE_STARTED) < 2)
+	if (!cibscore_is_drbd(&live->c, rsc) || cibrunning_count(live, rsc, ROLE_PROMOTED) != 1 ||
+	    cibrunning_count(live, rsc, ROLE_STARTED) < 2)
 		return NULL;
 	return cibxml_setting(live->c.ids, rsc, "instance_attributes", "drbd_resource", NULL);
 }
 
 /* The primary knows about all copies. Any other node can speak only for itself. */
-static void cibdrbd_mark(struct cibactive *live, const struct cibinstance *own)
+static void cibdrbd_mark(struct cibrunning *live, const struct cibinstance *own)
 {
 	for (struct cibinstance *i = live->instance; i < live->instance + live->count; i++)
 		if (i->rsc == own->rsc && i->role != ROLE_PROMOTED)
@@ -108,32 +108,32 @@ static void cibdrbd_mark(struct cibactive *live, const struct cibinstance *own)
 }
 
 /* No node can ask about a copy on a remote node, so its score has to suffice. */
-static bool cibdrbd_is_unseen(const struct cibactive *live, const xmlNode *rsc,
+static bool cibdrbd_is_unseen(const struct cibrunning *live, const xmlNode *rsc,
 			      uint32_t own_node_id)
 {
 	bool elsewhere = false;
 
-	for (CIBACTIVE_EACH(i, live)) {
-		if (i->rsc != rsc || i->stale || !cibactive_is_member(i->state))
+	for (CIBRUNNING_EACH(i, live)) {
+		if (i->rsc != rsc || i->stale || !cibrunning_is_member(i->state))
 			continue;
-		if (cibactive_node_id(i->state) == own_node_id)
+		if (cibrunning_node_id(i->state) == own_node_id)
 			return false;
 		elsewhere = elsewhere || i->role != ROLE_PROMOTED;
 	}
 	return elsewhere;
 }
 
-uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id)
+uint64_t cibdrbd_mark_stale(struct cibrunning *live, uint32_t own_node_id)
 {
 	uint64_t digest = 0;
 	char *status = NULL;
 
-	for (CIBACTIVE_EACH(i, live)) {
+	for (CIBRUNNING_EACH(i, live)) {
 		const char *name = cibdrbd_name(live, i->rsc);
 		struct drbd_view view;
 		bool stale;
 
-		if (name == NULL || cibactive_node_id(i->state) != own_node_id)
+		if (name == NULL || cibrunning_node_id(i->state) != own_node_id)
 			continue;
 		if (digest == 0)
 			status = cibdrbd_read_status();
@@ -153,18 +153,18 @@ uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id)
 	return digest;
 }
 
-bool cibdrbd_borrows_data(const struct cibactive *live, uint32_t own_node_id)
+bool cibdrbd_borrows_data(const struct cibrunning *live, uint32_t own_node_id)
 {
 	char *status = cibdrbd_read_status();
 	bool borrows = false;
 
 	if (status == NULL)
 		return false;
-	for (CIBACTIVE_EACH(i, live)) {
+	for (CIBRUNNING_EACH(i, live)) {
 		const char *name = cibdrbd_name(live, i->rsc);
 		struct drbd_view view;
 
-		if (name == NULL || cibactive_node_id(i->state) != own_node_id ||
+		if (name == NULL || cibrunning_node_id(i->state) != own_node_id ||
 		    cibscore_data_source(&live->c, i->state, i->rsc) == NULL)
 			continue;
 		view = cibdrbd_parse(status, name);

@@ -9,8 +9,8 @@
  * clear answer, none is set. This waits for drbdsetup, but only if this node runs a copy.
  * Set `unseen` in each primary that has a copy about which only other cluster nodes can ask.
  * returns: a number that changes with the result for this CIB; 0 if there was nothing to ask. */
-uint64_t cibdrbd_mark_stale(struct cibactive *live, uint32_t own_node_id);
+uint64_t cibdrbd_mark_stale(struct cibrunning *live, uint32_t own_node_id);
 /* Do both the scores and drbdsetup show that a primary on this node has no current disk? */
-bool cibdrbd_borrows_data(const struct cibactive *live, uint32_t own_node_id);
+bool cibdrbd_borrows_data(const struct cibrunning *live, uint32_t own_node_id);
 
 #endif

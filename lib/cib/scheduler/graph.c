@@ -120,7 +120,7 @@ static xmlNode *cibgraph_history(xmlNode *state, const xmlNode *agent)
 /* Add a successful operation after all others. It ends pending operations and migrations. */
 static void cibgraph_add_result(xmlNode *history, const char *node, const char *task, int rc)
 {
-	char text[2 * CIBUSAGE_ID_SIZE];
+	char text[2 * CIBSERVICES_ID_SIZE];
 	long long last_call = 0;
 	xmlNode *result, *next;
 
@@ -133,9 +133,9 @@ static void cibgraph_add_result(xmlNode *history, const char *node, const char *
 		if (call == -1 || cibxml_has(op, "operation", "migrate_to"))
 			cibxml_remove(op);
 	}
-	(void)snprintf(text, sizeof(text), CIBUSAGE_SIMULATED "%lld", last_call + 1);
+	(void)snprintf(text, sizeof(text), CIBSERVICES_SIMULATED "%lld", last_call + 1);
 	result = cibxml_add(history, "lrm_rsc_op", text);
-	cibxml_set(result, "call-id", cibvalue_after(text, CIBUSAGE_SIMULATED));
+	cibxml_set(result, "call-id", cibvalue_after(text, CIBSERVICES_SIMULATED));
 	/* Pacemaker 3 compares the call ids only of results that name the same node. */
 	cibxml_set(result, "on_node", node);
 	cibxml_set(result, "operation", task);
@@ -175,7 +175,7 @@ void cibgraph_record(xmlNode *cib, const xmlNode *action)
 	xmlNode *state = cibgraph_node_state(cib, action);
 
 	if (cibgraph_is_fencing(action))
-		cibsim_set_state(state, false);
+		cibsimulate_set_state(state, false);
 	else
 		cibgraph_record_role(state, cibxml_child(action, "primitive"),
 				     cibgraph_role_after(action));

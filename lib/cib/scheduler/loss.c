@@ -38,7 +38,7 @@ void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_
 	const xmlNode *all;
 
 	*l = (struct cibloss_cluster){ .deadline_ms = clock_now_ms() + timeout_ms };
-	cibactive_open(&l->live, cibxml_parse(text));
+	cibrunning_open(&l->live, cibxml_parse(text));
 	cibxml_set(l->live.cib, "have-quorum", "1");
 	all = l->live.c.properties;
 	for (xmlNode *n = cibxml_walk(all, all); n != NULL; n = cibxml_walk(all, n))
@@ -50,8 +50,8 @@ void cibloss_open(struct cibloss_cluster *l, const char *text, uint32_t timeout_
 
 void cibloss_close(struct cibloss_cluster *l)
 {
-	cibactive_close(&l->live);
-	cibactive_close(&l->settled);
+	cibrunning_close(&l->live);
+	cibrunning_close(&l->settled);
 }
 
 uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id)
@@ -64,34 +64,34 @@ uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id)
 }
 
 /* Guest nodes die with their host. A remote node only loses its connection. */
-static void cibloss_fence(const struct cibusage_cluster *c, xmlNode *cib, xmlNode *state)
+static void cibloss_fence(const struct cibservices_cluster *c, xmlNode *cib, xmlNode *state)
 {
-	for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource")) {
-		char name[CIBUSAGE_ID_SIZE];
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
+		char name[CIBSERVICES_ID_SIZE];
 		bool failed = false;
-		const xmlNode *rsc = cibusage_resource(c, cibxml_id(history), name);
-		xmlNode *guest = cibusage_child_with(c->status, "node_state", "uname", name);
+		const xmlNode *rsc = cibservices_resource(c, cibxml_id(history), name);
+		xmlNode *guest = cibservices_child_with(c->status, "node_state", "uname", name);
 
 		if (guest != NULL && guest != state &&
-		    cibusage_role(c, rsc, history, &failed) != ROLE_STOPPED)
-			cibsim_set_state(guest, false);
+		    cibservices_role(c, rsc, history, &failed) != ROLE_STOPPED)
+			cibsimulate_set_state(guest, false);
 	}
-	cibsim_set_state(state, false);
-	cibsim_replace_dc(cib, state);
+	cibsimulate_set_state(state, false);
+	cibsimulate_replace_dc(cib, state);
 }
 
 /* returns: the CIB right after the loss, which the caller frees. */
 static xmlNode *cibloss_after(const struct cibloss_cluster *l, const struct cibloss_question *q)
 {
 	xmlNode *cib = cibxml_copy(l->live.cib);
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	for (CIBXML_EACH(state, c.status, "node_state"))
-		if (members_contain(&q->nodes, cibactive_node_id(state)))
+		if (members_contain(&q->nodes, cibrunning_node_id(state)))
 			cibloss_fence(&c, cib, state);
 	cibscore_correct(&l->live, &c, q->copies);
-	cibusage_close(&c);
+	cibservices_close(&c);
 	return cib;
 }
 
@@ -110,70 +110,70 @@ static uint32_t cibloss_find_obstacles(const struct cibloss_cluster *l,
 /* ---- the comparison ---- */
 
 /* One instance of an anonymous clone stands for all. in: i, of l->settled. */
-static bool cibloss_is_down(const struct cibloss_cluster *l, const struct cibactive *after,
+static bool cibloss_is_down(const struct cibloss_cluster *l, const struct cibrunning *after,
 			    const struct cibinstance *i)
 {
-	uint32_t count = cibactive_count(after, i->rsc, i->role);
+	uint32_t count = cibrunning_count(after, i->rsc, i->role);
 	bool may_be_unique = cibxml_has(cibxml_agent(l->settled.c.ids, i->rsc), "class", "ocf");
 
 	if (count != 0 && may_be_unique &&
-	    cibusage_is_set(&l->settled.c, i->rsc, "globally-unique"))
-		return count < cibactive_count(&l->settled, i->rsc, i->role);
+	    cibservices_is_set(&l->settled.c, i->rsc, "globally-unique"))
+		return count < cibrunning_count(&l->settled, i->rsc, i->role);
 	return count == 0;
 }
 
 /* Each resource is judged once, by the first of its instances with the highest role. */
-static enum loss_kind cibloss_kind(const struct cibloss_cluster *l, const struct cibactive *after,
+static enum loss_kind cibloss_kind(const struct cibloss_cluster *l, const struct cibrunning *after,
 				   const struct cibinstance *i)
 {
-	const struct cibusage_cluster *c = &l->settled.c;
+	const struct cibservices_cluster *c = &l->settled.c;
 
 	if (!cibloss_is_down(l, after, i))
 		return LOSS_NONE;
-	for (CIBACTIVE_EACH(other, &l->settled)) {
+	for (CIBRUNNING_EACH(other, &l->settled)) {
 		bool precedes = other->role > i->role || (other->role == i->role && other < i);
 
 		if (other->rsc == i->rsc && precedes && cibloss_is_down(l, after, other))
 			return LOSS_NONE;
 	}
-	if (cibusage_unmanaged(c, i->rsc) || cibobstacle_is_pinned(c, i->rsc))
+	if (cibservices_unmanaged(c, i->rsc) || cibobstacle_is_pinned(c, i->rsc))
 		return LOSS_INTENDED;
 	return i->role == ROLE_PROMOTED ? LOSS_PROMOTED : LOSS_STARTED;
 }
 
-static bool cibloss_all_recover(const struct cibloss_cluster *l, const struct cibactive *after)
+static bool cibloss_all_recover(const struct cibloss_cluster *l, const struct cibrunning *after)
 {
-	for (CIBACTIVE_EACH(i, &l->settled))
+	for (CIBRUNNING_EACH(i, &l->settled))
 		if (cibloss_is_down(l, after, i))
 			return false;
 	return true;
 }
 
-static bool cibloss_is_service(const struct cibactive *a, const struct cibinstance *i)
+static bool cibloss_is_service(const struct cibrunning *a, const struct cibinstance *i)
 {
-	return cibusage_service_role(&a->c, i->rsc) == i->role;
+	return cibservices_service_role(&a->c, i->rsc) == i->role;
 }
 
-static bool cibloss_has_services(const struct cibactive *a)
+static bool cibloss_has_services(const struct cibrunning *a)
 {
-	for (CIBACTIVE_EACH(i, a))
+	for (CIBRUNNING_EACH(i, a))
 		if (cibloss_is_service(a, i))
 			return true;
 	return false;
 }
 
-static bool cibloss_runs_on(const struct cibactive *a, const struct members *nodes, enum role role)
+static bool cibloss_runs_on(const struct cibrunning *a, const struct members *nodes, enum role role)
 {
-	for (CIBACTIVE_EACH(i, a))
+	for (CIBRUNNING_EACH(i, a))
 		if (i->role >= role && members_contain(nodes, i->host_id))
 			return true;
 	return false;
 }
 
 static void cibloss_count(const struct cibloss_cluster *l, const struct cibloss_question *q,
-			  const struct cibactive *after, struct cibloss *r)
+			  const struct cibrunning *after, struct cibloss *r)
 {
-	for (CIBACTIVE_EACH(i, &l->settled)) {
+	for (CIBRUNNING_EACH(i, &l->settled)) {
 		enum loss_kind kind = cibloss_kind(l, after, i);
 
 		r->down += kind != LOSS_NONE;
@@ -188,10 +188,10 @@ static void cibloss_count(const struct cibloss_cluster *l, const struct cibloss_
 	r->total = cibloss_has_services(&l->settled) && !cibloss_has_services(after);
 }
 
-static void cibloss_note_doubts(const struct cibactive *live, const struct members *nodes,
+static void cibloss_note_doubts(const struct cibrunning *live, const struct members *nodes,
 				struct cibloss *r)
 {
-	for (CIBACTIVE_EACH(i, live)) {
+	for (CIBRUNNING_EACH(i, live)) {
 		if (i->role != ROLE_PROMOTED || !members_contain(nodes, i->host_id))
 			continue;
 		r->lag_ms = max_u64(r->lag_ms, cibscore_lag_ms(live, i->rsc));
@@ -201,7 +201,7 @@ static void cibloss_note_doubts(const struct cibactive *live, const struct membe
 
 /* returns: what is down, the most important first, and the intended ones only if there are no
  * others. The caller frees the items. */
-static struct suspects cibloss_list(const struct cibloss_cluster *l, const struct cibactive *after)
+static struct suspects cibloss_list(const struct cibloss_cluster *l, const struct cibrunning *after)
 {
 	struct suspects s = { .item = calloc(l->settled.count + 1, sizeof(struct suspect)) };
 
@@ -210,7 +210,7 @@ static struct suspects cibloss_list(const struct cibloss_cluster *l, const struc
 	for (enum loss_kind kind = LOSS_PROMOTED; kind != LOSS_NONE; kind--) {
 		if (kind == LOSS_INTENDED && s.count != 0)
 			break;
-		for (CIBACTIVE_EACH(i, &l->settled))
+		for (CIBRUNNING_EACH(i, &l->settled))
 			if (cibloss_kind(l, after, i) == kind)
 				s.item[s.count++] = (struct suspect){ .i = *i, .down = true };
 	}
@@ -242,23 +242,23 @@ static void cibloss_name(const struct suspects *s, char names[CIBLOSS_NAMES_SIZE
 
 /* Advance by one transition. If that fails, a->cib becomes NULL.
  * returns: whether the transition has changed what runs. */
-static bool cibloss_step(struct cibloss_cluster *l, struct cibactive *a)
+static bool cibloss_step(struct cibloss_cluster *l, struct cibrunning *a)
 {
-	xmlNode *graph = cibsim_plan(a->cib, l->deadline_ms, &l->failure);
+	xmlNode *graph = cibsimulate_plan(a->cib, l->deadline_ms, &l->failure);
 	bool changed;
 
 	if (graph == NULL) {
-		cibactive_close(a);
+		cibrunning_close(a);
 		return false;
 	}
 	changed = cibgraph_record_all(a->cib, graph);
 	cibxml_free(graph);
 	if (changed)
-		cibactive_reread(a);
+		cibrunning_reread(a);
 	return changed;
 }
 
-void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a)
+void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a)
 {
 	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
 		if (!cibloss_step(l, a))
@@ -271,19 +271,19 @@ void cibloss_settle(struct cibloss_cluster *l)
 		return;
 	if (cibxml_child(cibxml_child(l->live.c.configuration, "resources"), NULL) == NULL)
 		return;
-	cibactive_open(&l->settled, cibxml_copy(l->live.cib));
+	cibrunning_open(&l->settled, cibxml_copy(l->live.cib));
 	cibloss_advance(l, &l->settled);
 }
 
 /* Simulate the loss without some obstacles.
  * out: after, which the caller closes. returns: false if a simulation has failed. */
 static bool cibloss_recover(struct cibloss_cluster *l, const struct cibloss_question *q,
-			    const struct cibobstacle_choice *removed, struct cibactive *after)
+			    const struct cibobstacle_choice *removed, struct cibrunning *after)
 {
 	xmlNode *cib = cibloss_after(l, q);
 
 	cibobstacle_remove_chosen(cib, removed);
-	cibactive_open(after, cib);
+	cibrunning_open(after, cib);
 	for (int i = 0; i < CIBLOSS_TRANSITIONS_MAX; i++)
 		if (!cibloss_step(l, after) || cibloss_all_recover(l, after))
 			break;
@@ -305,7 +305,7 @@ static struct cibobstacle_choice cibloss_choose_all(const struct cibloss_cluster
 static bool cibloss_try(struct cibloss_cluster *l, const struct cibloss_question *q,
 			struct suspects *s, const struct cibobstacle_choice *removed)
 {
-	struct cibactive after;
+	struct cibrunning after;
 	bool any = false;
 
 	(void)cibloss_recover(l, q, removed, &after);
@@ -313,7 +313,7 @@ static bool cibloss_try(struct cibloss_cluster *l, const struct cibloss_question
 		any = any || cibloss_is_down(l, &after, &s->item[k].i);
 	for (size_t k = 0; k < s->count && any; k++)
 		s->item[k].down = cibloss_is_down(l, &after, &s->item[k].i);
-	cibactive_close(&after);
+	cibrunning_close(&after);
 	return any;
 }
 
@@ -356,7 +356,7 @@ static bool cibloss_has_second_copy(const struct cibloss_cluster *l, const struc
 {
 	for (size_t k = 0; k < s->count; k++)
 		if (s->item[k].down &&
-		    cibactive_count(&l->live, s->item[k].i.rsc, ROLE_STARTED) > 1)
+		    cibrunning_count(&l->live, s->item[k].i.rsc, ROLE_STARTED) > 1)
 			return true;
 	return false;
 }
@@ -432,7 +432,7 @@ static struct cibloss cibloss_unknown(const struct cibloss_cluster *l,
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q)
 {
 	struct cibloss r = { .known = true };
-	struct cibactive after = { 0 };
+	struct cibrunning after = { 0 };
 
 	if (q->causes != NULL)
 		q->causes->count = 0;
@@ -454,7 +454,7 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 	} else {
 		r = cibloss_unknown(l, q);
 	}
-	cibactive_close(&after);
+	cibrunning_close(&after);
 	return r;
 }
 
@@ -462,18 +462,18 @@ bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id)
 {
 	struct cibloss_question q = { .copies = COPIES_ALL };
 	struct cibobstacle first;
-	struct cibactive freed;
+	struct cibrunning freed;
 	bool banned;
 
 	for (CIBXML_EACH(state, l->live.c.status, "node_state"))
-		if (cibactive_is_member(state) && cibactive_node_id(state) != node_id)
-			(void)members_add(&q.nodes, cibactive_node_id(state));
+		if (cibrunning_is_member(state) && cibrunning_node_id(state) != node_id)
+			(void)members_add(&q.nodes, cibrunning_node_id(state));
 	if (q.nodes.count == 0 || cibloss_find_obstacles(l, &q, 1, &first) == 0)
 		return false;
 	if (!cibloss_of(l, &q).total)
 		return false;
 	/* If the obstacles are not the cause, the services may only need a second node. */
 	banned = cibloss_recover(l, &q, &all_obstacles, &freed) && cibloss_has_services(&freed);
-	cibactive_close(&freed);
+	cibrunning_close(&freed);
 	return banned;
 }

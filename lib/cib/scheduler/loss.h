@@ -15,8 +15,8 @@ enum { CIBLOSS_FAILURE_SIZE = 48, CIBLOSS_NAMES_SIZE = 256 };
 
 /* One CIB, for several questions. */
 struct cibloss_cluster {
-	struct cibactive live;
-	struct cibactive settled; /* empty before the first question */
+	struct cibrunning live;
+	struct cibrunning settled; /* empty before the first question */
 	uint64_t deadline_ms;
 	const char *failure; /* why a simulation has failed, or NULL */
 };
@@ -64,7 +64,7 @@ struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_questi
 /* Fill l->settled, unless a question has done that. */
 void cibloss_settle(struct cibloss_cluster *l);
 /* Let a variant of the cluster settle. If that fails, it becomes empty. */
-void cibloss_advance(struct cibloss_cluster *l, struct cibactive *a);
+void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a);
 /* Would obstacles keep all services from this node if it were alone, even with current data?
  * returns: false if that is not known. */
 bool cibloss_is_banned(struct cibloss_cluster *l, uint32_t node_id);

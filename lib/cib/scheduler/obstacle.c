@@ -11,7 +11,7 @@
 #define REPORTED_PREFIX "qarb-reported-"
 
 /* If n is an obstacle of one kind, remove its effect, describe it in o and return true. */
-typedef bool remover(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o);
+typedef bool remover(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o);
 
 static void cibobstacle_describe(struct cibobstacle *o, enum cibobstacle_kind kind,
 				 const char *name, const char *owner)
@@ -23,7 +23,7 @@ static void cibobstacle_describe(struct cibobstacle *o, enum cibobstacle_kind ki
 
 /* Set the negative scores of a constraint, and of its rules and sets, to 0.
  * in: n, any element; prefix, of its id. returns: whether there were any. */
-static bool cibobstacle_clear(const struct cibusage_cluster *c, xmlNode *n, const char *prefix)
+static bool cibobstacle_clear(const struct cibservices_cluster *c, xmlNode *n, const char *prefix)
 {
 	bool found = false;
 
@@ -45,7 +45,7 @@ static bool cibobstacle_clear(const struct cibusage_cluster *c, xmlNode *n, cons
 }
 
 /* in: prefix, of the ids that the author of such bans uses. */
-static bool remove_ban_of(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o,
+static bool remove_ban_of(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o,
 			  const char *prefix, enum cibobstacle_kind kind)
 {
 	if (!cibobstacle_clear(c, n, prefix))
@@ -54,38 +54,38 @@ static bool remove_ban_of(const struct cibusage_cluster *c, xmlNode *n, struct c
 	return true;
 }
 
-static bool remove_drbd_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_drbd_ban(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	return remove_ban_of(c, n, o, "drbd-fence-by-handler", OBSTACLE_DRBD);
 }
 
-static bool remove_score(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_score(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
-	if (cibusage_service_role(c, n) != ROLE_PROMOTED || !cibscore_allow(c, n))
+	if (cibservices_service_role(c, n) != ROLE_PROMOTED || !cibscore_allow(c, n))
 		return false;
 	cibobstacle_describe(o, cibscore_is_drbd(c, n) ? OBSTACLE_DRBD : OBSTACLE_SCORE,
-			     cibxml_id(cibusage_clone_of(n)), NULL);
+			     cibxml_id(cibservices_clone_of(n)), NULL);
 	return true;
 }
 
-static bool remove_ban(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_ban(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	return remove_ban_of(c, n, o, "cli-ban-", OBSTACLE_BAN);
 }
 
-void cibobstacle_add_reported(const struct cibusage_cluster *c, enum cibobstacle_kind kind,
+void cibobstacle_add_reported(const struct cibservices_cluster *c, enum cibobstacle_kind kind,
 			      const char *id, uint32_t node_id)
 {
 	xmlNode *constraints = cibxml_child(c->configuration, "constraints");
-	char ban_id[2 * CIBUSAGE_ID_SIZE];
+	char ban_id[2 * CIBSERVICES_ID_SIZE];
 
 	(void)snprintf(ban_id, sizeof(ban_id), REPORTED_PREFIX "%d-%u-%s", (int)kind, node_id, id);
-	if (cibusage_child_with(constraints, "rsc_location", "id", ban_id) != NULL)
+	if (cibservices_child_with(constraints, "rsc_location", "id", ban_id) != NULL)
 		return;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
 		xmlNode *ban;
 
-		if (cibactive_node_id(state) != node_id || cibxml_find(c->ids, id) == NULL)
+		if (cibrunning_node_id(state) != node_id || cibxml_find(c->ids, id) == NULL)
 			continue;
 		ban = xmlNewChild(constraints, NULL, (const xmlChar *)"rsc_location", NULL);
 		cibxml_set(ban, "id", ban_id);
@@ -95,7 +95,7 @@ void cibobstacle_add_reported(const struct cibusage_cluster *c, enum cibobstacle
 	}
 }
 
-static bool remove_reported(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_reported(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	const char *numbers = cibvalue_after(cibxml_id(n), REPORTED_PREFIX);
 	unsigned long kind;
@@ -119,7 +119,7 @@ static const xmlNode *cibobstacle_owner(const xmlNode *pair)
 }
 
 /* The attribute is "fail-count-ID#OPERATION", and a clone's ID may end in ":N". */
-static bool remove_failure(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_failure(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	const char *id = cibvalue_after(cibxml_attribute(n, "name"), "fail-count-");
 	const xmlNode *state;
@@ -132,8 +132,8 @@ static bool remove_failure(const struct cibusage_cluster *c, xmlNode *n, struct 
 	o->name[strcspn(o->name, "#:")] = 0;
 	cibxml_set(n, "value", "0");
 	/* An error such as "not installed" bans the node for as long as it is in the history. */
-	cibxml_remove(
-		cibusage_child_with(cibusage_histories(state), "lrm_resource", "id", o->name));
+	cibxml_remove(cibservices_child_with(cibservices_histories(state), "lrm_resource", "id",
+					     o->name));
 	return true;
 }
 
@@ -158,7 +158,7 @@ static const char *cibobstacle_probe_fault(const xmlNode *op)
 }
 
 /* A failed probe has no fail count. It bans the node for as long as it is in the history. */
-static bool remove_probe(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_probe(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	const char *result = NULL;
 
@@ -186,7 +186,7 @@ static bool cibobstacle_same_value(const char *a, const char *b)
 	return cibvalue_truth(b) < 0 ? cibvalue_is(a, b) : cibvalue_truth(a) == cibvalue_truth(b);
 }
 
-static bool remove_setting(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_setting(const struct cibservices_cluster *c, xmlNode *n, struct cibobstacle *o)
 {
 	static const struct {
 		const char *name, *harmless;
@@ -218,7 +218,8 @@ static bool remove_setting(const struct cibusage_cluster *c, xmlNode *n, struct 
 	return false;
 }
 
-static bool remove_constraint(const struct cibusage_cluster *c, xmlNode *n, struct cibobstacle *o)
+static bool remove_constraint(const struct cibservices_cluster *c, xmlNode *n,
+			      struct cibobstacle *o)
 {
 	if (!cibobstacle_clear(c, n, ""))
 		return false;
@@ -232,15 +233,15 @@ static remover *const removers[] = { remove_drbd_ban, remove_score,	remove_failu
 
 uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *last)
 {
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 	uint32_t count = 0;
 
 	memset(last, 0, sizeof(*last));
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
 		for (xmlNode *n = cib; n != NULL && count < limit; n = cibxml_walk(cib, n))
 			count += removers[i](&c, n, last);
-	cibusage_close(&c);
+	cibservices_close(&c);
 	return count;
 }
 
@@ -257,7 +258,7 @@ static bool cibobstacle_is_chosen(const struct cibobstacle_choice *choice, uint3
  * their originals. */
 void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *choice)
 {
-	struct cibusage_cluster original, copied;
+	struct cibservices_cluster original, copied;
 	struct cibobstacle o;
 	uint32_t number = 0;
 	xmlNode *copy;
@@ -271,19 +272,19 @@ void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *ch
 		n->_private = twin;
 		twin = cibxml_walk(cib, twin);
 	}
-	cibusage_open(&original, cib);
-	cibusage_open(&copied, copy);
+	cibservices_open(&original, cib);
+	cibservices_open(&copied, copy);
 	for (size_t i = 0; i < ARRAY_SIZE(removers); i++)
 		for (xmlNode *n = copy; n != NULL; n = cibxml_walk(copy, n))
 			if (removers[i](&copied, n, &o) &&
 			    cibobstacle_is_chosen(choice, number++, o.kind))
 				(void)removers[i](&original, n->_private, &o);
-	cibusage_close(&copied);
-	cibusage_close(&original);
+	cibservices_close(&copied);
+	cibservices_close(&original);
 	cibxml_free(copy);
 }
 
-static bool cibobstacle_is_meant_for(const struct cibusage_cluster *c, const xmlNode *rsc,
+static bool cibobstacle_is_meant_for(const struct cibservices_cluster *c, const xmlNode *rsc,
 				     const char *node)
 {
 	bool exclusive = false, included = false;
@@ -302,7 +303,7 @@ static bool cibobstacle_is_meant_for(const struct cibusage_cluster *c, const xml
 	return included || !exclusive;
 }
 
-bool cibobstacle_is_pinned(const struct cibusage_cluster *c, const xmlNode *rsc)
+bool cibobstacle_is_pinned(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	int count = 0;
 

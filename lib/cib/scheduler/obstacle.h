@@ -25,8 +25,8 @@ enum { OBSTACLE_KINDS = OBSTACLE_CAPACITY + 1, CIBOBSTACLE_PICKS_MAX = 3 * OBSTA
 
 struct cibobstacle {
 	enum cibobstacle_kind kind;
-	char name[CIBUSAGE_ID_SIZE]; /* a resource, unless noted above */
-	char owner[CIBUSAGE_ID_SIZE];
+	char name[CIBSERVICES_ID_SIZE]; /* a resource, unless noted above */
+	char owner[CIBSERVICES_ID_SIZE];
 	const char *result; /* a constant text */
 };
 
@@ -38,7 +38,7 @@ struct cibobstacle_choice {
 };
 
 /* Ban a primitive from a node that has reported an obstacle. Unknown ids are ignored. */
-void cibobstacle_add_reported(const struct cibusage_cluster *c, enum cibobstacle_kind kind,
+void cibobstacle_add_reported(const struct cibservices_cluster *c, enum cibobstacle_kind kind,
 			      const char *id, uint32_t node_id);
 /* Remove the first `limit` obstacles.
  * out: last, the last one that was removed. returns: how many were removed. */
@@ -46,6 +46,6 @@ uint32_t cibobstacle_remove(xmlNode *cib, uint32_t limit, struct cibobstacle *la
 void cibobstacle_remove_chosen(xmlNode *cib, const struct cibobstacle_choice *choice);
 /* Is the resource meant to run on no other cluster node? The owner shows that with
  * resource-discovery: "never" for all other nodes, or "exclusive" for only one. */
-bool cibobstacle_is_pinned(const struct cibusage_cluster *c, const xmlNode *rsc);
+bool cibobstacle_is_pinned(const struct cibservices_cluster *c, const xmlNode *rsc);
 
 #endif

@@ -10,12 +10,12 @@ enum { CIBSCORE_NOTICE_MS = 15000 };
 void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
 {
 	xmlNode *transient = cibxml_child(state, "transient_attributes");
-	xmlNode *pair = cibusage_score_in(transient, cibxml_id(rsc));
+	xmlNode *pair = cibservices_score_in(transient, cibxml_id(rsc));
 
 	if (transient == NULL)
 		transient = cibxml_add(state, "transient_attributes", cibxml_id(state));
 	if (pair == NULL) {
-		char name[sizeof("master-") + CIBUSAGE_ID_SIZE];
+		char name[sizeof("master-") + CIBSERVICES_ID_SIZE];
 
 		(void)snprintf(name, sizeof(name), "master-%s", cibxml_id(rsc));
 		pair = cibxml_add(cibxml_add(transient, "instance_attributes", name), "nvpair",
@@ -25,15 +25,15 @@ void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score)
 	cibxml_set(pair, "value", score);
 }
 
-bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc)
+bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	bool lacked = false;
 
 	for (CIBXML_EACH(state, c->status, "node_state")) {
-		if (cibusage_score(c, state, cibxml_id(rsc)) >= 0)
+		if (cibservices_score(c, state, cibxml_id(rsc)) >= 0)
 			continue;
 		cibscore_set(state, rsc, "1");
-		lacked = lacked || cibactive_is_member(state);
+		lacked = lacked || cibrunning_is_member(state);
 	}
 	return lacked;
 }
@@ -50,51 +50,51 @@ bool cibscore_any_is_permanent(const char *path)
 	return found;
 }
 
-bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc)
+bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	return cibxml_has(cibxml_agent(c->ids, rsc), "type", "drbd");
 }
 
-const xmlNode *cibscore_data_source(const struct cibusage_cluster *c, const xmlNode *primary,
+const xmlNode *cibscore_data_source(const struct cibservices_cluster *c, const xmlNode *primary,
 				    const xmlNode *rsc)
 {
-	int own = cibusage_score(c, primary, cibxml_id(rsc));
+	int own = cibservices_score(c, primary, cibxml_id(rsc));
 	const xmlNode *source = NULL;
 
 	if (own <= 0 || !cibscore_is_drbd(c, rsc))
 		return NULL;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
-		if (cibusage_score(c, state, cibxml_id(rsc)) <= 10 * own)
+		if (cibservices_score(c, state, cibxml_id(rsc)) <= 10 * own)
 			continue;
 		if (source != NULL)
 			return NULL;
 		source = state;
 	}
-	return cibactive_is_member(source) ? source : NULL;
+	return cibrunning_is_member(source) ? source : NULL;
 }
 
 /* in: c, the cluster after a loss. */
-static bool cibscore_loses_data(const struct cibactive *live, const struct cibusage_cluster *c,
+static bool cibscore_loses_data(const struct cibrunning *live, const struct cibservices_cluster *c,
 				const struct cibinstance *primary)
 {
 	const char *id = cibxml_id(cibscore_data_source(&live->c, primary->state, primary->rsc));
 
 	return id != NULL &&
-	       !cibactive_is_member(cibusage_child_with(c->status, "node_state", "id", id));
+	       !cibrunning_is_member(cibservices_child_with(c->status, "node_state", "id", id));
 }
 
-static long long cibscore_copy_count(const struct cibusage_cluster *c, const xmlNode *rsc)
+static long long cibscore_copy_count(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *top = cibusage_clone_of(rsc), *container = cibusage_container(top);
+	const xmlNode *top = cibservices_clone_of(rsc), *container = cibservices_container(top);
 	long long promoted = cibvalue_number(cibxml_attribute(container, "promoted-max"), 1);
 
 	if (container != NULL)
 		return cibvalue_number(cibxml_attribute(container, "replicas"), promoted);
-	return cibvalue_number(cibusage_meta(c, top, "clone-max"), c->node_count);
+	return cibvalue_number(cibservices_meta(c, top, "clone-max"), c->node_count);
 }
 
 /* Does a copy get its score only when the promoted one is gone? */
-static bool cibscore_comes_late(const struct cibusage_cluster *c, const xmlNode *rsc)
+static bool cibscore_comes_late(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const char *drbd_drops_score = cibxml_setting(c->ids, rsc, "instance_attributes",
 						      "remove_master_score_if_peer_primary", NULL);
@@ -106,11 +106,12 @@ static bool cibscore_comes_late(const struct cibusage_cluster *c, const xmlNode 
 /* DRBD's agent scores the primary and a connected, current copy with 10000. A copy that misses a
  * peer gets 1000, and one with bad data at most 10. Users may scale these numbers. With only two
  * copies, the missing peer is the primary. */
-static void cibscore_correct_drbd(const struct cibactive *live, const struct cibusage_cluster *c,
+static void cibscore_correct_drbd(const struct cibrunning *live,
+				  const struct cibservices_cluster *c,
 				  const struct cibinstance *primary, enum cibscore_copies copies)
 {
 	const char *id = cibxml_id(primary->rsc);
-	int best = cibusage_score(&live->c, primary->state, id);
+	int best = cibservices_score(&live->c, primary->state, id);
 	bool needs_link = copies == COPIES_CURRENT &&
 			  cibscore_copy_count(&live->c, primary->rsc) == 2;
 	bool no_data = cibscore_loses_data(live, c, primary);
@@ -119,7 +120,7 @@ static void cibscore_correct_drbd(const struct cibactive *live, const struct cib
 	if (best <= 0)
 		return;
 	for (CIBXML_EACH(state, c->status, "node_state")) {
-		int tenfold = 10 * cibusage_score(c, state, id);
+		int tenfold = 10 * cibservices_score(c, state, id);
 		bool stale = tenfold < best || (tenfold == best && needs_link);
 
 		if (stale || no_data)
@@ -127,22 +128,22 @@ static void cibscore_correct_drbd(const struct cibactive *live, const struct cib
 	}
 }
 
-void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
+void cibscore_correct(const struct cibrunning *live, const struct cibservices_cluster *c,
 		      enum cibscore_copies copies)
 {
-	for (CIBACTIVE_EACH(i, live)) {
-		if (cibusage_service_role(&live->c, i->rsc) != ROLE_PROMOTED)
+	for (CIBRUNNING_EACH(i, live)) {
+		if (cibservices_service_role(&live->c, i->rsc) != ROLE_PROMOTED)
 			continue;
 		if (copies == COPIES_ALL || cibscore_comes_late(&live->c, i->rsc))
 			(void)cibscore_allow(c, i->rsc);
 		else if (i->role == ROLE_PROMOTED && cibscore_is_drbd(&live->c, i->rsc))
 			cibscore_correct_drbd(live, c, i, copies);
 	}
-	for (CIBACTIVE_EACH(i, live)) {
+	for (CIBRUNNING_EACH(i, live)) {
 		const char *node = cibxml_id(i->state);
 
 		if (i->stale)
-			cibscore_set(cibusage_child_with(c->status, "node_state", "id", node),
+			cibscore_set(cibservices_child_with(c->status, "node_state", "id", node),
 				     i->rsc, "-INFINITY");
 	}
 }
@@ -150,8 +151,8 @@ void cibscore_correct(const struct cibactive *live, const struct cibusage_cluste
 /* returns: the longest interval of an instance's operations, or 0. */
 static uint64_t cibscore_monitor_ms(const struct cibinstance *i)
 {
-	const xmlNode *history = cibusage_child_with(cibusage_histories(i->state), "lrm_resource",
-						     "id", cibxml_id(i->rsc));
+	const xmlNode *history = cibservices_child_with(cibservices_histories(i->state),
+							"lrm_resource", "id", cibxml_id(i->rsc));
 	uint64_t longest_ms = 0;
 
 	for (CIBXML_EACH(op, history, "lrm_rsc_op")) {
@@ -163,13 +164,13 @@ static uint64_t cibscore_monitor_ms(const struct cibinstance *i)
 }
 
 /* The agent lowers the score of a copy in that copy's next monitor. */
-uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc)
+uint64_t cibscore_lag_ms(const struct cibrunning *live, const xmlNode *rsc)
 {
 	uint64_t monitor_ms = 0;
 
 	if (!cibscore_is_drbd(&live->c, rsc))
 		return 0;
-	for (CIBACTIVE_EACH(i, live))
+	for (CIBRUNNING_EACH(i, live))
 		if (i->rsc == rsc && i->role != ROLE_PROMOTED)
 			monitor_ms = max_u64(monitor_ms, cibscore_monitor_ms(i));
 	return monitor_ms + CIBSCORE_NOTICE_MS;

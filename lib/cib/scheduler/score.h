@@ -17,18 +17,18 @@ enum cibscore_copies {
 void cibscore_set(xmlNode *state, const xmlNode *rsc, const char *score);
 /* Set the scores that the agents would set, or that they mean.
  * in: live, the cluster before a loss; c, a copy of its CIB after the loss, which is changed. */
-void cibscore_correct(const struct cibactive *live, const struct cibusage_cluster *c,
+void cibscore_correct(const struct cibrunning *live, const struct cibservices_cluster *c,
 		      enum cibscore_copies copies);
 /* returns: how long the scores of a primitive may hide a broken link; 0 unless it is DRBD. */
-uint64_t cibscore_lag_ms(const struct cibactive *live, const xmlNode *rsc);
+uint64_t cibscore_lag_ms(const struct cibrunning *live, const xmlNode *rsc);
 /* Let all nodes promote a primitive. returns: whether a member had no such score. */
-bool cibscore_allow(const struct cibusage_cluster *c, const xmlNode *rsc);
+bool cibscore_allow(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* Does the CIB in this file have a score in its configuration, where PAF keeps them? */
 bool cibscore_any_is_permanent(const char *path);
-bool cibscore_is_drbd(const struct cibusage_cluster *c, const xmlNode *rsc);
+bool cibscore_is_drbd(const struct cibservices_cluster *c, const xmlNode *rsc);
 /* A DRBD primary whose disk has failed or is being resynchronised works with the data of a peer.
  * in: primary, a node_state. returns: the node_state of the only such peer, or NULL. */
-const xmlNode *cibscore_data_source(const struct cibusage_cluster *c, const xmlNode *primary,
+const xmlNode *cibscore_data_source(const struct cibservices_cluster *c, const xmlNode *primary,
 				    const xmlNode *rsc);
 
 #endif

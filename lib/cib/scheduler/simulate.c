@@ -17,7 +17,7 @@ struct memory_file {
 };
 
 /* The PATH of a monitoring system often lacks the directory of Pacemaker's tools. */
-void cibsim_prepare_child(void)
+void cibsimulate_prepare_child(void)
 {
 	const char *path = getenv("PATH");
 	char *longer;
@@ -28,9 +28,9 @@ void cibsim_prepare_child(void)
 	}
 }
 
-char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms)
+char *cibsimulate_output_of(const char *const argv[], uint32_t timeout_ms)
 {
-	const struct child_options options = { .prepare = cibsim_prepare_child,
+	const struct child_options options = { .prepare = cibsimulate_prepare_child,
 					       .drop_stderr = true,
 					       .timeout_ms = timeout_ms };
 	char *output = NULL;
@@ -41,15 +41,15 @@ char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms)
 	return NULL;
 }
 
-static void cibsim_prepare_simulation(void)
+static void prepare_simulation(void)
 {
-	cibsim_prepare_child();
+	cibsimulate_prepare_child();
 	/* Simulated events must not appear in the cluster's log. */
 	(void)unsetenv("PCMK_logfile");
 	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
 }
 
-static struct memory_file cibsim_open_file(void)
+static struct memory_file cibsimulate_open_file(void)
 {
 	struct memory_file f = { .fd = memfd_create("cib", 0) };
 
@@ -59,11 +59,11 @@ static struct memory_file cibsim_open_file(void)
 
 /* Without --save-output, crm_simulate writes its working copy beside Pacemaker's own CIB.
  * returns: as child_run(). */
-static int cibsim_run(const char *from, const char *to, uint64_t deadline_ms)
+static int cibsimulate_run(const char *from, const char *to, uint64_t deadline_ms)
 {
 	const char *const argv[] = { "crm_simulate", "--quiet", "--xml-file",	 from, "--run",
 				     "--save-graph", to,	"--save-output", from, NULL };
-	struct child_options options = { .prepare = cibsim_prepare_simulation, .output_max = 1 };
+	struct child_options options = { .prepare = prepare_simulation, .output_max = 1 };
 	uint64_t now_ms = clock_now_ms();
 	char *output;
 	int code;
@@ -77,14 +77,14 @@ static int cibsim_run(const char *from, const char *to, uint64_t deadline_ms)
 }
 
 /* Unlike the printed output, the graph has the same form from Pacemaker 2.0 to 3.0. */
-xmlNode *cibsim_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure)
+xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure)
 {
-	struct memory_file from = cibsim_open_file(), to = cibsim_open_file();
+	struct memory_file from = cibsimulate_open_file(), to = cibsimulate_open_file();
 	int code = CHILD_NOT_RUN;
 	xmlNode *graph = NULL;
 
 	if (from.fd >= 0 && to.fd >= 0 && xmlSaveFile(from.path, cib->doc) >= 0)
-		code = cibsim_run(from.path, to.path, deadline_ms);
+		code = cibsimulate_run(from.path, to.path, deadline_ms);
 	if (code == 0)
 		graph = cibxml_read(to.path);
 	if (code == CHILD_NOT_RUN)
@@ -100,7 +100,7 @@ xmlNode *cibsim_plan(const xmlNode *cib, uint64_t deadline_ms, const char **fail
 	return graph;
 }
 
-void cibsim_set_state(xmlNode *state, bool up)
+void cibsimulate_set_state(xmlNode *state, bool up)
 {
 	while (state->children != NULL)
 		cibxml_remove(state->children);
@@ -110,7 +110,7 @@ void cibsim_set_state(xmlNode *state, bool up)
 	cibxml_set(state, "expected", up ? "member" : "down");
 }
 
-void cibsim_replace_dc(xmlNode *cib, const xmlNode *state)
+void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state)
 {
 	if (!cibxml_has(cib, "dc-uuid", cibxml_id(state)))
 		return;
@@ -125,7 +125,7 @@ void cibsim_replace_dc(xmlNode *cib, const xmlNode *state)
 
 /* This is FNV-1a. A rule with a date can change its result at any time, so it counts each minute
  * as a change. */
-uint64_t cibsim_digest(const char *text)
+uint64_t cibsimulate_digest(const char *text)
 {
 	uint64_t digest = 0xcbf29ce484222325U;
 

@@ -6,18 +6,18 @@
 #include "cib/xml.h"
 
 /* For child_options.prepare: let the child find Pacemaker's tools. */
-void cibsim_prepare_child(void);
+void cibsimulate_prepare_child(void);
 /* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
-char *cibsim_output_of(const char *const argv[], uint32_t timeout_ms);
+char *cibsimulate_output_of(const char *const argv[], uint32_t timeout_ms);
 /* Run the scheduler once. in: deadline_ms, by clock_now_ms().
  * returns: the transition graph, which the caller frees; or NULL, with a sentence in *failure. */
-xmlNode *cibsim_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
+xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure);
 
 /* Mark a node as just returned or as safely down. In both cases nothing runs on it. */
-void cibsim_set_state(xmlNode *state, bool up);
+void cibsimulate_set_state(xmlNode *state, bool up);
 /* Choose another DC if this node is the DC. crm_simulate holds no election. */
-void cibsim_replace_dc(xmlNode *cib, const xmlNode *state);
+void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state);
 /* returns: a number that changes when the scheduler's answer for this CIB may change; never 0. */
-uint64_t cibsim_digest(const char *text);
+uint64_t cibsimulate_digest(const char *text);
 
 #endif

@@ -146,8 +146,8 @@
 	X(TEXT, 23, 14, hang_obstacle, IPCWIRE_TEXT_SIZE) \
 	X(OUTPUT, "hang_obstacle", r->hang_obstacle, \
 	  "Why Pacemaker's configuration lets no node that hangs be evicted, as free text, or empty.") \
-	X(MEMBER, 24, 14, bool, fencing_leaves_running) /* see cibfence_leaves_running() */ \
-	X(TEXT, 25, 15, sbd_cure, IPCWIRE_TEXT_SIZE) /* see sbdcover_is_lacking() */ \
+	X(MEMBER, 24, 14, bool, fencing_leaves_running) /* see fences_first_leaves_running() */ \
+	X(TEXT, 25, 15, sbd_cure, IPCWIRE_TEXT_SIZE) /* see sbd_cover_is_lacking() */ \
 	X(NESTED, 11, 5, struct arb_status arb, walk_arb(l, &r->arb)) \
 	X(NESTED, 12, 5, struct ipc_disk disk[ARBITERS_MAX], \
 	  walk_devices(l, r->disk, r->arb.arbiter_count))

@@ -73,9 +73,9 @@ void traceslot_write(struct slot_read *last, struct line_codec *l, const struct 
 
 /* The data of a `snapshot` line: bytes in hexadecimal, runs of zeros as `zN.`.
  * out: text, without a NUL.  returns: its length, below text_size; 0 if it does not fit. */
-size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_size);
+size_t tracesnapshot_write(const void *state, size_t size, char *text, size_t text_size);
 /* in: text, which needs no NUL.  out: state.  returns: whether the text encodes exactly size
  * bytes. */
-bool tracesnap_read(const char *text, size_t length, void *state, size_t size);
+bool tracesnapshot_read(const char *text, size_t length, void *state, size_t size);
 
 #endif

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { TRACESNAP_RUN_MIN = 4 }; /* shorter runs of zeros are written byte by byte */
+enum { TRACESNAPSHOT_RUN_MIN = 4 }; /* shorter runs of zeros are written byte by byte */
 
 /* When reading, the bytes must be zeroed. When writing, they are not changed. */
 static void walk_snapshot(struct line_codec *l, uint8_t *bytes, size_t size)
@@ -14,7 +14,7 @@ static void walk_snapshot(struct line_codec *l, uint8_t *bytes, size_t size)
 
 		while (!l->reading && at + run < size && bytes[at + run] == 0)
 			run++;
-		if (line_codec_option(l, "z", run >= TRACESNAP_RUN_MIN)) {
+		if (line_codec_option(l, "z", run >= TRACESNAPSHOT_RUN_MIN)) {
 			at += (size_t)line_codec_number(l, run, size - at, 10);
 			line_codec_text(l, ".");
 		} else {
@@ -23,7 +23,7 @@ static void walk_snapshot(struct line_codec *l, uint8_t *bytes, size_t size)
 	}
 }
 
-size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_size)
+size_t tracesnapshot_write(const void *state, size_t size, char *text, size_t text_size)
 {
 	struct line_codec l = line_codec_writer(text, text_size);
 
@@ -31,7 +31,7 @@ size_t tracesnap_write(const void *state, size_t size, char *text, size_t text_s
 	return l.failed || l.at == text_size ? 0 : l.at;
 }
 
-bool tracesnap_read(const char *text, size_t length, void *state, size_t size)
+bool tracesnapshot_read(const char *text, size_t length, void *state, size_t size)
 {
 	struct line_codec l = line_codec_reader(text, length);
 

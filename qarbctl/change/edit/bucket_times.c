@@ -13,21 +13,21 @@
 /* Without ssh, the commands on all nodes must compute the same file. They assume this round. */
 enum { STORE_ASSUMED_ROUND_MS = 300 };
 
-static bool store_has_trial(const struct arbiter_config *a)
+static bool has_trial(const struct arbiter_config *a)
 {
 	return access_ops_of(a->device)->trial != NULL;
 }
 
-static bool store_any_has_trial(const struct config *c)
+static bool any_has_trial(const struct config *c)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++)
-		if (store_has_trial(&c->arbiter[i]))
+		if (has_trial(&c->arbiter[i]))
 			return true;
 	return false;
 }
 
 /* A command that finishes a change must compute the same file, so it does not measure again. */
-static void store_take_times(struct conf *f, const char *unfinished)
+static void bucket_times_take_times(struct conf *f, const char *unfinished)
 {
 	static const char *const keys[] = { DEVICE "timeout", DEVICE "sync_timeout", QARB "dead_ms",
 					    QARB "interval_ms" };
@@ -45,7 +45,7 @@ static void store_take_times(struct conf *f, const char *unfinished)
 }
 
 /* in and out: slowest, of the stores so far. */
-static void store_try(struct conf *f, const char *device, struct times_rounds *slowest)
+static void bucket_times_try(struct conf *f, const char *device, struct times_rounds *slowest)
 {
 	struct trial t;
 
@@ -67,14 +67,14 @@ static void store_try(struct conf *f, const char *device, struct times_rounds *s
 	slowest->worst_ms = max_u32(slowest->worst_ms, t.worst_round_ms);
 }
 
-static bool store_needs_more(const struct policy *p, struct times_rounds rounds)
+static bool needs_more(const struct policy *p, struct times_rounds rounds)
 {
 	struct policy needed = times_for_store(p, rounds);
 
 	return needed.dead_ms != p->dead_ms || needed.sync_timeout_ms != p->sync_timeout_ms;
 }
 
-static void store_raise_times(struct conf *f, const struct policy *now, const struct policy *p)
+static void raise_times(struct conf *f, const struct policy *now, const struct policy *p)
 {
 	conf_set_times(f, p);
 	config_problem(
@@ -83,12 +83,12 @@ static void store_raise_times(struct conf *f, const struct policy *now, const st
 		p->dead_ms != now->dead_ms ? status_text(" instead of %u", now->dead_ms) : "");
 }
 
-static void store_write_times(struct conf *f, const struct policy *now, struct times_rounds rounds)
+static void write_times(struct conf *f, const struct policy *now, struct times_rounds rounds)
 {
 	struct policy p = times_for_store(now, rounds);
 
-	if (store_needs_more(now, rounds))
-		store_raise_times(f, now, &p);
+	if (needs_more(now, rounds))
+		raise_times(f, now, &p);
 	/* With the administrator's hold_ms, the longest interval may be another one. */
 	if (p.interval_ms == p.hold_ms / 3 && config_find(&f->items, QARB "hold_ms") == NULL &&
 	    !conf_has(f, QARB "interval_ms", status_text("%u", p.interval_ms))) {
@@ -109,8 +109,7 @@ static void store_write_times(struct conf *f, const struct policy *now, struct t
 			       p.token_ms);
 }
 
-static void store_note_requests(struct conf *f, const char *cluster, uint32_t nodes,
-				uint32_t pace_ms)
+static void note_requests(struct conf *f, const char *cluster, uint32_t nodes, uint32_t pace_ms)
 {
 	struct times_month m = times_month(nodes, pace_ms);
 
@@ -120,53 +119,53 @@ static void store_note_requests(struct conf *f, const char *cluster, uint32_t no
 		       cluster, m.writes, m.reads, m.usd);
 }
 
-static void store_note_cost(struct conf *f, const struct config *c, uint32_t round_ms)
+static void note_cost(struct conf *f, const struct config *c, uint32_t round_ms)
 {
 	const struct policy *p = &c->policy;
 	uint32_t pace_ms = max_u32(p->interval_ms, round_ms);
 
 	/* Rest needs the long lease, and a watchdog must be fed. */
 	if (p->rest_ms > pace_ms && p->outage_ms != 0 && c->watchdog[0] == 0)
-		store_note_requests(f, "a calm cluster", c->nodes.count, p->rest_ms);
+		note_requests(f, "a calm cluster", c->nodes.count, p->rest_ms);
 	else
-		store_note_requests(f, "this cluster never rests, so it", c->nodes.count, pace_ms);
+		note_requests(f, "this cluster never rests, so it", c->nodes.count, pace_ms);
 }
 
-void store_fit(struct conf *f, const struct change_options *o, enum store_scope scope)
+void bucket_times_fit(struct conf *f, const struct change_options *o, enum bucket_times_scope scope)
 {
 	const struct times_rounds assumed = { STORE_ASSUMED_ROUND_MS, STORE_ASSUMED_ROUND_MS };
-	const char *unfinished = change_unfinished_goal();
+	const char *unfinished = unfinished_goal();
 	struct times_rounds measured = { 0 };
 	static struct node_file old;
 	static struct config c;
 	bool tried = false;
 
 	config_arbiters(&f->items, &c);
-	if (!store_any_has_trial(&c))
+	if (!any_has_trial(&c))
 		return;
 	if (unfinished != NULL) {
-		store_take_times(f, unfinished);
+		bucket_times_take_times(f, unfinished);
 		return;
 	}
 	ctl_validate(&f->items, &c);
 	node_parse(&old, f->origin);
 	for (uint32_t i = 0; i < c.policy.arbiter_count; i++) {
-		if (!store_has_trial(&c.arbiter[i]) ||
+		if (!has_trial(&c.arbiter[i]) ||
 		    (scope == STORE_NEW_BUCKETS && node_has_arbiter(&old.config, &c.arbiter[i])))
 			continue;
-		store_try(f, c.arbiter[i].device, &measured);
+		bucket_times_try(f, c.arbiter[i].device, &measured);
 		tried = true;
 	}
 	if (!tried)
 		return;
-	store_write_times(f, &c.policy, o->no_ssh ? assumed : measured);
+	write_times(f, &c.policy, o->no_ssh ? assumed : measured);
 	ctl_validate(&f->items, &c);
-	if (o->no_ssh && store_needs_more(&c.policy, measured))
+	if (o->no_ssh && needs_more(&c.policy, measured))
 		config_problem(&f->notes,
 			       "without ssh the times are for rounds of %d ms, and this store is "
 			       "slower: afterwards, raise sync_timeout and dead_ms as qarb.conf(5) "
 			       "says.",
 			       STORE_ASSUMED_ROUND_MS);
 	if (kind_any_is_metered(&c))
-		store_note_cost(f, &c, measured.median_ms);
+		note_cost(f, &c, measured.median_ms);
 }

@@ -5,10 +5,11 @@
 
 #include "qarbctl/node/options.h"
 
-enum store_scope { STORE_NEW_BUCKETS, STORE_ALL_BUCKETS };
+enum bucket_times_scope { STORE_NEW_BUCKETS, STORE_ALL_BUCKETS };
 
 /* Call this after all other edits of arbiters and times. It only raises times, and adds notes. If
  * a store fails its trial, it ends the program.  in: f, from change_begin(). */
-void store_fit(struct conf *f, const struct change_options *o, enum store_scope scope);
+void bucket_times_fit(struct conf *f, const struct change_options *o,
+		      enum bucket_times_scope scope);
 
 #endif

@@ -54,7 +54,7 @@ static void conf_convert(struct conf *f, bool pacemaker)
 	convert_finish(&c);
 	if (!config_has_device(&old) && !needs_lms)
 		conf_choose_algorithm(f);
-	model_choose(f, &old);
+	device_model_choose(f, &old);
 	for (uint32_t i = 0; i < c.heuristics.count; i++)
 		if (strpbrk(c.heuristics.check[i].program, " \t") != NULL && is_proxmox)
 			config_problem(&f->notes,
@@ -191,7 +191,7 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 
 void conf_name_nodes(struct conf *f)
 {
-	char *rest = CHANGE_ASK("crm_node", "--list") ? change_output : NULL;
+	char *rest = LOCAL_ASK("crm_node", "--list") ? local_output : NULL;
 
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);

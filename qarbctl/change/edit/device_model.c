@@ -17,7 +17,7 @@
 
 #define MODEL_NO_HOST "localhost"
 
-static bool model_has_program(const char *name)
+static bool has_program(const char *name)
 {
 	static const char *const directories[] = { "/usr/sbin", "/usr/bin", "/usr/local/sbin",
 						   "/usr/local/bin" };
@@ -28,13 +28,13 @@ static bool model_has_program(const char *name)
 	return false;
 }
 
-bool model_has_pcs(void)
+bool device_model_has_pcs(void)
 {
-	return model_has_program("pcs") || access(MODEL_PCS_HOSTS, F_OK) == 0;
+	return has_program("pcs") || access(MODEL_PCS_HOSTS, F_OK) == 0;
 }
 
 /* The file is JSON, with an object for each host under its name. */
-static bool model_pcs_knows(const char *host)
+static bool pcs_knows(const char *host)
 {
 	const char *hosts = node_load(MODEL_PCS_HOSTS);
 
@@ -43,7 +43,7 @@ static bool model_pcs_knows(const char *host)
 
 /* Both algorithms do the same for a pair. But with lms the device loses its vote when the tool
  * removes a node, and the other node loses quorum for a moment in that reload. */
-static void model_prefer_ffsplit(struct conf *f, const struct config_items *old)
+static void prefer_ffsplit(struct conf *f, const struct config_items *old)
 {
 	const char *algorithm = config_find(old, DEVICE "net.algorithm");
 
@@ -52,12 +52,12 @@ static void model_prefer_ffsplit(struct conf *f, const struct config_items *old)
 		conf_set_algorithm(f, ALGORITHM_FFSPLIT);
 }
 
-static void model_set_net(struct conf *f, const struct config_items *old, const char *host)
+static void set_net(struct conf *f, const struct config_items *old, const char *host)
 {
 	const char *algorithm;
 	bool halves;
 
-	model_prefer_ffsplit(f, old);
+	prefer_ffsplit(f, old);
 	algorithm = config_find(&f->items, QARB "algorithm");
 	halves = algorithm != NULL && strcmp(algorithm, "ffsplit") == 0;
 	conf_set(f, DEVICE "model", "net");
@@ -69,21 +69,21 @@ static void model_set_net(struct conf *f, const struct config_items *old, const 
 	conf_set(f, DEVICE "net.tie_breaker", "qarb");
 }
 
-void model_choose(struct conf *f, const struct config_items *old)
+void device_model_choose(struct conf *f, const struct config_items *old)
 {
 	const char *host = config_model_is_net(old) ? config_find(old, DEVICE "net.host") : NULL;
 
-	if (!model_has_pcs() && model_has_program("crm")) {
-		model_set_net(f, old, MODEL_NO_HOST);
+	if (!device_model_has_pcs() && has_program("crm")) {
+		set_net(f, old, MODEL_NO_HOST);
 		conf_set(f, DEVICE "net.tls", "off");
 		config_problem(&f->reasons,
 			       "model: net is chosen: crm knows no other. The section net "
 			       "is only for crm, and needs no qnetd.");
-	} else if (host != NULL && !model_has_pcs()) {
-		model_set_net(f, old, host);
+	} else if (host != NULL && !device_model_has_pcs()) {
+		set_net(f, old, host);
 		config_problem(&f->reasons, "model: net stays, but the qnetd is no longer used.");
-	} else if (host != NULL && model_pcs_knows(host)) {
-		model_set_net(f, old, host);
+	} else if (host != NULL && pcs_knows(host)) {
+		set_net(f, old, host);
 		config_problem(
 			&f->notes,
 			"keep pcsd and the certificates on %s: 'pcs cluster node add' needs them.",
@@ -91,7 +91,7 @@ void model_choose(struct conf *f, const struct config_items *old)
 	}
 }
 
-bool model_lacks_qnetd(const struct config_items *items)
+bool device_model_lacks_qnetd(const struct config_items *items)
 {
 	const char *host = config_find(items, DEVICE "net.host");
 

@@ -9,11 +9,11 @@
 #define MODEL_PCS_HOSTS "/var/lib/pcsd/known-hosts"
 
 /* pcs starts the local node even if it knows no hosts. */
-bool model_has_pcs(void);
+bool device_model_has_pcs(void);
 /* Choose the model with which that tool can add and remove nodes, and note why.
  * in: f, with the model qarb; old, the keys from before it got that. */
-void model_choose(struct conf *f, const struct config_items *old);
+void device_model_choose(struct conf *f, const struct config_items *old);
 /* Whether the section net is only there for crm, and names no qnetd. */
-bool model_lacks_qnetd(const struct config_items *items);
+bool device_model_lacks_qnetd(const struct config_items *items);
 
 #endif

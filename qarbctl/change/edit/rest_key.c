@@ -15,7 +15,7 @@
 #define ROTATIONS_KEY "totem.seqno_unchanged_const"
 #define ROTATIONS_AT_REST "5"
 
-static bool rest_is_metered(const struct conf *f)
+static bool rest_key_is_metered(const struct conf *f)
 {
 	static struct config c;
 
@@ -24,31 +24,31 @@ static bool rest_is_metered(const struct conf *f)
 }
 
 /* With a bucket, rest is the default. */
-static bool rest_is_on(const struct conf *f)
+static bool is_on(const struct conf *f)
 {
 	if (config_find(&f->items, REST_KEY) == NULL)
-		return rest_is_metered(f);
+		return rest_key_is_metered(f);
 	return !conf_has(f, REST_KEY, "0");
 }
 
-void rest_fit_totem(struct conf *f)
+void rest_key_fit_totem(struct conf *f)
 {
-	if (rest_is_on(f) && config_find(&f->items, ROTATIONS_KEY) == NULL) {
+	if (is_on(f) && config_find(&f->items, ROTATIONS_KEY) == NULL) {
 		conf_set(f, ROTATIONS_KEY, ROTATIONS_AT_REST);
 		config_problem(&f->reasons,
 			       ROTATIONS_KEY ": " ROTATIONS_AT_REST
 					     " is chosen: an idle corosync then sends less.");
-	} else if (!rest_is_on(f) && conf_has(f, ROTATIONS_KEY, ROTATIONS_AT_REST)) {
+	} else if (!is_on(f) && conf_has(f, ROTATIONS_KEY, ROTATIONS_AT_REST)) {
 		conf_remove(f, ROTATIONS_KEY);
 		config_problem(&f->reasons, ROTATIONS_KEY " is removed: only rest_ms needs it.");
 	}
 }
 
-void rest_switch_off(struct conf *f, const char *why)
+void rest_key_switch_off(struct conf *f, const char *why)
 {
-	if (!rest_is_on(f))
+	if (!is_on(f))
 		return;
-	if (rest_is_metered(f)) {
+	if (rest_key_is_metered(f)) {
 		config_problem(&f->reasons,
 			       "the cluster keeps its rest, because requests to a bucket "
 			       "cost money. Without a bucket it would not: %s.",
@@ -57,17 +57,17 @@ void rest_switch_off(struct conf *f, const char *why)
 	}
 	conf_unset(f, REST_KEY);
 	config_problem(&f->reasons, "rest_ms is removed: %s.", why);
-	rest_fit_totem(f);
+	rest_key_fit_totem(f);
 }
 
 /* With end_consensus, a rest shortens the pause that a node may make. A watchdog needs heartbeats,
  * and a rest needs the long lease. */
-static bool rest_suits(const struct config *c)
+static bool rest_key_suits(const struct config *c)
 {
 	return !c->policy.end_consensus && c->watchdog[0] == 0 && c->policy.outage_ms != 0;
 }
 
-void rest_follow_arbiters(struct conf *f)
+void rest_key_follow_arbiters(struct conf *f)
 {
 	static struct node_file old, new;
 	bool was_metered, was_remote, is_remote;
@@ -85,19 +85,19 @@ void rest_follow_arbiters(struct conf *f)
 				       "rest_ms is removed: with a bucket, its default is %d.",
 				       REST_MS_WITH_BUCKET);
 		}
-		rest_fit_totem(f);
+		rest_key_fit_totem(f);
 		return;
 	}
 	if (was_remote && !is_remote && conf_has(f, REST_KEY, REST_MS_OF_WITNESS))
-		rest_switch_off(f, "a disk gains nothing from it");
-	if (was_remote || !is_remote || !rest_suits(&new.config) ||
+		rest_key_switch_off(f, "a disk gains nothing from it");
+	if (was_remote || !is_remote || !rest_key_suits(&new.config) ||
 	    config_find(&f->items, REST_KEY) != NULL) {
 		if (was_metered)
-			rest_fit_totem(f);
+			rest_key_fit_totem(f);
 		return;
 	}
 	conf_set(f, REST_KEY, REST_MS_OF_WITNESS);
 	config_problem(&f->reasons, "rest_ms: " REST_MS_OF_WITNESS
 				    " is chosen: a calm cluster then seldom asks its witness.");
-	rest_fit_totem(f);
+	rest_key_fit_totem(f);
 }

@@ -81,10 +81,10 @@ static void revert_keys(struct revert *r)
 /* out: items.  returns: the number of lines with a key, or -1 if the syntax is wrong. */
 static int revert_scan(const char *text, struct config_items *items)
 {
-	struct confile in = confile_begin(text, strlen(text), items);
+	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), items);
 	int count = 0;
 
-	while (confile_next(&in))
+	while (corosync_conf_next(&in))
 		if (in.mark == ':')
 			count++;
 	return in.rc == RC_OK ? count : -1;
@@ -123,7 +123,7 @@ static void revert_load(struct conf *f, const char *text, const struct conf *pre
 		conf_set(f, VERSION, version);
 }
 
-void revert_change(struct conf *f, struct history_change change)
+void revert_change(struct conf *f, struct past_changes_change change)
 {
 	static struct revert r;
 	char *merged;
@@ -148,13 +148,13 @@ static const char *revert_cleanly(const char *text, const char *before, const ch
 	static struct conf f;
 
 	conf_begin(&f, text);
-	revert_change(&f, (struct history_change){ .before = before, .after = after });
+	revert_change(&f, (struct past_changes_change){ .before = before, .after = after });
 	if (f.notes.count != 0)
 		return NULL;
 	return status_text("%s", revert_means_the_same(f.text, text) ? text : f.text);
 }
 
-bool revert_carry_edits(struct history_change *change, const char *present)
+bool revert_carry_edits(struct past_changes_change *change, const char *present)
 {
 	const char *old = revert_cleanly(present, change->before, change->after);
 	const char *new = revert_cleanly(present, change->after, change->before);
@@ -216,7 +216,7 @@ static void revert_consensus(struct conf *f, const char *before)
 		"totem.consensus is removed: without qarbd, each failover would wait for it.");
 }
 
-static void revert_device(struct conf *f, struct history_change setup, bool no_device)
+static void revert_device(struct conf *f, struct past_changes_change setup, bool no_device)
 {
 	static struct node_file old, now;
 	bool is_known = setup.before != NULL, was_patient, rested;
@@ -241,17 +241,17 @@ static void revert_device(struct conf *f, struct history_change setup, bool no_d
 	if (was_patient)
 		revert_consensus(f, setup.before);
 	if (rested)
-		rest_fit_totem(f);
+		rest_key_fit_totem(f);
 }
 
-void revert_setup(struct conf *f, struct history_change setup, bool no_device)
+void revert_setup(struct conf *f, struct past_changes_change setup, bool no_device)
 {
 	/* qarbd has taken over without a change of the file, so any history is about another one.
 	 */
 	if (!config_suits_qdevice(&f->items))
 		revert_device(f, setup, no_device);
 	else if (no_device)
-		revert_device(f, (struct history_change){ 0 }, true);
+		revert_device(f, (struct past_changes_change){ 0 }, true);
 	conf_remove(f, DEVICE "qarb");
 	f->taken_over = false;
 }

@@ -10,7 +10,7 @@
 #include "qarbctl/change/plan/expected_times.h"
 #include "qarbctl/status/text.h"
 
-static void difference_print_device(const struct job *job)
+static void print_device(const struct job *job)
 {
 	static const char *const programs[] = {
 		[NODE_QARB] = "qarbd", [NODE_QDEVICE] = "corosync-qdevice"
@@ -27,13 +27,13 @@ static void difference_print_device(const struct job *job)
 		(void)printf("  - replace %s by %s as the quorum device\n", old, new);
 }
 
-static const char *difference_arbiter(const struct config *c, uint32_t i)
+static const char *before_after_arbiter(const struct config *c, uint32_t i)
 {
 	return status_arbiter_called(c->arbiter[i].device, c->arbiter[i].label, c->cluster_name);
 }
 
 /* returns: what the initialisation does to an arbiter, to follow its name. */
-static const char *difference_initialisation(const struct job *job, uint32_t i)
+static const char *before_after_initialisation(const struct job *job, uint32_t i)
 {
 	if (!job->flags.initialise)
 		return "";
@@ -42,7 +42,7 @@ static const char *difference_initialisation(const struct job *job, uint32_t i)
 	return ", and overwrite it";
 }
 
-static void difference_print_arbiters(const struct job *job)
+static void before_after_print_arbiters(const struct job *job)
 {
 	const struct config *old = &job->before.config, *new = &job->after.config;
 	bool repairs = job->flags.initialise && node_same_arbiters(old, new);
@@ -51,19 +51,19 @@ static void difference_print_arbiters(const struct job *job)
 		return;
 	for (uint32_t i = 0; i < old->policy.arbiter_count; i++)
 		if (!node_has_arbiter(new, &old->arbiter[i]))
-			(void)printf("  - stop using the %s\n", difference_arbiter(old, i));
+			(void)printf("  - stop using the %s\n", before_after_arbiter(old, i));
 	for (uint32_t i = 0; i < new->policy.arbiter_count; i++)
 		if (repairs || !node_has_arbiter(old, &new->arbiter[i]))
-			(void)printf("  - use the %s as arbiter%s\n", difference_arbiter(new, i),
-				     difference_initialisation(job, i));
+			(void)printf("  - use the %s as arbiter%s\n", before_after_arbiter(new, i),
+				     before_after_initialisation(job, i));
 }
 
-void difference_print_parts(const struct job *job)
+void before_after_print_parts(const struct job *job)
 {
 	struct members added = job_added(job), removed = job_removed(job);
 
-	difference_print_device(job);
-	difference_print_arbiters(job);
+	print_device(job);
+	before_after_print_arbiters(job);
 	for (uint32_t i = 0; i < added.count; i++)
 		(void)printf("  - add the node %s\n", node_name(&job->after, added.node_id[i]));
 	for (uint32_t i = 0; i < removed.count; i++)
@@ -78,11 +78,12 @@ struct side {
 	const struct node_file *file;
 	const struct policy *policy; /* of qarbd; NULL if that is not the device */
 	struct conf conf;
-	struct outlook outlook;
-	struct cibfence fence;
+	struct expected_times outlook;
+	struct fences_first fence;
 };
 
-static void side_read(struct side *s, const struct node_file *file, const struct cibfence *fence)
+static void side_read(struct side *s, const struct node_file *file,
+		      const struct fences_first *fence)
 {
 	static struct config_problems ignored;
 
@@ -90,9 +91,9 @@ static void side_read(struct side *s, const struct node_file *file, const struct
 	s->policy = file->device == NODE_QARB ? &file->config.policy : NULL;
 	s->fence = *fence;
 	conf_begin(&s->conf, file->text);
-	s->outlook = (struct outlook){ 0 };
+	s->outlook = (struct expected_times){ 0 };
 	if (s->policy != NULL)
-		s->outlook = outlook_of_file(&s->conf.items, &file->config, &ignored);
+		s->outlook = expected_times_of_file(&s->conf.items, &file->config, &ignored);
 }
 
 static const char *side_tie_breaker(const struct side *s)
@@ -145,7 +146,7 @@ static const char *side_unreachable(const struct side *s)
 
 static const char *side_failover(const struct side *s)
 {
-	struct gain_failover f = gain_failover(s->file, &s->outlook);
+	struct gains_and_costs_failover f = gains_and_costs_failover(s->file, &s->outlook);
 
 	if (f.least_ms == f.most_ms)
 		return status_seconds(f.most_ms);
@@ -154,8 +155,8 @@ static const char *side_failover(const struct side *s)
 
 static struct times_tolerance side_tolerance(const struct side *s)
 {
-	return outlook_tolerance(&s->outlook,
-				 s->policy != NULL ? s->policy : &s->file->cluster.policy);
+	return expected_times_tolerance(&s->outlook,
+					s->policy != NULL ? s->policy : &s->file->cluster.policy);
 }
 
 static const char *side_pause(const struct side *s)
@@ -180,7 +181,7 @@ static const char *side_last_node(const struct side *s)
 		return "keeps quorum";
 	if (s->policy == NULL || s->policy->outage_ms == 0)
 		return waits ? "waits for all nodes" : "loses quorum";
-	lease = status_time(gain_outage_ms(s->policy));
+	lease = status_time(gains_and_costs_outage_ms(s->policy));
 	if (waits)
 		return status_text("waits for all nodes after %s", lease);
 	return status_text("keeps quorum for %s, by a lease", lease);
@@ -188,7 +189,7 @@ static const char *side_last_node(const struct side *s)
 
 static const char *side_hang(const struct side *s)
 {
-	if (s->policy == NULL || !s->policy->evict || !cibfence_evicts_hangs(&s->fence))
+	if (s->policy == NULL || !s->policy->evict || !fences_first_evicts_hangs(&s->fence))
 		return "keeps its services";
 	return status_text("is fenced after %u to %u s", timing_hang_ms(s->policy) / 1000,
 			   timing_hang_latest_ms(s->policy) / 1000);
@@ -258,7 +259,7 @@ static void table_print(const struct table *t)
 }
 
 /* returns: the key as people type it, or NULL if the plan says that in other words. */
-static const char *difference_key_label(const struct job *job, const char *key)
+static const char *key_label(const struct job *job, const char *key)
 {
 	if (strncmp(key, "nodelist.", strlen("nodelist.")) == 0 ||
 	    strcmp(key, "totem.config_version") == 0)
@@ -272,7 +273,7 @@ static const char *difference_key_label(const struct job *job, const char *key)
 }
 
 /* returns: the text for a key that is not set. */
-static const char *difference_default(const char *key)
+static const char *before_after_default(const char *key)
 {
 	FOR_EACH_KEY (k)
 		if (k->type == KEY_NUMBER && k->fallback != 0 && strcmp(k->name, key) == 0)
@@ -280,52 +281,52 @@ static const char *difference_default(const char *key)
 	return "not set";
 }
 
-static void difference_add_keys(struct table *t, const struct job *job,
-				const struct config_items *old, const struct config_items *new)
+static void add_keys(struct table *t, const struct job *job, const struct config_items *old,
+		     const struct config_items *new)
 {
 	for (const struct config_item *i = new->item; i < new->item + new->count; i++) {
-		const char *label = difference_key_label(job, i->key);
+		const char *label = key_label(job, i->key);
 		const char *now = config_find(old, i->key);
 
 		if (label != NULL)
-			table_add(t, label, now != NULL ? now : difference_default(i->key),
+			table_add(t, label, now != NULL ? now : before_after_default(i->key),
 				  i->value);
 	}
 	for (const struct config_item *i = old->item; i < old->item + old->count; i++) {
-		const char *label = difference_key_label(job, i->key);
+		const char *label = key_label(job, i->key);
 
 		if (label != NULL && config_find(new, i->key) == NULL)
-			table_add(t, label, i->value, difference_default(i->key));
+			table_add(t, label, i->value, before_after_default(i->key));
 	}
 }
 
 /* A new device, or one that leaves its qnetd, comes with a whole section of keys. */
-static bool difference_shows_keys(const struct job *job)
+static bool shows_keys(const struct job *job)
 {
 	return job->before.device == job->after.device &&
 	       job->before.suits_qdevice == job->after.suits_qdevice;
 }
 
 /* Nothing is known about the behaviour with a file that qarbd refuses. */
-static bool difference_is_known(const struct node_file *file)
+static bool before_after_is_known(const struct node_file *file)
 {
 	return file->device != NODE_QARB || file->valid;
 }
 
-void difference_print_table(const struct job *job)
+void before_after_print_table(const struct job *job)
 {
 	static struct side now, afterwards;
 	static struct table table;
-	struct cibfence fence = cibfence_decide(CIBFENCE_SAVED);
+	struct fences_first fence = fences_first_decide(FENCES_FIRST_SAVED);
 
 	table.count = 0;
 	side_read(&now, &job->before, &fence);
 	side_read(&afterwards, &job->after, &fence);
-	if (difference_is_known(&job->before) && difference_is_known(&job->after))
+	if (before_after_is_known(&job->before) && before_after_is_known(&job->after))
 		for (size_t i = 0; i < ARRAY_SIZE(aspects); i++)
 			table_add(&table, aspects[i].label, aspects[i].describe(&now),
 				  aspects[i].describe(&afterwards));
-	if (difference_shows_keys(job))
-		difference_add_keys(&table, job, &now.conf.items, &afterwards.conf.items);
+	if (shows_keys(job))
+		add_keys(&table, job, &now.conf.items, &afterwards.conf.items);
 	table_print(&table);
 }

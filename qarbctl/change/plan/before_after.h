@@ -6,8 +6,8 @@
 #include "qarbctl/change/tasks/job.h"
 
 /* Print an item of a list for the device, and for each node and arbiter, that comes or goes. */
-void difference_print_parts(const struct job *job);
+void before_after_print_parts(const struct job *job);
 /* Print a table of all that is different afterwards, between empty lines. */
-void difference_print_table(const struct job *job);
+void before_after_print_table(const struct job *job);
 
 #endif

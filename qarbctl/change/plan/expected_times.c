@@ -1,46 +1,47 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/change/plan/expected_times.h"
 
-static bool outlook_acts_on_checks(const struct policy *p)
+static bool acts_on_checks(const struct policy *p)
 {
 	return p->on_loss != SELF_NOTHING || p->evict_on_score;
 }
 
-struct outlook outlook_of_file(const struct config_items *items, const struct config *c,
-			       struct config_problems *lacks)
+struct expected_times expected_times_of_file(const struct config_items *items,
+					     const struct config *c, struct config_problems *lacks)
 {
 	static struct config_problems sbd;
 	bool has_checks = c->heuristics.count != 0 && !c->policy.fitness_only_ranks;
-	struct outlook o = {
+	struct expected_times o = {
 		.node_count = c->nodes.count,
 		.self_fences = c->watchdog[0] != 0 || c->policy.on_loss != SELF_NOTHING,
-		.removes_unfit = has_checks && outlook_acts_on_checks(&c->policy),
-		.patient = patient_check(items, c, lacks),
+		.removes_unfit = has_checks && acts_on_checks(&c->policy),
+		.patient = end_consensus_check_file(items, c, lacks),
 	};
 
 	sbd.count = 0;
-	if (o.patient.paths != PATHS_ELSEWHERE && !sbdfile_allows(NULL, &c->policy, &sbd)) {
+	if (o.patient.paths != PATHS_ELSEWHERE && !sbd_allows(NULL, &c->policy, &sbd)) {
 		o.patient.cannot_end = true;
 		config_problem(lacks, "%s", sbd.line[0]);
 	}
 	return o;
 }
 
-struct outlook outlook_of_daemon(const struct ipc_status *s, struct config_problems *lacks)
+struct expected_times expected_times_of_daemon(const struct ipc_status *s,
+					       struct config_problems *lacks)
 {
 	const struct policy *p = &s->arb.policy;
-	struct outlook o = {
+	struct expected_times o = {
 		.node_count = s->node_count,
 		.self_fences = s->arb.evict.watchdog_ms != 0 || p->on_loss != SELF_NOTHING,
-		.removes_unfit = s->fitness.count != 0 && outlook_acts_on_checks(p),
+		.removes_unfit = s->fitness.count != 0 && acts_on_checks(p),
 	};
 
 	if (p->end_consensus)
-		o.patient = patient_check_running(lacks);
+		o.patient = end_consensus_check_running(lacks);
 	return o;
 }
 
-struct policy outlook_in_effect(const struct outlook *o, const struct policy *p)
+struct policy expected_times_in_effect(const struct expected_times *o, const struct policy *p)
 {
 	struct policy effective = *p;
 
@@ -51,10 +52,10 @@ struct policy outlook_in_effect(const struct outlook *o, const struct policy *p)
 
 /* Without a second path, or if it cannot hear the other survivors, qarbd ends the wait only when
  * the default times would. */
-struct times_advance outlook_advance(const struct outlook *o, const struct policy *p,
-				     uint64_t takeover_ms)
+struct times_advance expected_times_advance(const struct expected_times *o, const struct policy *p,
+					    uint64_t takeover_ms)
 {
-	struct policy effective = outlook_in_effect(o, p);
+	struct policy effective = expected_times_in_effect(o, p);
 	struct times_advance a = times_advance(&effective, takeover_ms, o->beat_ms_max);
 
 	if (a.ended && (o->patient.paths == PATHS_SHARED || o->patient.deaf))
@@ -63,9 +64,10 @@ struct times_advance outlook_advance(const struct outlook *o, const struct polic
 	return a;
 }
 
-struct times_tolerance outlook_tolerance(const struct outlook *o, const struct policy *p)
+struct times_tolerance expected_times_tolerance(const struct expected_times *o,
+						const struct policy *p)
 {
-	struct policy effective = outlook_in_effect(o, p);
+	struct policy effective = expected_times_in_effect(o, p);
 	struct times_tolerance t = times_tolerance(&effective, o->self_fences);
 
 	if (effective.end_consensus && (o->patient.paths == PATHS_SHARED || o->patient.no_pair))

@@ -8,7 +8,7 @@
 #include "wire/ipcwire.h"
 
 /* What counts in addition to the times. */
-struct outlook {
+struct expected_times {
 	uint32_t beat_ms_max;	/* slowest recent heartbeat of a live node, or 0 */
 	uint32_t node_count;	/* of the node list */
 	bool self_fences;	/* a watchdog or on_loss is set */
@@ -17,16 +17,18 @@ struct outlook {
 };
 
 /* in: c, parsed from items.  out: lacks, with a line for each thing that end_consensus lacks. */
-struct outlook outlook_of_file(const struct config_items *items, const struct config *c,
-			       struct config_problems *lacks);
+struct expected_times expected_times_of_file(const struct config_items *items,
+					     const struct config *c, struct config_problems *lacks);
 /* The same for a running qarbd. The caller sets beat_ms_max. */
-struct outlook outlook_of_daemon(const struct ipc_status *s, struct config_problems *lacks);
+struct expected_times expected_times_of_daemon(const struct ipc_status *s,
+					       struct config_problems *lacks);
 
 /* returns: p, without end_consensus if that has no effect on this node. */
-struct policy outlook_in_effect(const struct outlook *o, const struct policy *p);
+struct policy expected_times_in_effect(const struct expected_times *o, const struct policy *p);
 /* As times_advance() and times_tolerance(). */
-struct times_advance outlook_advance(const struct outlook *o, const struct policy *p,
-				     uint64_t takeover_ms);
-struct times_tolerance outlook_tolerance(const struct outlook *o, const struct policy *p);
+struct times_advance expected_times_advance(const struct expected_times *o, const struct policy *p,
+					    uint64_t takeover_ms);
+struct times_tolerance expected_times_tolerance(const struct expected_times *o,
+						const struct policy *p);
 
 #endif

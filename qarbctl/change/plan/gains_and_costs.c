@@ -17,12 +17,13 @@ enum { GAIN_FENCING_WAIT_LEAST_S = 15 };
 /* The short lease, without the time for the clocks and the last poll. */
 enum { GAIN_SBD_OUTAGE_MS = QNETD_SBD_LEASE_MS - 1000 };
 
-static double gain_seconds(uint64_t ms)
+static double gains_and_costs_seconds(uint64_t ms)
 {
 	return (double)ms / 1000;
 }
 
-struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook)
+struct gains_and_costs_failover gains_and_costs_failover(const struct node_file *file,
+							 const struct expected_times *outlook)
 {
 	const struct policy *p = &file->config.policy;
 	uint64_t ms = timing_detection_ms(&file->cluster.policy);
@@ -32,81 +33,83 @@ struct gain_failover gain_failover(const struct node_file *file, const struct ou
 	if (file->device == NODE_QDEVICE) {
 		uint64_t timeout_ms = node_time_ms(file, KEY_timeout_ms);
 
-		return (struct gain_failover){ max_u64(ms, timeout_ms * 2 / 5),
-					       max_u64(ms, timeout_ms * 6 / 5) };
+		return (struct gains_and_costs_failover){ max_u64(ms, timeout_ms * 2 / 5),
+							  max_u64(ms, timeout_ms * 6 / 5) };
 	}
 	if (file->device == NODE_QARB && policy_has_slots(p))
-		ms = outlook_advance(outlook, p, timing_own_takeover_ms(p)).failover_ms;
+		ms = expected_times_advance(outlook, p, timing_own_takeover_ms(p)).failover_ms;
 	else if (file->device == NODE_QARB)
 		ms = max_u64(timing_detection_ms(p), timing_qnetd_takeover_ms(p));
-	return (struct gain_failover){ ms, ms };
+	return (struct gains_and_costs_failover){ ms, ms };
 }
 
-static uint64_t gain_most_ms(const struct node_file *file)
+static uint64_t gains_and_costs_most_ms(const struct node_file *file)
 {
-	return gain_failover(file, &(struct outlook){ 0 }).most_ms;
+	return gains_and_costs_failover(file, &(struct expected_times){ 0 }).most_ms;
 }
 
-static bool gain_is_faster(const struct job *job)
+static bool is_faster(const struct job *job)
 {
 	return job->before.device == NODE_QDEVICE &&
-	       gain_most_ms(&job->after) + GAIN_LEAST_MS <= gain_most_ms(&job->before);
+	       gains_and_costs_most_ms(&job->after) + GAIN_LEAST_MS <=
+		       gains_and_costs_most_ms(&job->before);
 }
 
-static bool gain_sbd_covers(const struct policy *p)
+static bool gains_and_costs_sbd_covers(const struct policy *p)
 {
 	struct sbd_times sbd;
-	struct cibfence cib;
+	struct fences_first cib;
 
 	if (policy_has_slots(p))
 		return false;
-	sbd = sbdfile_times(NULL);
-	cib = cibfence_decide(CIBFENCE_SAVED);
-	return timing_sbd_covers(p, sbdcover_spare_s(&sbd, &cib));
+	sbd = sbd_read_times(NULL);
+	cib = fences_first_decide(FENCES_FIRST_SAVED);
+	return timing_sbd_covers(p, sbd_cover_spare_s(&sbd, &cib));
 }
 
-uint32_t gain_outage_ms(const struct policy *p)
+uint32_t gains_and_costs_outage_ms(const struct policy *p)
 {
-	return gain_sbd_covers(p) ? min_u32(p->outage_ms, GAIN_SBD_OUTAGE_MS) : p->outage_ms;
+	return gains_and_costs_sbd_covers(p) ? min_u32(p->outage_ms, GAIN_SBD_OUTAGE_MS)
+					     : p->outage_ms;
 }
 
-static uint32_t gain_lease_ms(const struct policy *p)
+static uint32_t gains_and_costs_lease_ms(const struct policy *p)
 {
 	if (policy_has_slots(p))
 		return timing_long_lease_ms(p);
-	return max_u32(gain_outage_ms(p), p->hold_ms);
+	return max_u32(gains_and_costs_outage_ms(p), p->hold_ms);
 }
 
-static void gain_print_over_qdevice(const struct job *job)
+static void print_over_qdevice(const struct job *job)
 {
 	const struct policy *p = &job->after.config.policy;
 
-	if (gain_is_faster(job))
+	if (is_faster(job))
 		(void)printf("gain: a failover begins within about %.1f s of a death (now up to "
 			     "%.1f s). Fencing and the start of the services come on top.\n",
-			     gain_seconds(gain_most_ms(&job->after)),
-			     gain_seconds(gain_most_ms(&job->before)));
+			     gains_and_costs_seconds(gains_and_costs_most_ms(&job->after)),
+			     gains_and_costs_seconds(gains_and_costs_most_ms(&job->before)));
 	if (p->outage_ms != 0 && job->after.cluster.nodes.count == 2)
 		(void)printf(
 			"gain: a node that already serves alone keeps quorum through an outage "
 			"of the arbiter of %.0f s.\n",
-			gain_seconds(gain_outage_ms(p)));
+			gains_and_costs_seconds(gains_and_costs_outage_ms(p)));
 }
 
 /* With a qnetd, shorter times of sbd would bring the long wait for the vote back. */
-static bool gain_shortens_sbd(const struct job *job)
+static bool shortens_sbd(const struct job *job)
 {
 	bool had_qnetd = job->before.device == NODE_QDEVICE || job->before.suits_qdevice;
 
 	return had_qnetd && policy_has_slots(&job->after.config.policy) &&
-	       sbdfile_least_timeout_s(&job->after.config.policy) < sbdfile_diskless_timeout_s();
+	       sbd_least_timeout_s(&job->after.config.policy) < sbd_diskless_timeout_s();
 }
 
 /* Pacemaker must never wait for less than a watchdog needs, so its property comes last. */
-static void gain_print_sbd(const struct job *job)
+static void print_sbd(const struct job *job)
 {
 	const struct policy *p = &job->after.config.policy;
-	uint32_t now_s = sbdfile_diskless_timeout_s(), least_s = sbdfile_least_timeout_s(p);
+	uint32_t now_s = sbd_diskless_timeout_s(), least_s = sbd_least_timeout_s(p);
 	uint32_t wait_s = max_u32(2 * least_s, GAIN_FENCING_WAIT_LEAST_S);
 
 	(void)printf("gain: sbd without a disk needs a watchdog of only %u s (now %u s), and "
@@ -119,21 +122,21 @@ static void gain_print_sbd(const struct job *job)
 		     least_s, wait_s);
 }
 
-static void gain_print_eviction(const struct cibfence *fence)
+static void print_eviction(const struct fences_first *fence)
 {
-	if (cibfence_evicts_hangs(fence))
+	if (fences_first_evicts_hangs(fence))
 		(void)puts("gain: a node whose Pacemaker stops answering is fenced, if its "
 			   "services can run elsewhere.");
 }
 
-static void gain_print_gains(const struct job *job, const struct cibfence *fence)
+static void print_gains(const struct job *job, const struct fences_first *fence)
 {
 	const struct policy *p = &job->after.config.policy;
 
 	if (job->before.device == NODE_QDEVICE)
-		gain_print_over_qdevice(job);
-	if (gain_shortens_sbd(job))
-		gain_print_sbd(job);
+		print_over_qdevice(job);
+	if (shortens_sbd(job))
+		print_sbd(job);
 	if (job->before.device == NODE_NO_DEVICE &&
 	    config_total_votes(&job->after.cluster) % 2 == 0)
 		(void)puts("gain: after a split into halves, the arbiter gives quorum to one of "
@@ -143,11 +146,11 @@ static void gain_print_gains(const struct job *job, const struct cibfence *fence
 			"gain: after the whole cluster was down, a node that was off longer does "
 			"not start alone.");
 	if (p->evict)
-		gain_print_eviction(fence);
+		print_eviction(fence);
 }
 
 /* The provider of a metered store answers for its state. */
-static bool gain_needs_state_of_a_machine(const struct config *c)
+static bool needs_state_of_a_machine(const struct config *c)
 {
 	for (uint32_t i = 0; i < c->policy.arbiter_count; i++) {
 		const struct arbiter_kind *kind = kind_of(c->arbiter[i].device);
@@ -158,73 +161,72 @@ static bool gain_needs_state_of_a_machine(const struct config *c)
 	return false;
 }
 
-static void gain_print_cost(const char *id, const char *text)
+static void print_cost(const char *id, const char *text)
 {
 	(void)printf("cost: %s (costs.md#%s).\n", text, id);
 }
 
-static void gain_print_isolation(const struct policy *p)
+static void print_isolation(const struct policy *p)
 {
-	double seconds = gain_seconds(timing_detection_ms(p) + cutoff_wait_ms(p));
+	double seconds = gains_and_costs_seconds(timing_detection_ms(p) + cutoff_wait_ms(p));
 
-	gain_print_cost("isolated-waits",
-			status_text("a node that is cut off serves until it is fenced, or begins "
-				    "to stop after %.0f s",
-				    seconds));
+	print_cost("isolated-waits",
+		   status_text("a node that is cut off serves until it is fenced, or begins "
+			       "to stop after %.0f s",
+			       seconds));
 }
 
-static void gain_print_eviction_cost(const struct cibfence *fence)
+static void print_eviction_cost(const struct fences_first *fence)
 {
 	if (fence->hang_obstacle[0] == 0)
-		gain_print_cost("eviction",
-				"a node can be evicted although its services still work");
+		print_cost("eviction", "a node can be evicted although its services still work");
 }
 
-static void gain_print_costs(const struct job *job, const struct cibfence *fence)
+static void print_costs(const struct job *job, const struct fences_first *fence)
 {
 	const struct policy *p = &job->after.config.policy;
 	bool has_weights = p->workload_auto && fence->known;
 
-	if (gain_needs_state_of_a_machine(&job->after.config))
-		gain_print_cost("witness-state",
-				"a witness that has lost its state heals only with all nodes up");
+	if (needs_state_of_a_machine(&job->after.config))
+		print_cost("witness-state",
+			   "a witness that has lost its state heals only with all nodes up");
 	if (p->cold_start != COLD_START_ANY)
-		gain_print_cost("newest-data",
-				"a node that may have older data waits for the node that served");
+		print_cost("newest-data",
+			   "a node that may have older data waits for the node that served");
 	else if (has_weights)
-		gain_print_cost("newest-data",
-				"after an outage of the arbiter, an idle node waits some seconds");
-	if (gain_is_faster(job) && !p->end_consensus)
-		gain_print_cost("early-failover",
-				status_text("a pause of over %.1f s counts as a death",
-					    gain_seconds(timing_detection_ms(p))));
+		print_cost("newest-data",
+			   "after an outage of the arbiter, an idle node waits some seconds");
+	if (is_faster(job) && !p->end_consensus)
+		print_cost("early-failover",
+			   status_text("a pause of over %.1f s counts as a death",
+				       gains_and_costs_seconds(timing_detection_ms(p))));
 	if (p->outage_ms != 0)
-		gain_print_cost("holder-lease",
-				status_text("if a node fails while it serves alone, another one "
-					    "waits %.0f s or more",
-					    gain_seconds(gain_lease_ms(p))));
-	if (fence->fences_first || gain_sbd_covers(p))
-		gain_print_isolation(p);
+		print_cost("holder-lease",
+			   status_text("if a node fails while it serves alone, another one "
+				       "waits %.0f s or more",
+				       gains_and_costs_seconds(gains_and_costs_lease_ms(p))));
+	if (fence->fences_first || gains_and_costs_sbd_covers(p))
+		print_isolation(p);
 	if (p->evict)
-		gain_print_eviction_cost(fence);
-	gain_print_cost("resources", "qarbd locks memory, and needs some traffic and CPU time");
+		print_eviction_cost(fence);
+	print_cost("resources", "qarbd locks memory, and needs some traffic and CPU time");
 }
 
-static bool gain_is_new_setup(const struct job *job)
+static bool is_new_setup(const struct job *job)
 {
 	bool leaves_qnetd = job->before.suits_qdevice && !job->after.suits_qdevice;
 
 	return job->after.device == NODE_QARB && (job->before.device != NODE_QARB || leaves_qnetd);
 }
 
-static bool gain_begins_to_evict(const struct job *job)
+static bool begins_to_evict(const struct job *job)
 {
 	return job->after.config.policy.evict && !job->before.config.policy.evict;
 }
 
-static void gain_print_first_eviction(void)
+static void print_first_eviction(void)
 {
-	struct cibfence fence = cibfence_decide(CIBFENCE_SAVED);
+	struct fences_first fence = fences_first_decide(FENCES_FIRST_SAVED);
 
 	if (fence.hang_obstacle[0] != 0)
 		(void)printf("note: a node that hangs is not evicted, because %s.\n",
@@ -234,7 +236,7 @@ static void gain_print_first_eviction(void)
 }
 
 /* crm writes a token of 5000, with which qarbd is hardly faster than corosync-qdevice. */
-static void gain_print_long_token(const struct node_file *file)
+static void print_long_token(const struct node_file *file)
 {
 	uint32_t token_ms = node_time_ms(file, KEY_token);
 	uint32_t usual_ms = config_keys[KEY_token].fallback;
@@ -246,79 +248,78 @@ static void gain_print_long_token(const struct node_file *file)
 			token_ms, usual_ms);
 }
 
-static void gain_print_qnetd_wait(const struct policy *p)
+static void print_qnetd_wait(const struct policy *p)
 {
 	(void)printf(
 		"warning: with this fencing and a qnetd, a healthy node can wait %.0f s for the\n"
 		"  vote. Its services stop meanwhile, and sbd without a disk resets it.\n"
 		"  Take a witness instead, or keep corosync-qdevice (sbd.md).\n",
-		gain_seconds(timing_qnetd_wait_ms(p)));
+		gains_and_costs_seconds(timing_qnetd_wait_ms(p)));
 }
 
-static bool gain_ends_sbd_cover(const struct job *job)
+static bool ends_sbd_cover(const struct job *job)
 {
 	const struct policy *new = &job->after.config.policy;
 
 	if (job->before.device != NODE_QARB || job->after.device != NODE_QARB || !job->before.valid)
 		return false;
-	return gain_sbd_covers(&job->before.config.policy) && !policy_has_slots(new) &&
-	       !gain_sbd_covers(new);
+	return gains_and_costs_sbd_covers(&job->before.config.policy) && !policy_has_slots(new) &&
+	       !gains_and_costs_sbd_covers(new);
 }
 
-void gain_print_advice(const struct job *job)
+void gains_and_costs_print_advice(const struct job *job)
 {
 	const struct config *new = &job->after.config;
-	struct cibfence fence;
+	struct fences_first fence;
 
 	if (!job->after.valid)
 		return;
-	if (gain_needs_state_of_a_machine(new) &&
-	    !gain_needs_state_of_a_machine(&job->before.config))
+	if (needs_state_of_a_machine(new) && !needs_state_of_a_machine(&job->before.config))
 		(void)puts("note: a witness records who has the vote: restore it from a backup or "
 			   "snapshot only while all nodes are up.");
 	if (new->policy.end_consensus && !job->before.config.policy.end_consensus)
-		gain_print_cost("early-failover", "a lasting split is decided late, and a short "
-						  "pause can count as a death");
-	if (gain_ends_sbd_cover(job))
-		gain_print_qnetd_wait(&new->policy);
-	if (!gain_is_new_setup(job)) {
-		if (gain_begins_to_evict(job))
-			gain_print_first_eviction();
+		print_cost("early-failover", "a lasting split is decided late, and a short "
+					     "pause can count as a death");
+	if (ends_sbd_cover(job))
+		print_qnetd_wait(&new->policy);
+	if (!is_new_setup(job)) {
+		if (begins_to_evict(job))
+			print_first_eviction();
 		return;
 	}
-	gain_print_long_token(&job->after);
+	print_long_token(&job->after);
 	if (new->policy.cold_start == COLD_START_LAST)
 		(void)puts("note: with shared data, a wait at boot gains nothing. Run afterwards: "
 			   "qarbctl set cold_start=any");
-	if (gain_shortens_sbd(job))
+	if (shortens_sbd(job))
 		(void)puts("note: afterwards sbd can have a shorter watchdog timeout (sbd.md).");
-	if (gain_sbd_covers(&new->policy)) {
+	if (gains_and_costs_sbd_covers(&new->policy)) {
 		(void)puts("note: qarb relies on sbd's times, so do not shorten them "
 			   "(sbd.md).");
 		return;
 	}
-	fence = cibfence_decide(CIBFENCE_SAVED);
+	fence = fences_first_decide(FENCES_FIRST_SAVED);
 	if (!fence.fences_first)
-		gain_print_cost("without-fencing",
-				status_text("in doubt a node stops or waits, because Pacemaker "
-					    "does not fence first: %s",
-					    fence.reason));
+		print_cost("without-fencing",
+			   status_text("in doubt a node stops or waits, because Pacemaker "
+				       "does not fence first: %s",
+				       fence.reason));
 	if (fence.leaves_running && !policy_has_slots(&new->policy))
-		gain_print_qnetd_wait(&new->policy);
+		print_qnetd_wait(&new->policy);
 }
 
-void gain_print_all(const struct job *job)
+void gains_and_costs_print_all(const struct job *job)
 {
-	struct cibfence fence;
+	struct fences_first fence;
 
 	if (!job->after.valid)
 		return;
-	fence = cibfence_decide(CIBFENCE_SAVED);
-	if (gain_is_new_setup(job)) {
-		gain_print_gains(job, &fence);
-		gain_print_costs(job, &fence);
-	} else if (gain_begins_to_evict(job)) {
-		gain_print_eviction(&fence);
-		gain_print_eviction_cost(&fence);
+	fence = fences_first_decide(FENCES_FIRST_SAVED);
+	if (is_new_setup(job)) {
+		print_gains(job, &fence);
+		print_costs(job, &fence);
+	} else if (begins_to_evict(job)) {
+		print_eviction(&fence);
+		print_eviction_cost(&fence);
 	}
 }

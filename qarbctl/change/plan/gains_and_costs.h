@@ -8,19 +8,20 @@
 #include "qarbctl/change/plan/expected_times.h"
 
 /* From the death of a node until the others have quorum without it. */
-struct gain_failover {
+struct gains_and_costs_failover {
 	uint64_t least_ms, most_ms;
 };
 
-struct gain_failover gain_failover(const struct node_file *file, const struct outlook *outlook);
+struct gains_and_costs_failover gains_and_costs_failover(const struct node_file *file,
+							 const struct expected_times *outlook);
 
 /* How long a node that serves alone keeps quorum without its arbiter. sbd can shorten that. */
-uint32_t gain_outage_ms(const struct policy *p);
+uint32_t gains_and_costs_outage_ms(const struct policy *p);
 
 /* Both print only what the job brings that is new, such as qarb, a witness or evictions. */
 /* Print what every plan has: the costs that call for an action. */
-void gain_print_advice(const struct job *job);
+void gains_and_costs_print_advice(const struct job *job);
 /* Print the gains and the other costs. */
-void gain_print_all(const struct job *job);
+void gains_and_costs_print_all(const struct job *job);
 
 #endif

@@ -10,7 +10,7 @@
 #include "rules/timing.h"
 
 /* returns: the sentence that ends a refusal. It is empty if `set` cannot be used yet. */
-static const char *guard_way_ahead(const struct job *job, const char *accepted, const char *code)
+static const char *way_ahead(const struct job *job, const char *accepted, const char *code)
 {
 	if (job->before.device != NODE_QARB)
 		return "";
@@ -18,7 +18,7 @@ static const char *guard_way_ahead(const struct job *job, const char *accepted, 
 			   accepted != NULL ? status_text("%s,%s", accepted, code) : code);
 }
 
-int guard_settings(const struct job *job, const struct config_items *items)
+int harmful_settings_settings(const struct job *job, const struct config_items *items)
 {
 	static struct conf old;
 	const struct harm_facts before = { .items = &old.items, .config = &job->before.config };
@@ -39,24 +39,24 @@ int guard_settings(const struct job *job, const struct config_items *items)
 			continue;
 		if (harm_find(id, &after, &harm))
 			return command_refuse(COMMAND_UNSAFE, "%s; %s%s", harm.text, harm.cure,
-					      guard_way_ahead(job, accepted, code));
+					      way_ahead(job, accepted, code));
 	}
 	return COMMAND_GO_ON;
 }
 
-static bool guard_accepts(const struct config_items *items, enum problem_id id)
+static bool harmful_settings_accepts(const struct config_items *items, enum problem_id id)
 {
 	return accept_list_has(config_find(items, config_keys[KEY_accept].name),
 			       problem_types[id].code);
 }
 
-static const char *guard_short_sbd(const struct policy *p)
+static const char *short_sbd(const struct policy *p)
 {
-	const struct sbd_times sbd = sbdfile_times(NULL);
-	const struct cibfence cib = cibfence_decide(CIBFENCE_SAVED);
-	char cure[SBDCOVER_CURE_SIZE];
+	const struct sbd_times sbd = sbd_read_times(NULL);
+	const struct fences_first cib = fences_first_decide(FENCES_FIRST_SAVED);
+	char cure[SBD_COVER_CURE_SIZE];
 
-	if (!sbdcover_is_lacking(&sbd, &cib, p, cure))
+	if (!sbd_cover_is_lacking(&sbd, &cib, p, cure))
 		return NULL;
 	return status_text(
 		"with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
@@ -65,7 +65,7 @@ static const char *guard_short_sbd(const struct policy *p)
 		(uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
 }
 
-static const char *guard_waiting_last_node(const struct harm_facts *facts)
+static const char *waiting_last_node(const struct harm_facts *facts)
 {
 	struct quorumstate state;
 	struct harm harm;
@@ -81,21 +81,20 @@ static const char *guard_waiting_last_node(const struct harm_facts *facts)
 	       "quorum for good: first stop and start the cluster on one node after the other";
 }
 
-const char *guard_takeover(const struct config_items *items, const struct config *config)
+const char *harmful_settings_takeover(const struct config_items *items, const struct config *config)
 {
 	const char *why = NULL;
 
 	if (policy_has_slots(&config->policy))
 		return NULL;
-	if (!guard_accepts(items, PROBLEM_LAST_NODE_WAITS))
-		why = guard_waiting_last_node(
-			&(struct harm_facts){ .items = items, .config = config });
-	if (why == NULL && !guard_accepts(items, PROBLEM_QNETD_WAIT))
-		why = guard_short_sbd(&config->policy);
+	if (!harmful_settings_accepts(items, PROBLEM_LAST_NODE_WAITS))
+		why = waiting_last_node(&(struct harm_facts){ .items = items, .config = config });
+	if (why == NULL && !harmful_settings_accepts(items, PROBLEM_QNETD_WAIT))
+		why = short_sbd(&config->policy);
 	return why;
 }
 
-void guard_require_takeover(const struct job *job)
+void harmful_settings_require_takeover(const struct job *job)
 {
 	static struct conf f;
 	const char *why;
@@ -105,25 +104,25 @@ void guard_require_takeover(const struct job *job)
 	if (job->flags.back || job->flags.reverts || job->flags.resumed)
 		return;
 	conf_begin(&f, job->after.text);
-	why = guard_takeover(&f.items, &job->after.config);
+	why = harmful_settings_takeover(&f.items, &job->after.config);
 	if (why != NULL)
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", why);
 }
 
 /* Without a device, a node waits for a majority, or with two_node for its peer. */
-static bool guard_waits_at_boot(const struct node_file *file)
+static bool waits_at_boot(const struct node_file *file)
 {
 	return file->device == NODE_NO_DEVICE || file->config.policy.cold_start == COLD_START_ALL;
 }
 
-void guard_print_cold_start(const struct job *job)
+void harmful_settings_print_cold_start(const struct job *job)
 {
-	if (!guard_waits_at_boot(&job->before) || guard_waits_at_boot(&job->after))
+	if (!waits_at_boot(&job->before) || waits_at_boot(&job->after))
 		return;
-	if (!CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=unset", "--name",
-			"dc-deadtime"))
+	if (!LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=unset", "--name",
+		       "dc-deadtime"))
 		return;
-	if (strstr(change_output, "unset") != NULL)
+	if (strstr(local_output, "unset") != NULL)
 		(void)puts("note: after a power cut, the first nodes to boot can get quorum, and "
 			   "Pacemaker fences those that come over 20 s later. To allow more, run: "
 			   "crm_attribute --name dc-deadtime --update 120s");

@@ -14,7 +14,7 @@
 
 /* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
  * this change unfinished. A node that has dropped out of that run may be only cut off. */
-static bool absent_is_declared(const struct change *change, uint32_t node_id)
+static bool is_declared(const struct change *change, uint32_t node_id)
 {
 	struct members earlier;
 
@@ -25,7 +25,7 @@ static bool absent_is_declared(const struct change *change, uint32_t node_id)
 	return declare_is_in_force();
 }
 
-static bool absent_is_meant(const struct change *change)
+static bool is_meant(const struct change *change)
 {
 	const struct change_options *o = change->options;
 
@@ -37,19 +37,19 @@ static bool absent_is_meant(const struct change *change)
 	return o->others_are_off || declare_is_in_force();
 }
 
-void absent_choose(struct change *change)
+void nodes_off_choose(struct change *change)
 {
 	struct job *job = &change->job;
 	const struct nodelist *nodes = &job->after.cluster.nodes;
 	struct members present;
 
-	if (!absent_is_meant(change))
+	if (!is_meant(change))
 		return;
 	job->flags.others_off = true;
 	for (uint32_t n = 0; n < nodes->count; n++) {
 		const struct change_node node = { .id = nodes->node_id[n] };
 
-		if (!transport_is_member(&node) && absent_is_declared(change, node.id))
+		if (!transport_is_member(&node) && is_declared(change, node.id))
 			(void)members_add(&job->absent, node.id);
 	}
 	present = job_present(job);
@@ -66,7 +66,7 @@ void absent_choose(struct change *change)
 			     " could not be written: first start more nodes");
 }
 
-static const char *absent_names(const struct job *job)
+static const char *nodes_off_names(const struct job *job)
 {
 	const struct config *c = &job->after.cluster;
 	const char *names = "";
@@ -78,7 +78,7 @@ static const char *absent_names(const struct job *job)
 	return names;
 }
 
-static void absent_print_danger(const struct job *job)
+static void print_danger(const struct job *job)
 {
 	if (job_outdates_absent(job))
 		(void)puts("note: if 'qarbctl alone' is in force on a missing node, keep corosync "
@@ -95,10 +95,10 @@ static void absent_print_danger(const struct job *job)
 		"returns, it can give\n"
 		"  quorum to %s while these nodes have quorum, too, or cost all nodes the vote.\n"
 		"  Keep it off until 'qarbctl arbiter sync' has succeeded.\n",
-		absent_names(job));
+		nodes_off_names(job));
 }
 
-static void absent_print_way_back(const struct job *job)
+static void print_way_back(const struct job *job)
 {
 	const struct config *old = &job->before.config;
 	uint32_t reached = 0;
@@ -114,24 +114,24 @@ static void absent_print_way_back(const struct job *job)
 
 /* returns: how long the vote lasts that this node holds without the arbiters; 0 if it holds none
  * that runs out. */
-static uint64_t absent_held_vote_ms(void)
+static uint64_t held_vote_ms(void)
 {
-	const struct ipc_status *s = change_ask_qarbd();
+	const struct ipc_status *s = local_ask_qarbd();
 
 	if (s == NULL || !status_has_vote(s) || status_current(s))
 		return 0;
 	return status_left(s, s->arb.publication.until_ms);
 }
 
-bool absent_warn_of_quorum(const struct job *job)
+bool nodes_off_warn_of_quorum(const struct job *job)
 {
 	const struct config *usual = &job->before.config;
 	uint64_t held_ms;
 
 	if (!park_is_needed(job))
 		return false;
-	held_ms = absent_held_vote_ms();
-	if (!limit_ask_quorum().quorate) {
+	held_ms = held_vote_ms();
+	if (!corosync_timeout_ask_quorum().quorate) {
 		(void)puts("warning: these nodes have no quorum until the change is done.");
 		return true;
 	}
@@ -149,7 +149,7 @@ bool absent_warn_of_quorum(const struct job *job)
 	return true;
 }
 
-void absent_warn_of_dropouts(const struct change *change)
+void nodes_off_warn_of_dropouts(const struct change *change)
 {
 	const struct job *job = &change->job;
 	bool keeps_device = job->before.device != NODE_NO_DEVICE &&
@@ -166,34 +166,34 @@ void absent_warn_of_dropouts(const struct change *change)
 			   "guests that has no quorum.");
 }
 
-void absent_print_plan(const struct job *job)
+void nodes_off_print_plan(const struct job *job)
 {
 	if (job->absent.count == 0)
 		return;
 	(void)printf("Left out: %s. If such a node runs, or starts before the change is finished, "
 		     "this destroys\nthe data of the services.\n",
-		     absent_names(job));
+		     nodes_off_names(job));
 	if (job->flags.back) {
-		absent_print_way_back(job);
+		print_way_back(job);
 		return;
 	}
 	votes_warn_if_outdated();
-	absent_print_danger(job);
+	print_danger(job);
 	if (job->flags.too_few)
 		(void)puts("note: these nodes have too few votes even with the arbiter, so they "
 			   "end with 'qarbctl alone'\n  in force. They lose quorum for about a "
 			   "second in the reload.");
 }
 
-void absent_print_rest(const struct job *job)
+void nodes_off_print_rest(const struct job *job)
 {
 	struct members present = job_present(job);
 
 	if (job_outdates_absent(job))
 		(void)printf("Not changed: %s. When such a node has booted, run 'qarbctl arbiter "
 			     "sync' here.\n",
-			     absent_names(job));
-	absent_print_danger(job);
+			     nodes_off_names(job));
+	print_danger(job);
 	if (!job->flags.too_few) {
 		(void)puts("vote: YES on all members");
 		return;

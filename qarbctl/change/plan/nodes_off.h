@@ -7,14 +7,14 @@
 
 /* Choose the nodes that are left out, and set the flags for that. It ends the program if this node
  * has taken over votes, and the command cannot go with that. */
-void absent_choose(struct change *change);
+void nodes_off_choose(struct change *change);
 /* Print what the plan must say about these nodes. */
-void absent_print_plan(const struct job *job);
+void nodes_off_print_plan(const struct job *job);
 /* Warn if the members lack quorum, or are about to lose it.  returns: whether it has warned. */
-bool absent_warn_of_quorum(const struct job *job);
+bool nodes_off_warn_of_quorum(const struct job *job);
 /* Print what is left to do after the change. */
-void absent_print_rest(const struct job *job);
+void nodes_off_print_rest(const struct job *job);
 /* Print what follows if a node drops out during the change. */
-void absent_warn_of_dropouts(const struct change *change);
+void nodes_off_warn_of_dropouts(const struct change *change);
 
 #endif

@@ -38,14 +38,14 @@
 enum { OPERATIONS_DEFAULT_MS = 20000, OPERATIONS_TEXT_SIZE = 100 };
 
 /* returns: the number of nodes in a result, which may be NULL. */
-static int operations_count(const xmlXPathObject *found)
+static int operation_timeouts_count(const xmlXPathObject *found)
 {
 	return found != NULL && found->nodesetval != NULL ? found->nodesetval->nodeNr : 0;
 }
 
 /* out: text, of the first node that the path selects, or empty. */
-static void operations_text(xmlXPathContext *x, xmlNode *from, const char *path,
-			    char text[OPERATIONS_TEXT_SIZE])
+static void operation_timeouts_text(xmlXPathContext *x, xmlNode *from, const char *path,
+				    char text[OPERATIONS_TEXT_SIZE])
 {
 	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
 	xmlChar *value = xmlXPathCastToString(found);
@@ -56,44 +56,44 @@ static void operations_text(xmlXPathContext *x, xmlNode *from, const char *path,
 }
 
 /* returns: UINT64_MAX for a time in another notation, which is left to qarb-crm. */
-static uint64_t operations_timeout_ms(xmlXPathContext *x, xmlNode *op)
+static uint64_t operation_timeouts_timeout_ms(xmlXPathContext *x, xmlNode *op)
 {
 	static const char *const sources[] = { "@timeout", TIMEOUT, DEFAULT_TIMEOUT };
 	char text[OPERATIONS_TEXT_SIZE];
 	uint64_t ms;
 
 	for (size_t i = 0; i < ARRAY_SIZE(sources); i++) {
-		operations_text(x, op, sources[i], text);
+		operation_timeouts_text(x, op, sources[i], text);
 		if (text[0] != 0)
 			return duration_read(text, &ms) ? ms : UINT64_MAX;
 	}
 	return OPERATIONS_DEFAULT_MS;
 }
 
-static void operations_warn_of_resource(xmlXPathContext *x, xmlNode *resource, uint64_t wait_ms,
-					struct config_problems *warnings)
+static void warn_of_resource(xmlXPathContext *x, xmlNode *resource, uint64_t wait_ms,
+			     struct config_problems *warnings)
 {
 	char id[OPERATIONS_TEXT_SIZE], text[OPERATIONS_TEXT_SIZE], list[CONFIG_LINE_SIZE] = "";
 	xmlXPathObject *ops;
 
-	operations_text(x, resource, "@template", text);
+	operation_timeouts_text(x, resource, "@template", text);
 	(void)xmlXPathRegisterVariable(x, (const xmlChar *)"template", xmlXPathNewCString(text));
 	ops = xmlXPathNodeEval(resource, (const xmlChar *)OPERATIONS, x);
-	for (int i = 0; i < operations_count(ops); i++) {
+	for (int i = 0; i < operation_timeouts_count(ops); i++) {
 		xmlNode *op = ops->nodesetval->nodeTab[i];
-		uint64_t ms = operations_timeout_ms(x, op);
+		uint64_t ms = operation_timeouts_timeout_ms(x, op);
 		size_t used = strlen(list);
 
 		if (ms >= wait_ms)
 			continue;
-		operations_text(x, op, "@name", text);
+		operation_timeouts_text(x, op, "@name", text);
 		(void)snprintf(list + used, sizeof(list) - used, "%s%s %" PRIu64 " ms",
 			       used != 0 ? ", " : "", text, ms);
 	}
 	xmlXPathFreeObject(ops);
 	if (list[0] == 0)
 		return;
-	operations_text(x, resource, "@id", id);
+	operation_timeouts_text(x, resource, "@id", id);
 	config_problem(warnings,
 		       "resource %s: a link cut can block its agent for %" PRIu64
 		       " ms (token + consensus), and Pacemaker then restarts it: raise these "
@@ -101,7 +101,7 @@ static void operations_warn_of_resource(xmlXPathContext *x, xmlNode *resource, u
 		       id, wait_ms, list);
 }
 
-void operations_warn(const char *cib, uint64_t wait_ms, struct config_problems *warnings)
+void operation_timeouts_warn(const char *cib, uint64_t wait_ms, struct config_problems *warnings)
 {
 	xmlDoc *doc = xmlReadMemory(cib, (int)strlen(cib), NULL, NULL,
 				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
@@ -110,9 +110,8 @@ void operations_warn(const char *cib, uint64_t wait_ms, struct config_problems *
 
 	if (x != NULL)
 		resources = xmlXPathEval((const xmlChar *)PROMOTABLE_RESOURCES, x);
-	for (int i = 0; i < operations_count(resources); i++)
-		operations_warn_of_resource(x, resources->nodesetval->nodeTab[i], wait_ms,
-					    warnings);
+	for (int i = 0; i < operation_timeouts_count(resources); i++)
+		warn_of_resource(x, resources->nodesetval->nodeTab[i], wait_ms, warnings);
 	xmlXPathFreeObject(resources);
 	xmlXPathFreeContext(x);
 	xmlFreeDoc(doc);

@@ -7,6 +7,6 @@
 
 /* Add a warning for each resource of a promotable clone that has an operation whose timeout is
  * shorter than wait_ms.  in: cib, the XML of the CIB or of its section `configuration`. */
-void operations_warn(const char *cib, uint64_t wait_ms, struct config_problems *warnings);
+void operation_timeouts_warn(const char *cib, uint64_t wait_ms, struct config_problems *warnings);
 
 #endif

@@ -119,7 +119,7 @@ static void plan_print_title(const struct change *change)
 	for (uint32_t n = 0; n < change->node_count; n++)
 		(void)printf("%s%s", n > 0 ? ", " : "", change->node[n].name);
 	(void)puts("). This command will:");
-	difference_print_parts(job);
+	before_after_print_parts(job);
 	if (job_keeps_file(job))
 		(void)puts("  - keep the qnetd as arbiter, and leave corosync.conf as it is");
 	else if (node_same(job->before.text, job->after.text))
@@ -147,11 +147,10 @@ static void plan_print_file_warnings(const struct config *c, const struct conf *
 	static struct config_problems warnings;
 
 	config_warn(&f->items, c, &warnings);
-	patient_warn_of_fencing(&c->policy, &warnings);
-	if (c->policy.end_consensus &&
-	    CHANGE_ASK("cibadmin", "--query", "--scope", "configuration"))
-		operations_warn(change_output, timing_detection_ms(&c->policy), &warnings);
-	confile_show(stdout, "warning: ", &warnings);
+	end_consensus_warn_of_fencing(&c->policy, &warnings);
+	if (c->policy.end_consensus && LOCAL_ASK("cibadmin", "--query", "--scope", "configuration"))
+		operation_timeouts_warn(local_output, timing_detection_ms(&c->policy), &warnings);
+	corosync_conf_show(stdout, "warning: ", &warnings);
 }
 
 /* in: lines, may be NULL. */
@@ -200,7 +199,7 @@ static void plan_print_risks(const struct job *job)
 		(void)puts(
 			"warning: the qnetd cannot be used now, so the command does not wait for a "
 			"vote.");
-	if (absent_warn_of_quorum(job))
+	if (nodes_off_warn_of_quorum(job))
 		return;
 	if (plan_reload_drops_quorum(job))
 		(void)puts("Quorum can be lost for a moment in the reload.");
@@ -253,24 +252,24 @@ static void plan_print_undo(const struct change *change)
 		     change->options->edited_goal != NULL ? ", and keep the later edits" : "");
 	if (change->options->verbose)
 		plan_print_diff(&change->job);
-	absent_print_plan(&change->job);
+	nodes_off_print_plan(&change->job);
 }
 
 static void plan_print_notes(const struct change *change, const struct conf *f)
 {
-	confile_show(stdout, "note: ", &f->notes);
+	corosync_conf_show(stdout, "note: ", &f->notes);
 	if (!job_leaves(&change->job)) {
-		guard_print_cold_start(&change->job);
+		harmful_settings_print_cold_start(&change->job);
 		plan_print_file_warnings(&change->job.after.config, f);
 		for (uint32_t n = 0; n < change->node_count; n++)
 			plan_print_node_warnings(change, &change->node[n]);
 	}
 	for (uint32_t n = 0; n < change->node_count; n++)
 		plan_print_findings(change, &change->node[n], change->node[n].rehearsed);
-	if (change->options->survey_pacemaker)
-		survey_pacemaker(&change->job);
-	gain_print_advice(&change->job);
-	cost_print_quorum(&change->job);
+	if (change->options->shows_pacemaker)
+		live_settings_pacemaker(&change->job);
+	gains_and_costs_print_advice(&change->job);
+	quorum_needed_print(&change->job);
 }
 
 void plan_print(const struct change *change, const struct conf *f)
@@ -282,17 +281,17 @@ void plan_print(const struct change *change, const struct conf *f)
 		return;
 	}
 	plan_print_title(change);
-	difference_print_table(job);
+	before_after_print_table(job);
 	if (change->options->verbose) {
 		plan_print_diff(job);
 		plan_print_steps(job);
-		confile_show(stdout, "note: ", &f->reasons);
-		gain_print_all(job);
+		corosync_conf_show(stdout, "note: ", &f->reasons);
+		gains_and_costs_print_all(job);
 	}
 	plan_print_notes(change, f);
 	plan_print_risks(job);
-	absent_warn_of_dropouts(change);
-	absent_print_plan(job);
+	nodes_off_warn_of_dropouts(change);
+	nodes_off_print_plan(job);
 	(void)puts(plan_way_back(job));
 	if (!change->options->verbose)
 		(void)puts("For the steps, the diff and all drawbacks, add --verbose.");

@@ -2,13 +2,13 @@
 #include "qarbctl/change/plan/quorum_needed.h"
 
 /* returns: the votes of nodes that are enough if the device votes, too. */
-static uint32_t cost_votes_with_device(const struct node_file *f)
+static uint32_t votes_with_device(const struct node_file *f)
 {
 	return f->quorum > f->device_votes ? f->quorum - f->device_votes : 1;
 }
 
 /* returns: such as "3 of 4 nodes". */
-static const char *cost_share(const struct node_file *f, uint32_t votes)
+static const char *quorum_needed_share(const struct node_file *f, uint32_t votes)
 {
 	uint32_t total = config_total_votes(&f->cluster);
 
@@ -17,7 +17,7 @@ static const char *cost_share(const struct node_file *f, uint32_t votes)
 }
 
 /* With ffsplit the device has one vote. */
-static void cost_print_alternative(const struct node_file *new)
+static void print_alternative(const struct node_file *new)
 {
 	uint32_t quorum = (config_total_votes(&new->cluster) + 1) / 2 + 1;
 
@@ -27,7 +27,7 @@ static void cost_print_alternative(const struct node_file *new)
 			     quorum, quorum - 1);
 }
 
-static void cost_print_no_device(const struct node_file *old, const struct node_file *new)
+static void print_no_device(const struct node_file *old, const struct node_file *new)
 {
 	if (2 * new->quorum <= config_total_votes(&new->cluster))
 		(void)puts(
@@ -35,15 +35,15 @@ static void cost_print_no_device(const struct node_file *old, const struct node_
 			"decides. A fence device then needs a delay, such as pcmk_delay_max.");
 	else
 		(void)printf("cost: quorum needs %s (now %u, with the arbiter).\n",
-			     cost_share(new, new->quorum), cost_votes_with_device(old));
+			     quorum_needed_share(new, new->quorum), votes_with_device(old));
 }
 
-void cost_print_quorum(const struct job *job)
+void quorum_needed_print(const struct job *job)
 {
 	const struct node_file *old = &job->before, *new = &job->after;
 
 	if (new->device == NODE_NO_DEVICE) {
-		cost_print_no_device(old, new);
+		print_no_device(old, new);
 		return;
 	}
 	if (old->quorum == new->quorum && old->device_votes == new->device_votes)
@@ -51,7 +51,7 @@ void cost_print_quorum(const struct job *job)
 	(void)printf(
 		"cost: without the arbiter, quorum needs %s (now %u). With it, quorum needs %u "
 		"(now %u).\n",
-		cost_share(new, new->quorum), old->quorum, cost_votes_with_device(new),
-		cost_votes_with_device(old));
-	cost_print_alternative(new);
+		quorum_needed_share(new, new->quorum), old->quorum, votes_with_device(new),
+		votes_with_device(old));
+	print_alternative(new);
 }

@@ -6,6 +6,6 @@
 #include "qarbctl/change/tasks/job.h"
 
 /* Print a line that begins with "cost: ", unless that number stays. */
-void cost_print_quorum(const struct job *job);
+void quorum_needed_print(const struct job *job);
 
 #endif

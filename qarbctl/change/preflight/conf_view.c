@@ -8,15 +8,15 @@
 #include "config/corosync_conf.h"
 #include "qarbctl/node/local.h"
 
-static void cmapview_add(struct config_items *items, const char *key, const char *value)
+static void conf_view_add(struct config_items *items, const char *key, const char *value)
 {
 	/* The first match counts. */
 	static const struct {
 		const char *pattern;
 		bool wanted;
 	} rules[] = {
-		{ CMAPVIEW_LINK "[0-9].knet_*", true },
-		{ CMAPVIEW_LINK "*", false },
+		{ CONF_VIEW_LINK "[0-9].knet_*", true },
+		{ CONF_VIEW_LINK "*", false },
 		{ "totem.config_version", false },
 		{ "quorum.cancel_wait_for_all", false },
 		{ "totem.*", true },
@@ -33,27 +33,27 @@ static void cmapview_add(struct config_items *items, const char *key, const char
 	}
 }
 
-bool cmapview_ask(struct config_items *items)
+bool conf_view_ask(struct config_items *items)
 {
 	static const char separator[] = ") = ";
 	char *rest;
 
 	items->count = 0;
-	if (!CHANGE_ASK("corosync-cmapctl", "totem.", "nodelist.", "quorum."))
+	if (!LOCAL_ASK("corosync-cmapctl", "totem.", "nodelist.", "quorum."))
 		return false;
-	rest = change_output;
+	rest = local_output;
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		const char *value = strstr(line, separator);
 
 		if (value != NULL)
-			cmapview_add(items, strsep(&line, " "), value + strlen(separator));
+			conf_view_add(items, strsep(&line, " "), value + strlen(separator));
 	}
 	config_derive_node_ids(items);
 	return items->count != 0;
 }
 
 /* In cmap, the keys of a section interface have the number of its link. */
-static void cmapview_add_link(struct config_items *items, const struct config_items *section)
+static void add_link(struct config_items *items, const struct config_items *section)
 {
 	const char *number = config_find(section, "linknumber");
 
@@ -62,28 +62,28 @@ static void cmapview_add_link(struct config_items *items, const struct config_it
 	if (number == NULL)
 		number = "0";
 	for (uint32_t i = 0; i < section->count; i++)
-		cmapview_add(items,
-			     status_text(CMAPVIEW_LINK "%lu.%s", strtoul(number, NULL, 10),
-					 section->item[i].key),
-			     section->item[i].value);
+		conf_view_add(items,
+			      status_text(CONF_VIEW_LINK "%lu.%s", strtoul(number, NULL, 10),
+					  section->item[i].key),
+			      section->item[i].value);
 }
 
-void cmapview_parse(const char *text, struct config_items *items)
+void conf_view_parse(const char *text, struct config_items *items)
 {
 	static struct config_items all, section;
-	struct confile in = confile_begin(text, strlen(text), &all);
+	struct corosync_conf_reader in = corosync_conf_begin(text, strlen(text), &all);
 
 	items->count = section.count = 0;
-	while (confile_next(&in)) {
+	while (corosync_conf_next(&in)) {
 		const char *value = config_find(&all, in.path);
 
-		if (in.mark == '}' && strcmp(in.path, CMAPVIEW_LINK) == 0) {
-			cmapview_add_link(items, &section);
+		if (in.mark == '}' && strcmp(in.path, CONF_VIEW_LINK) == 0) {
+			add_link(items, &section);
 			section.count = 0;
-		} else if (value != NULL && strcmp(in.prefix, CMAPVIEW_LINK) == 0) {
-			config_add(&section, in.path + strlen(CMAPVIEW_LINK), value);
+		} else if (value != NULL && strcmp(in.prefix, CONF_VIEW_LINK) == 0) {
+			config_add(&section, in.path + strlen(CONF_VIEW_LINK), value);
 		} else if (value != NULL) {
-			cmapview_add(items, in.path, value);
+			conf_view_add(items, in.path, value);
 		}
 	}
 	config_derive_node_ids(items);

@@ -5,11 +5,11 @@
 
 #include "config/config.h"
 
-#define CMAPVIEW_LINK "totem.interface."
+#define CONF_VIEW_LINK "totem.interface."
 
 /* Both leave out the keys that corosync writes itself. */
 /* out: items.  returns: whether this node's corosync has answered. */
-bool cmapview_ask(struct config_items *items);
-void cmapview_parse(const char *text, struct config_items *items);
+bool conf_view_ask(struct config_items *items);
+void conf_view_parse(const char *text, struct config_items *items);
 
 #endif

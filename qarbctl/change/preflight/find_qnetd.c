@@ -27,7 +27,7 @@ static int qnetd_connect(const struct addrinfo *address)
 	return error;
 }
 
-const char *qnetd_why_unreachable(const char *host, const char *port)
+const char *find_qnetd_why_unreachable(const char *host, const char *port)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
 	struct addrinfo *list;
@@ -78,7 +78,7 @@ static struct qnetd_trial qnetd_try_login(struct qnetd *q)
 	return (struct qnetd_trial){ FAILURE_NONE, NULL };
 }
 
-struct qnetd_trial qnetd_try(const struct config *c)
+struct qnetd_trial find_qnetd_try(const struct config *c)
 {
 	static struct qnetd q;
 	struct qnetd_trial trial;

@@ -12,9 +12,9 @@ struct qnetd_trial {
 };
 
 /* returns: NULL if the host accepts a TCP connection, or else the reason. */
-const char *qnetd_why_unreachable(const char *host, const char *port);
+const char *find_qnetd_why_unreachable(const char *host, const char *port);
 /* Connect as qarbd does, with this node's certificates, and send a login that cannot succeed. So a
  * device that runs here keeps its session and its vote. */
-struct qnetd_trial qnetd_try(const struct config *c);
+struct qnetd_trial find_qnetd_try(const struct config *c);
 
 #endif

@@ -11,7 +11,7 @@
 
 enum { SURVEY_PACEMAKER_MS = 20000 };
 
-static const char *survey_excluding_option(struct quorumstate state)
+static const char *excluding_option(struct quorumstate state)
 {
 	if (state.auto_tie_breaker)
 		return "auto_tie_breaker";
@@ -22,13 +22,13 @@ static const char *survey_excluding_option(struct quorumstate state)
 	return NULL;
 }
 
-void survey_require_votequorum(const struct job *job)
+void live_settings_require_votequorum(const struct job *job)
 {
 	const char *option;
 
 	if (job->before.device == NODE_QARB)
 		return;
-	option = survey_excluding_option(limit_ask_quorum());
+	option = excluding_option(corosync_timeout_ask_quorum());
 	if (option != NULL)
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
@@ -37,7 +37,7 @@ void survey_require_votequorum(const struct job *job)
 			option);
 }
 
-static bool survey_has_wait_for_all(const struct node_file *file)
+static bool has_wait_for_all(const struct node_file *file)
 {
 	static struct conf f;
 	const char *value;
@@ -47,13 +47,13 @@ static bool survey_has_wait_for_all(const struct node_file *file)
 	return value != NULL && strcmp(value, "0") != 0;
 }
 
-void survey_votequorum(const struct job *job, struct config_problems *warnings)
+void live_settings_votequorum(const struct job *job, struct config_problems *warnings)
 {
-	struct quorumstate state = limit_ask_quorum();
+	struct quorumstate state = corosync_timeout_ask_quorum();
 	/* What two_node has switched on goes away with it. */
-	bool implied = state.two_node && !survey_has_wait_for_all(&job->before);
+	bool implied = state.two_node && !has_wait_for_all(&job->before);
 
-	if (state.wait_for_all && !implied && !survey_has_wait_for_all(&job->after))
+	if (state.wait_for_all && !implied && !has_wait_for_all(&job->after))
 		config_problem(
 			warnings,
 			"corosync keeps wait_for_all until it restarts, so a last node does "
@@ -61,14 +61,14 @@ void survey_votequorum(const struct job *job, struct config_problems *warnings)
 			"stop and start the cluster on this node");
 }
 
-void survey_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings)
+void live_settings_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings)
 {
 	const struct arbiter_config *a = &c->arbiter[arbiter];
 	const char *name = status_text("%s%s", a->device, a->label);
 	struct disk_latency reads;
 	const char *found;
 
-	if (!line_measure(c, arbiter, &reads)) {
+	if (!round_trip_measure(c, arbiter, &reads)) {
 		config_problem(warnings, "the line to %s could not be measured", name);
 		return;
 	}
@@ -88,7 +88,7 @@ void survey_line(const struct config *c, uint32_t arbiter, struct config_problem
 			       found, c->policy.dead_ms, name);
 }
 
-void survey_pacemaker(const struct job *job)
+void live_settings_pacemaker(const struct job *job)
 {
 	static struct crmcheck check;
 

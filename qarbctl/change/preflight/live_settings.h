@@ -10,12 +10,12 @@
 #define SURVEY_DETAIL "detail: "
 
 /* End the program if votequorum on this node has an option that excludes a device. */
-void survey_require_votequorum(const struct job *job);
+void live_settings_require_votequorum(const struct job *job);
 /* Add a warning if votequorum on this node keeps wait_for_all, which the new file lacks. */
-void survey_votequorum(const struct job *job, struct config_problems *warnings);
+void live_settings_votequorum(const struct job *job, struct config_problems *warnings);
 /* Add a detail or a warning about the line to an arbiter. */
-void survey_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings);
+void live_settings_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings);
 /* Print a warning for each error that `qarb-crm check` would find with the new file. */
-void survey_pacemaker(const struct job *job);
+void live_settings_pacemaker(const struct job *job);
 
 #endif

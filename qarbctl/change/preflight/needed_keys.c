@@ -16,7 +16,7 @@
 enum { KEYS_WAIT_MS = 900000, KEYS_OUTPUT_MAX = 65536, KEYS_DIGITS_MIN = 32 };
 
 /* Whether a line is NAME:HEX, as `qarb-witness add` writes it. */
-static bool keys_is_key(const char *line)
+static bool is_key(const char *line)
 {
 	const char *secret = line + strcspn(line, ": \t");
 	size_t digits;
@@ -28,7 +28,7 @@ static bool keys_is_key(const char *line)
 }
 
 /* A key in a file that was edited must not be shown, either. */
-static bool keys_may_be_secret(const char *line)
+static bool may_be_secret(const char *line)
 {
 	for (; line[0] != 0; line++)
 		if (strspn(line, KEYS_DIGITS) >= KEYS_DIGITS_MIN / 2)
@@ -38,14 +38,14 @@ static bool keys_may_be_secret(const char *line)
 
 /* The shell on the witness may print other lines, too. They are shown only if there is no key.
  * returns: the lines that are keys, or NULL. */
-static const char *keys_pick(char *output, const char *host)
+static const char *needed_keys_pick(char *output, const char *host)
 {
 	const char *keys = "", *others = "";
 
 	for (const char *line; (line = strsep(&output, "\r\n")) != NULL;) {
-		if (keys_is_key(line))
+		if (is_key(line))
 			keys = status_text("%s%s\n", keys, line);
-		else if (line[0] != 0 && !keys_may_be_secret(line))
+		else if (line[0] != 0 && !may_be_secret(line))
 			others = status_text("%s%s: %s: %s\n", others, command_program, host, line);
 	}
 	if (keys[0] != 0)
@@ -54,8 +54,8 @@ static const char *keys_pick(char *output, const char *host)
 	return NULL;
 }
 
-static const char *keys_fetch(const char *device, const struct access_key_source *source,
-			      const char *ssh_user)
+static const char *needed_keys_fetch(const char *device, const struct access_key_source *source,
+				     const char *ssh_user)
 {
 	/* ssh stays in the foreground, so that it can ask for a password. */
 	const struct child_options o = { .output_max = KEYS_OUTPUT_MAX,
@@ -63,7 +63,7 @@ static const char *keys_fetch(const char *device, const struct access_key_source
 	const char *host = source->host;
 	const char *path = source->path;
 	const char *by_hand = status_text("copy %s from there to %s on this node", path,
-					  storefiles_path(NULL, device, ACCESS_KEY));
+					  key_files_path(NULL, device, ACCESS_KEY));
 	struct ssh_login login = ssh_login_to(NULL, host, ssh_user);
 	const char *key;
 	char *output;
@@ -73,7 +73,7 @@ static const char *keys_fetch(const char *device, const struct access_key_source
 	(void)printf("Fetching the witness's key by ssh from %s@%s\n", login.user, host);
 	code = child_run(ssh_command(&login, (const char *const[]){ "cat", path, NULL }), &o,
 			 &output);
-	key = keys_pick(output, host);
+	key = needed_keys_pick(output, host);
 	free(output);
 	if (code == SSH_FAILED || code < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "'ssh %s@%s' fails: %s, and run this command again",
@@ -85,27 +85,27 @@ static const char *keys_fetch(const char *device, const struct access_key_source
 	return key;
 }
 
-const char *keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user)
+const char *needed_keys_find(const struct config *c, uint32_t arbiter, const char *ssh_user)
 {
 	const char *device = c->arbiter[arbiter].device;
 	const struct access_ops *ops = access_ops_of(device);
 	struct access_key_source source;
 
 	if (ops->key_source == NULL || !ops->key_source(device, &source))
-		return keys_own(c, arbiter);
+		return needed_keys_own(c, arbiter);
 	if (node_reaches(c, arbiter) || !failure_concerns_key(access_failure()))
-		return keys_own(c, arbiter);
+		return needed_keys_own(c, arbiter);
 	if (access_failure() != FAILURE_NO_KEY)
 		command_warn("%s: %s", device, access_why());
-	return keys_fetch(device, &source, ssh_user);
+	return needed_keys_fetch(device, &source, ssh_user);
 }
 
-const char *keys_own(const struct config *c, uint32_t arbiter)
+const char *needed_keys_own(const struct config *c, uint32_t arbiter)
 {
-	return storefiles_load(&c->arbiter[arbiter], ACCESS_KEY);
+	return key_files_load(&c->arbiter[arbiter], ACCESS_KEY);
 }
 
-const char *keys_own_ca(const struct config *c, uint32_t arbiter)
+const char *needed_keys_own_ca(const struct config *c, uint32_t arbiter)
 {
-	return storefiles_load(&c->arbiter[arbiter], ACCESS_CA);
+	return key_files_load(&c->arbiter[arbiter], ACCESS_CA);
 }

@@ -26,13 +26,13 @@ enum { PROBE_WAIT_MS = 300000 };
 
 /* ---- within the unit ---- */
 
-static void probe_print(uint32_t index, const struct check_outcome *o)
+static void rehearsal_print(uint32_t index, const struct check_outcome *o)
 {
 	(void)printf(PROBE_CHECK " %u %d %d %u %s\n", index, (int)o->result, o->code, o->took_ms,
 		     o->output);
 }
 
-static void probe_require_rights(const char *unit)
+static void require_rights(const char *unit)
 {
 	struct disk_ring ring;
 
@@ -40,30 +40,30 @@ static void probe_require_rights(const char *unit)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s.service runs as user %u, but qarb needs root there: remove User=",
 			     unit, geteuid());
-	if (limit_ask_ring(0, &ring) != RC_OK || !ring.runs)
+	if (corosync_timeout_ask_ring(0, &ring) != RC_OK || !ring.runs)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "corosync cannot be reached from %s.service: see 'systemctl cat %s'",
 			     unit, unit);
 }
 
 /* qarbd reads all options before it prints its version. */
-static void probe_options(void)
+static void rehearsal_options(void)
 {
-	if (getenv("OPTIONS") != NULL && !CHANGE_ASK("sh", "-fc", "qarbd --version $OPTIONS"))
+	if (getenv("OPTIONS") != NULL && !LOCAL_ASK("sh", "-fc", "qarbd --version $OPTIONS"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd would not start with OPTIONS=%s: %s",
-			     getenv("OPTIONS"), change_output);
+			     getenv("OPTIONS"), local_output);
 }
 
-static void probe_qnetd(const struct config *c)
+static void rehearsal_qnetd(const struct config *c)
 {
-	struct qnetd_trial trial = qnetd_try(c);
+	struct qnetd_trial trial = find_qnetd_try(c);
 
 	if (trial.failure != FAILURE_NONE)
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd could not use the qnetd: %s", trial.why);
 }
 
 /* Arbiters that were initialised give their first vote only when all of them answer. */
-static void probe_slots(const struct job *job)
+static void rehearsal_slots(const struct job *job)
 {
 	const struct config *c = &job->after.config;
 	const struct arbiter_config *missed = NULL;
@@ -87,18 +87,18 @@ static void probe_slots(const struct job *job)
 			     missed->device, missed->label);
 }
 
-static void probe_arbiters(const struct job *job)
+static void rehearsal_arbiters(const struct job *job)
 {
 	/* A qarbd that only reloads keeps its connections. */
-	if (!job->flags.pause && limit_ask_quorum().device_votes)
+	if (!job->flags.pause && corosync_timeout_ask_quorum().device_votes)
 		return;
 	if (job->after.suits_qdevice)
-		probe_qnetd(&job->after.config);
+		rehearsal_qnetd(&job->after.config);
 	else
-		probe_slots(job);
+		rehearsal_slots(job);
 }
 
-static void probe_checks(const struct job *job)
+static void rehearsal_checks(const struct job *job)
 {
 	static struct check_outcome outcome[CHECKS_MAX];
 	static struct heuristics h;
@@ -108,11 +108,11 @@ static void probe_checks(const struct job *job)
 		h.check[i].timeout_ms = h.check[i].split_timeout_ms;
 	checkrun_all(&h, false, outcome);
 	for (uint32_t i = 0; i < h.count; i++)
-		probe_print(i, &outcome[i]);
+		rehearsal_print(i, &outcome[i]);
 }
 
 /* The default of corosync-qdevice follows the device's sync_timeout. That of qarbd does not. */
-static uint32_t probe_heuristic_ms(const struct node_file *file)
+static uint32_t heuristic_ms(const struct node_file *file)
 {
 	static struct conf f;
 
@@ -124,7 +124,7 @@ static uint32_t probe_heuristic_ms(const struct node_file *file)
 
 /* corosync-qdevice hands on all that it has got from its unit. So qarbd's runner must not be used.
  */
-static void probe_heuristic(uint32_t index, const struct check_config *k, uint32_t limit_ms)
+static void rehearsal_heuristic(uint32_t index, const struct check_config *k, uint32_t limit_ms)
 {
 	const struct child_options o = { .drop_stdout = true,
 					 .drop_stderr = true,
@@ -138,7 +138,7 @@ static void probe_heuristic(uint32_t index, const struct check_config *k, uint32
 	if (child_run((const char *const *)word, &o, &output) == 0)
 		outcome.result = CHECK_PASSED;
 	free(output);
-	probe_print(index, &outcome);
+	rehearsal_print(index, &outcome);
 }
 
 int rehearse_main(int argc, char **argv)
@@ -154,15 +154,15 @@ int rehearse_main(int argc, char **argv)
 	job_merge_flags(&job.flags, (uint32_t)flags);
 	__fpurge(stdin);
 	job_read_texts(&job);
-	limit_fit(&job.before.cluster.policy);
-	probe_require_rights(argv[1]);
+	corosync_timeout_fit(&job.before.cluster.policy);
+	require_rights(argv[1]);
 	if (strcmp(argv[1], QDEVICE) == 0) {
 		for (uint32_t i = 0; i < h->count; i++)
-			probe_heuristic(i, &h->check[i], probe_heuristic_ms(&job.before));
+			rehearsal_heuristic(i, &h->check[i], heuristic_ms(&job.before));
 	} else {
-		probe_options();
-		probe_arbiters(&job);
-		probe_checks(&job);
+		rehearsal_options();
+		rehearsal_arbiters(&job);
+		rehearsal_checks(&job);
 	}
 	(void)puts(PROBE_PASSED);
 	return COMMAND_DONE;
@@ -170,8 +170,8 @@ int rehearse_main(int argc, char **argv)
 
 /* ---- outside ---- */
 
-/* in: at, the numbers and the output of probe_print(). */
-static void probe_read_check(char *at, struct check_outcome outcome[CHECKS_MAX])
+/* in: at, the numbers and the output of rehearsal_print(). */
+static void read_check(char *at, struct check_outcome outcome[CHECKS_MAX])
 {
 	unsigned long index = strtoul(at, &at, 10), result = strtoul(at, &at, 10);
 	struct check_outcome o = { .result = (enum check_result)result };
@@ -183,7 +183,7 @@ static void probe_read_check(char *at, struct check_outcome outcome[CHECKS_MAX])
 		outcome[index] = o;
 }
 
-static void probe_read(char *rest, struct check_outcome outcome[CHECKS_MAX])
+static void rehearsal_read(char *rest, struct check_outcome outcome[CHECKS_MAX])
 {
 	const char *last = "the rehearsal has ended without a result";
 
@@ -191,7 +191,7 @@ static void probe_read(char *rest, struct check_outcome outcome[CHECKS_MAX])
 		if (strcmp(line, PROBE_PASSED) == 0)
 			return;
 		if (strncmp(line, PROBE_CHECK, strlen(PROBE_CHECK)) == 0)
-			probe_read_check(line + strlen(PROBE_CHECK), outcome);
+			read_check(line + strlen(PROBE_CHECK), outcome);
 		else if (line[0] != 0)
 			last = line;
 	}
@@ -200,43 +200,43 @@ static void probe_read(char *rest, struct check_outcome outcome[CHECKS_MAX])
 }
 
 /* returns: false if there can be no copy of the unit. */
-static bool probe_in_copy(const char *unit, const struct job *job,
-			  struct check_outcome outcome[CHECKS_MAX])
+static bool in_copy(const char *unit, const struct job *job,
+		    struct check_outcome outcome[CHECKS_MAX])
 {
 	int input_fd = job_write_texts(job);
-	char *text = unitcopy_run(
+	char *text = unit_copy_run(
 		unit, status_text("rehearse %s %u", unit, job_pack_flags(&job->flags)), input_fd);
 
 	(void)close(input_fd);
 	memset(outcome, 0, CHECKS_MAX * sizeof(outcome[0]));
 	if (text != NULL)
-		probe_read(text, outcome);
+		rehearsal_read(text, outcome);
 	return text != NULL;
 }
 
-void probe_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
+void rehearsal_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
 {
 	const char *const words[] = { "rehearse", "qarbd",
 				      status_text("%u", job_pack_flags(&job->flags)), NULL };
 	struct child_options o = { .function = rehearse_main, .timeout_ms = PROBE_WAIT_MS };
 	char *text;
 
-	if (probe_in_copy("qarbd", job, outcome))
+	if (in_copy("qarbd", job, outcome))
 		return;
 	o.input_fd = job_write_texts(job);
 	(void)child_run(words, &o, &text);
 	(void)close(o.input_fd);
-	probe_read(text, outcome);
+	rehearsal_read(text, outcome);
 	free(text);
 }
 
 /* That unit may have another user, who must not get the keys. */
-void probe_qdevice(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
+void rehearsal_qdevice(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
 {
 	static struct job keyless;
 
 	keyless = *job;
 	for (uint32_t i = 0; i < ARBITERS_MAX; i++)
 		keyless.key[i] = NULL;
-	(void)probe_in_copy(QDEVICE, &keyless, outcome);
+	(void)in_copy(QDEVICE, &keyless, outcome);
 }

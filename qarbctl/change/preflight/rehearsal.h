@@ -9,9 +9,9 @@
  * out: outcome, for the checks of the new file. */
 
 /* Try corosync, the arbiters and all checks in a copy of qarbd's unit. */
-void probe_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX]);
+void rehearsal_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX]);
 /* Try the rights of the stand-in in a copy of the unit corosync-qdevice, and run the heuristics
  * there. Other checks get CHECK_NONE, and so do all if there can be no copy. */
-void probe_qdevice(const struct job *job, struct check_outcome outcome[CHECKS_MAX]);
+void rehearsal_qdevice(const struct job *job, struct check_outcome outcome[CHECKS_MAX]);
 
 #endif

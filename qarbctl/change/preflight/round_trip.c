@@ -5,7 +5,7 @@
 
 enum { LINE_READS_MIN = 3, LINE_READS_MAX = 20, LINE_PACE_MS = 20, LINE_TIME_MS = 1000 };
 
-bool line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
+bool round_trip_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads)
 {
 	static _Alignas(HEADWIRE_BLOCK_SIZE) uint8_t block[HEADWIRE_BLOCK_SIZE];
 	char path[BLKDEV_PATH_SIZE];
@@ -22,7 +22,7 @@ bool line_measure(const struct config *c, uint32_t arbiter, struct disk_latency 
 		uint64_t start_us = clock_now_us();
 
 		rc = access_read(&io, block, sizeof(block), 0);
-		disk_latency_add(reads, clock_now_us() - start_us);
+		disk_probe_add(reads, clock_now_us() - start_us);
 		clock_sleep_ms(LINE_PACE_MS);
 	}
 	access_close(&io);

@@ -6,6 +6,6 @@
 #include "qarbctl/disk/disk.h"
 
 /* Read one block some times, for about a second.  returns: whether every read succeeded. */
-bool line_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
+bool round_trip_measure(const struct config *c, uint32_t arbiter, struct disk_latency *reads);
 
 #endif

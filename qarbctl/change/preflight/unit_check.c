@@ -9,21 +9,21 @@
 #include "qarbctl/node/unit.h"
 
 /* systemd refuses to reload with less free space in /run. */
-enum { UNITCHECK_RELOAD_MIB = 16 };
+enum { UNIT_CHECK_RELOAD_MIB = 16 };
 
-static void unitcheck_require_reload(void)
+static void require_reload(void)
 {
 	struct statvfs fs;
 
 	if (statvfs(UNIT_RUNTIME, &fs) != 0 || fs.f_blocks == 0)
 		return;
-	if ((uint64_t)fs.f_bfree * fs.f_bsize / 1024 / 1024 < UNITCHECK_RELOAD_MIB)
+	if ((uint64_t)fs.f_bfree * fs.f_bsize / 1024 / 1024 < UNIT_CHECK_RELOAD_MIB)
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "systemd cannot reload: /run needs %d MiB of free space",
-			     UNITCHECK_RELOAD_MIB);
+			     UNIT_CHECK_RELOAD_MIB);
 }
 
-static void unitcheck_refuse_unloaded(const char *unit)
+static void refuse_unloaded(const char *unit)
 {
 	if (!unit_has(unit, "LoadState", "loaded"))
 		COMMAND_FAIL(
@@ -32,35 +32,35 @@ static void unitcheck_refuse_unloaded(const char *unit)
 			unit, unit_property(unit, "LoadState"), unit);
 }
 
-static bool unitcheck_is_of_device(const char *unit)
+static bool is_of_device(const char *unit)
 {
 	return strncmp(unit, "qarb", strlen("qarb")) == 0 || strcmp(unit, QDEVICE ".service") == 0;
 }
 
 /* returns: a foreign unit that is active, and that one of these properties names; or NULL. */
-static const char *unitcheck_find_active(const char *unit, const char *properties)
+static const char *find_active(const char *unit, const char *properties)
 {
 	char *rest = status_text("%s", unit_property(unit, properties));
 
 	for (const char *other; (other = strsep(&rest, " \n")) != NULL;) {
-		if (other[0] == 0 || unitcheck_is_of_device(other))
+		if (other[0] == 0 || is_of_device(other))
 			continue;
-		if (CHANGE_ASK("systemctl", "is-active", other))
+		if (LOCAL_ASK("systemctl", "is-active", other))
 			return other;
 	}
 	return NULL;
 }
 
-static void unitcheck_require_stop(const char *unit)
+static void require_stop(const char *unit)
 {
-	const char *other = unitcheck_find_active(
+	const char *other = find_active(
 		unit, "RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo");
 
 	if (other != NULL)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "a stop of %s would also stop %s: change that dependency to Wants=",
 			     unit, other);
-	other = unitcheck_find_active(unit, "UpheldBy");
+	other = find_active(unit, "UpheldBy");
 	if (other != NULL)
 		COMMAND_FAIL(COMMAND_UNSAFE,
 			     "%s would not stay stopped, because %s upholds it: change Upholds= to "
@@ -78,15 +78,15 @@ static void unitcheck_require_stop(const char *unit)
 }
 
 /* The steps unmask qarbd, because an earlier change may have left the mask. */
-static void unitcheck_require_qarbd(void)
+static void require_qarbd(void)
 {
 	static const char mask[] = UNIT_LOCAL "/qarbd.service";
 
 	if (unit_has("qarbd", "LoadState", "masked") &&
 	    !unit_has("qarbd", "UnitFileState", "masked-runtime"))
 		return;
-	unitcheck_refuse_unloaded("qarbd");
-	unitcheck_require_stop("qarbd");
+	refuse_unloaded("qarbd");
+	require_stop("qarbd");
 	if (unit_has("qarbd", "FragmentPath", mask))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "%s is in the way of the mask that a change needs: put your settings "
@@ -95,17 +95,17 @@ static void unitcheck_require_qarbd(void)
 }
 
 /* A stop of the unit would leave that process running beside qarbd. */
-static void unitcheck_refuse_stray_qdevice(void)
+static void refuse_stray_qdevice(void)
 {
-	if (unit_has(QDEVICE, "SubState", "running") || change_ask_qarbd() != NULL)
+	if (unit_has(QDEVICE, "SubState", "running") || local_ask_qarbd() != NULL)
 		return;
-	if (limit_ask_quorum().device_votes || CHANGE_ASK(QDEVICE "-tool", "-s"))
+	if (corosync_timeout_ask_quorum().device_votes || LOCAL_ASK(QDEVICE "-tool", "-s"))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     QDEVICE " runs outside its unit: end it, disable what has started it, "
 				     "and run 'systemctl enable --now " QDEVICE "'");
 }
 
-static bool unitcheck_sets_program(const char *path)
+static bool sets_program(const char *path)
 {
 	char *rest = node_load(path);
 
@@ -119,7 +119,7 @@ static bool unitcheck_sets_program(const char *path)
 
 /* Drop-ins override a whole unit, and each other in the order of their names.
  * in: by_dropin, whether qarb's drop-in makes the stand-in. */
-static void unitcheck_refuse_other_program(bool by_dropin)
+static void refuse_other_program(bool by_dropin)
 {
 	char *rest = status_text("%s", unit_property(QDEVICE, "DropInPaths"));
 
@@ -127,7 +127,7 @@ static void unitcheck_refuse_other_program(bool by_dropin)
 		int order = strcmp(basename(path), basename(UNIT_DROPIN));
 		bool overrides = by_dropin ? order > 0 : order != 0;
 
-		if (overrides && unitcheck_sets_program(path))
+		if (overrides && sets_program(path))
 			COMMAND_FAIL(COMMAND_FAILED,
 				     "%s would start its own program instead of qarbd: remove "
 				     "ExecStart= there, and put options into "
@@ -137,7 +137,7 @@ static void unitcheck_refuse_other_program(bool by_dropin)
 }
 
 /* The stand-in inherits these settings. */
-static void unitcheck_require_standin(void)
+static void require_standin(void)
 {
 	if (unit_has(QDEVICE, "Type", "forking") || unit_has(QDEVICE, "Type", "oneshot"))
 		COMMAND_FAIL(COMMAND_FAILED,
@@ -154,29 +154,29 @@ static void unitcheck_require_standin(void)
 				     "before it: remove that order");
 }
 
-void unitcheck_require(const struct job *job)
+void unit_check_require(const struct job *job)
 {
 	bool had_qdevice = job->before.device == NODE_QDEVICE;
-	bool gets_standin = model_has_pcs() || job->after.config.model_net;
+	bool gets_standin = device_model_has_pcs() || job->after.config.model_net;
 
 	if (!job->flags.pause || !unit_has_systemd())
 		return;
-	unitcheck_require_reload();
-	unitcheck_require_qarbd();
+	require_reload();
+	require_qarbd();
 	if (had_qdevice)
-		unitcheck_refuse_stray_qdevice();
+		refuse_stray_qdevice();
 	if (job->after.suits_qdevice)
-		unitcheck_refuse_unloaded(QDEVICE);
+		refuse_unloaded(QDEVICE);
 	if (job->before.suits_qdevice || job->after.suits_qdevice)
-		unitcheck_require_stop(QDEVICE);
+		require_stop(QDEVICE);
 	if (job->before.device == NODE_QARB || !gets_standin)
 		return;
-	unitcheck_refuse_other_program(job->after.suits_qdevice || unit_is_standin());
-	unitcheck_require_standin();
+	refuse_other_program(job->after.suits_qdevice || unit_is_standin());
+	require_standin();
 }
 
 /* With the same qnetd, the two programs can vote side by side until task_start(). */
-void unitcheck_refuse_restarted(const struct job *job)
+void unit_check_refuse_restarted(const struct job *job)
 {
 	bool leaves_qnetd = job->before.device == NODE_QDEVICE && !job->after.suits_qdevice;
 	bool can_turn = !job->flags.back && !job->flags.one_way;

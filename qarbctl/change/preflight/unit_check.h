@@ -6,8 +6,8 @@
 #include "qarbctl/change/tasks/job.h"
 
 /* End the program unless the device of this node can be stopped, and the new one started. */
-void unitcheck_require(const struct job *job);
+void unit_check_require(const struct job *job);
 /* End the program if corosync-qdevice runs again with the old file, and the change can go back. */
-void unitcheck_refuse_restarted(const struct job *job);
+void unit_check_refuse_restarted(const struct job *job);
 
 #endif

@@ -10,16 +10,16 @@
 
 #include "qarbctl/node/unit.h"
 
-#define UNITCOPY_PATH UNIT_RUNTIME "/" UNITCOPY ".service"
+#define UNIT_COPY_PATH UNIT_RUNTIME "/" UNITCOPY ".service"
 /* systemd ignores a section with such a name. */
-#define UNITCOPY_IGNORED "[X-Ignored]"
+#define UNIT_COPY_IGNORED "[X-Ignored]"
 
 /* Exit codes of systemd.exec(5). */
 enum { EXIT_STDIN = 208, EXIT_STDOUT = 209 };
 
 /* These lines take back whatever would run another program, or act beyond the copy. For example,
  * systemd removes a RuntimeDirectory when the copy ends. */
-static const char unitcopy_reset[] =
+static const char unit_copy_reset[] =
 	"[Unit]\n"
 	"Description=Rehearsal of qarbctl\n"
 	"DefaultDependencies=no\n"
@@ -33,49 +33,49 @@ static const char unitcopy_reset[] =
 	"SuccessExitStatus=1 4\n"
 	"StandardError=inherit\n";
 
-static bool unitcopy_begins(const char *line, const char *word)
+static bool unit_copy_begins(const char *line, const char *word)
 {
 	return strncmp(line + strspn(line, " \t"), word, strlen(word)) == 0;
 }
 
 /* Keep the sections Service and the conditions. Dependencies would start or stop other units.
  * in: rest, the output of `systemctl cat`. */
-static const char *unitcopy_filter(char *rest)
+static const char *unit_copy_filter(char *rest)
 {
-	const char *section = UNITCOPY_IGNORED, *text = UNITCOPY_IGNORED "\n";
+	const char *section = UNIT_COPY_IGNORED, *text = UNIT_COPY_IGNORED "\n";
 
 	for (const char *line; (line = strsep(&rest, "\n")) != NULL;) {
-		if (unitcopy_begins(line, "[Service]"))
+		if (unit_copy_begins(line, "[Service]"))
 			section = line;
-		else if (unitcopy_begins(line, "[Unit]") || unitcopy_begins(line, "[Install]"))
-			section = line = UNITCOPY_IGNORED;
-		else if (unitcopy_begins(line, "Condition") || unitcopy_begins(line, "Assert"))
+		else if (unit_copy_begins(line, "[Unit]") || unit_copy_begins(line, "[Install]"))
+			section = line = UNIT_COPY_IGNORED;
+		else if (unit_copy_begins(line, "Condition") || unit_copy_begins(line, "Assert"))
 			line = status_text("[Unit]\n%s\n\n%s", line, section);
 		text = status_text("%s%s\n", text, line);
 	}
 	return text;
 }
 
-static void unitcopy_write(const char *unit, const char *arguments, int input_fd,
-			   const char *output)
+static void unit_copy_write(const char *unit, const char *arguments, int input_fd,
+			    const char *output)
 {
 	char self[PATH_MAX] = "";
 	const char *text;
 
 	if (readlink("/proc/self/exe", self, sizeof(self) - 1) < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "/proc/self/exe: %s", strerror(errno));
-	if (!CHANGE_RUN("systemctl", "cat", unit))
+	if (!LOCAL_RUN("systemctl", "cat", unit))
 		command_exit(COMMAND_FAILED);
 	text = status_text("%s\n%sStandardInput=file:/proc/%d/fd/%d\nStandardOutput=file:%s\n"
 			   "ExecStart=\"%s\" %s\n",
-			   unitcopy_filter(change_output), unitcopy_reset, getpid(), input_fd,
+			   unit_copy_filter(local_output), unit_copy_reset, getpid(), input_fd,
 			   output, self, arguments);
 	/* A drop-in may have a password among its variables. */
-	if (!change_write(UNITCOPY_PATH, text, 0600))
+	if (!local_write(UNIT_COPY_PATH, text, 0600))
 		command_exit(COMMAND_FAILED);
 }
 
-char *unitcopy_run(const char *unit, const char *arguments, int input_fd)
+char *unit_copy_run(const char *unit, const char *arguments, int input_fd)
 {
 	const char *output, *printed;
 	long status = 0;
@@ -84,18 +84,18 @@ char *unitcopy_run(const char *unit, const char *arguments, int input_fd)
 	if (!unit_has_systemd() || !unit_has(unit, "LoadState", "loaded"))
 		return NULL;
 	/* An earlier command was killed. */
-	if (access(UNITCOPY_PATH, F_OK) == 0) {
-		(void)CHANGE_ASK("systemctl", "stop", UNITCOPY);
-		(void)CHANGE_ASK("systemctl", "reset-failed", UNITCOPY);
+	if (access(UNIT_COPY_PATH, F_OK) == 0) {
+		(void)LOCAL_ASK("systemctl", "stop", UNITCOPY);
+		(void)LOCAL_ASK("systemctl", "reset-failed", UNITCOPY);
 	}
 	output = ctl_memory_file("");
-	unitcopy_write(unit, arguments, input_fd, output);
-	started = CHANGE_ASK("systemctl", "start", UNITCOPY);
+	unit_copy_write(unit, arguments, input_fd, output);
+	started = LOCAL_ASK("systemctl", "start", UNITCOPY);
 	if (!started) {
 		status = strtol(unit_property(UNITCOPY, "ExecMainStatus"), NULL, 10);
-		(void)CHANGE_ASK("systemctl", "reset-failed", UNITCOPY);
+		(void)LOCAL_ASK("systemctl", "reset-failed", UNITCOPY);
 	}
-	(void)unlink(UNITCOPY_PATH);
+	(void)unlink(UNIT_COPY_PATH);
 	if (status == EXIT_STDIN || status == EXIT_STDOUT)
 		return NULL;
 	printed = node_load(output);

@@ -9,6 +9,6 @@
  * in: arguments, words that need no quotes; input_fd, a file for standard input.
  * returns: as status_text(), what qarbctl has printed. NULL if there can be no copy: systemd does
  * not run, the unit is missing or masked, or a security module forbids to pass the files. */
-char *unitcopy_run(const char *unit, const char *arguments, int input_fd);
+char *unit_copy_run(const char *unit, const char *arguments, int input_fd);
 
 #endif

@@ -20,48 +20,48 @@ struct pending {
 };
 
 /* returns: the keys until the next call, or NULL if corosync does not answer. */
-static const struct pending *pending_load(const struct job *job)
+static const struct pending *unloaded_edits_load(const struct job *job)
 {
 	static struct pending p;
 
-	if (!cmapview_ask(&p.running))
+	if (!conf_view_ask(&p.running))
 		return NULL;
-	cmapview_parse(job->before.text, &p.before);
-	cmapview_parse(job->after.text, &p.after);
+	conf_view_parse(job->before.text, &p.before);
+	conf_view_parse(job->after.text, &p.after);
 	return &p;
 }
 
-static const char *pending_value(const struct config_items *items, const char *key)
+static const char *unloaded_edits_value(const struct config_items *items, const char *key)
 {
 	const char *value = config_find(items, key);
 
 	return value != NULL ? value : "";
 }
 
-static bool pending_differs(const struct config_items *a, const struct config_items *b,
-			    const char *key)
+static bool unloaded_edits_differs(const struct config_items *a, const struct config_items *b,
+				   const char *key)
 {
-	return strcmp(pending_value(a, key), pending_value(b, key)) != 0;
+	return strcmp(unloaded_edits_value(a, key), unloaded_edits_value(b, key)) != 0;
 }
 
-static const char *pending_node_id(const struct config_items *items, uint32_t place)
+static const char *unloaded_edits_node_id(const struct config_items *items, uint32_t place)
 {
 	return config_find(items, status_text("nodelist.node.%u.nodeid", place));
 }
 
 /* returns: the address or host name of a node on a link, or NULL. */
-static const char *pending_host(const struct config_items *items, uint32_t id, uint32_t link)
+static const char *unloaded_edits_host(const struct config_items *items, uint32_t id, uint32_t link)
 {
 	const char *found;
 
-	for (uint32_t n = 0; (found = pending_node_id(items, n)) != NULL; n++)
+	for (uint32_t n = 0; (found = unloaded_edits_node_id(items, n)) != NULL; n++)
 		if (strtoul(found, NULL, 10) == id)
 			return config_find(items,
 					   status_text("nodelist.node.%u.ring%u_addr", n, link));
 	return NULL;
 }
 
-static bool pending_share_address(const struct addrinfo *one, const struct addrinfo *other)
+static bool share_address(const struct addrinfo *one, const struct addrinfo *other)
 {
 	for (const struct addrinfo *a = one; a != NULL; a = a->ai_next)
 		for (const struct addrinfo *b = other; b != NULL; b = b->ai_next)
@@ -72,7 +72,7 @@ static bool pending_share_address(const struct addrinfo *one, const struct addri
 }
 
 /* A name that cannot be resolved proves nothing. */
-static bool pending_is_other_host(const char *one, const char *other)
+static bool is_other_host(const char *one, const char *other)
 {
 	const struct addrinfo hints = { .ai_socktype = SOCK_DGRAM };
 	struct addrinfo *a, *b;
@@ -81,7 +81,7 @@ static bool pending_is_other_host(const char *one, const char *other)
 	if (strcmp(one, other) == 0 || getaddrinfo(one, NULL, &hints, &a) != 0)
 		return false;
 	if (getaddrinfo(other, NULL, &hints, &b) == 0) {
-		differs = !pending_share_address(a, b);
+		differs = !share_address(a, b);
 		freeaddrinfo(b);
 	}
 	freeaddrinfo(a);
@@ -90,42 +90,42 @@ static bool pending_is_other_host(const char *one, const char *other)
 
 /* A name may have got another address since corosync has resolved it. corosync-cfgtool reports
  * only the first link reliably, because it assumes one address family for all. */
-static const char *pending_address_in_use(const char *host, uint32_t id, uint32_t link)
+static const char *address_in_use(const char *host, uint32_t id, uint32_t link)
 {
 	bool is_name = strchr(host, ':') == NULL && host[strspn(host, "0123456789.")] != 0;
 
-	if (link != 0 || !is_name || !CHANGE_ASK("corosync-cfgtool", "-a", status_text("%u", id)))
+	if (link != 0 || !is_name || !LOCAL_ASK("corosync-cfgtool", "-a", status_text("%u", id)))
 		return host;
-	return status_text("%.*s", (int)strcspn(change_output, " "), change_output);
+	return status_text("%.*s", (int)strcspn(local_output, " "), local_output);
 }
 
-static bool pending_uses_sctp(const struct config_items *items, uint32_t link)
+static bool uses_sctp(const struct config_items *items, uint32_t link)
 {
-	const char *key = status_text(CMAPVIEW_LINK "%u.knet_transport", link);
+	const char *key = status_text(CONF_VIEW_LINK "%u.knet_transport", link);
 
-	return strcmp(pending_value(items, key), "sctp") == 0;
+	return strcmp(unloaded_edits_value(items, key), "sctp") == 0;
 }
 
-static void pending_require_links(const struct pending *p, uint32_t id)
+static void require_links(const struct pending *p, uint32_t id)
 {
 	bool has_link = false, keeps_link = false;
 
 	for (uint32_t link = 0; link < PENDING_LINKS; link++) {
-		const char *old = pending_host(&p->running, id, link);
-		const char *new = pending_host(&p->after, id, link);
+		const char *old = unloaded_edits_host(&p->running, id, link);
+		const char *new = unloaded_edits_host(&p->after, id, link);
 
 		if (old != NULL)
 			has_link = true;
 		if (old == NULL || new == NULL)
 			continue;
 		keeps_link = true;
-		old = pending_address_in_use(old, id, link);
-		if (pending_is_other_host(old, new))
+		old = address_in_use(old, id, link);
+		if (is_other_host(old, new))
 			COMMAND_FAIL(COMMAND_FAILED,
 				     "ring%u_addr of node %u is %s, but corosync uses %s, and "
 				     "would reject a reload: " PENDING_REMEDY,
 				     link, id, new, old);
-		if (pending_uses_sctp(&p->running, link) != pending_uses_sctp(&p->after, link))
+		if (uses_sctp(&p->running, link) != uses_sctp(&p->after, link))
 			COMMAND_FAIL(COMMAND_FAILED,
 				     "knet_transport of link %u was edited, so corosync would "
 				     "reject a reload: " PENDING_REMEDY,
@@ -138,17 +138,18 @@ static void pending_require_links(const struct pending *p, uint32_t id)
 			     id);
 }
 
-void pending_require_reload(const struct job *job)
+void unloaded_edits_require_reload(const struct job *job)
 {
-	const struct pending *p = job_keeps_file(job) ? NULL : pending_load(job);
+	const struct pending *p = job_keeps_file(job) ? NULL : unloaded_edits_load(job);
 	const char *id;
 
-	for (uint32_t n = 0; p != NULL && (id = pending_node_id(&p->running, n)) != NULL; n++)
-		pending_require_links(p, (uint32_t)strtoul(id, NULL, 10));
+	for (uint32_t n = 0; p != NULL && (id = unloaded_edits_node_id(&p->running, n)) != NULL;
+	     n++)
+		require_links(p, (uint32_t)strtoul(id, NULL, 10));
 }
 
 /* qarbd writes votequorum's times, and clears two_node. */
-static bool pending_is_set_by_qarbd(const struct job *job, const char *key)
+static bool is_set_by_qarbd(const struct job *job, const char *key)
 {
 	if (job->before.device == NODE_NO_DEVICE)
 		return false;
@@ -157,7 +158,7 @@ static bool pending_is_set_by_qarbd(const struct job *job, const char *key)
 }
 
 /* returns: until the next call, the keys in which corosync differs from the old file. */
-static const struct config_items *pending_find_keys(const struct job *job, const struct pending *p)
+static const struct config_items *find_keys(const struct job *job, const struct pending *p)
 {
 	static struct config_items keys;
 	const struct config_items *sides[] = { &p->before, &p->running };
@@ -167,8 +168,8 @@ static const struct config_items *pending_find_keys(const struct job *job, const
 		for (uint32_t i = 0; i < sides[side]->count; i++) {
 			const char *key = sides[side]->item[i].key;
 
-			if (pending_differs(&p->before, &p->running, key) &&
-			    !pending_is_set_by_qarbd(job, key))
+			if (unloaded_edits_differs(&p->before, &p->running, key) &&
+			    !is_set_by_qarbd(job, key))
 				config_add(&keys, key, "");
 		}
 	}
@@ -176,7 +177,7 @@ static const struct config_items *pending_find_keys(const struct job *job, const
 }
 
 /* qarbd reads its settings from corosync, but the rehearsal has tried those of the file. */
-static void pending_refuse_device_keys(const struct config_items *keys)
+static void refuse_device_keys(const struct config_items *keys)
 {
 	for (uint32_t i = 0; i < keys->count; i++)
 		if (strncmp(keys->item[i].key, DEVICE, strlen(DEVICE)) == 0)
@@ -187,15 +188,15 @@ static void pending_refuse_device_keys(const struct config_items *keys)
 }
 
 /* The values are not shown, because totem.key is a secret. */
-void pending_rehearse(const struct job *job)
+void unloaded_edits_rehearse(const struct job *job)
 {
-	const struct pending *p = pending_load(job);
-	const struct config_items *keys = p != NULL ? pending_find_keys(job, p) : NULL;
+	const struct pending *p = unloaded_edits_load(job);
+	const struct config_items *keys = p != NULL ? find_keys(job, p) : NULL;
 
 	if (keys == NULL || keys->count == 0)
 		return;
 	if (job_keeps_file(job) && job->before.device == NODE_QDEVICE)
-		pending_refuse_device_keys(keys);
+		refuse_device_keys(keys);
 	(void)fputs(SURVEY_NOTE "corosync has not loaded these keys as the file has them: ",
 		    stderr);
 	for (uint32_t i = 0; i < keys->count; i++)
@@ -207,7 +208,7 @@ void pending_rehearse(const struct job *job)
 }
 
 /* returns: the type in cmap of a key that the move to qarb removes, or else NULL. */
-static const char *pending_type_of(const char *key)
+static const char *type_of(const char *key)
 {
 	if (fnmatch(DEVICE "net.*", key, 0) == 0 || fnmatch(DEVICE "heuristics.*", key, 0) == 0)
 		return "str";
@@ -217,28 +218,27 @@ static const char *pending_type_of(const char *key)
 }
 
 /* corosync deletes the keys that a file lacks even if it then rejects the file. */
-bool pending_restore(const struct job *job)
+bool unloaded_edits_restore(const struct job *job)
 {
 	static struct config_items deleted;
-	const struct pending *p = pending_load(job);
+	const struct pending *p = unloaded_edits_load(job);
 	const struct config_items *keys;
 
 	if (p == NULL)
 		return false;
-	keys = pending_find_keys(job, p);
+	keys = find_keys(job, p);
 	deleted.count = 0;
 	for (uint32_t i = 0; i < keys->count; i++) {
 		const char *key = keys->item[i].key;
 
-		if (!pending_differs(&p->before, &p->after, key))
+		if (!unloaded_edits_differs(&p->before, &p->after, key))
 			continue;
-		if (config_find(&p->running, key) != NULL || pending_type_of(key) == NULL)
+		if (config_find(&p->running, key) != NULL || type_of(key) == NULL)
 			return false;
-		config_add(&deleted, key, pending_value(&p->before, key));
+		config_add(&deleted, key, unloaded_edits_value(&p->before, key));
 	}
 	for (const struct config_item *d = deleted.item; d < deleted.item + deleted.count; d++)
-		if (!CHANGE_RUN("corosync-cmapctl", "-s", d->key, pending_type_of(d->key),
-				d->value))
+		if (!LOCAL_RUN("corosync-cmapctl", "-s", d->key, type_of(d->key), d->value))
 			return false;
 	return true;
 }

@@ -6,12 +6,12 @@
 #include "qarbctl/change/tasks/job.h"
 
 /* End the program if corosync would reject the reload of the new file, or lose a member by it. */
-void pending_require_reload(const struct job *job);
+void unloaded_edits_require_reload(const struct job *job);
 /* Print a note for the plan that names the edited keys, if there are any. End the program if
  * qarbd is to take over without a reload, and one of them belongs to the device. */
-void pending_rehearse(const struct job *job);
+void unloaded_edits_rehearse(const struct job *job);
 /* For the way back, if corosync has rejected the new file: put back the keys that it has deleted.
  * returns: whether it now has the old value of every key that the change sets or removes. */
-bool pending_restore(const struct job *job);
+bool unloaded_edits_restore(const struct job *job);
 
 #endif

@@ -34,7 +34,7 @@ static const char *giveback_missing_peer(const struct node_file *file)
 static void giveback_check(struct job *job)
 {
 	job->flags.voteless = task_leaves_without_vote(job);
-	if (job->flags.voteless && limit_ask_quorum().needs_device)
+	if (job->flags.voteless && corosync_timeout_ask_quorum().needs_device)
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
 			"this node has quorum only by a vote that qarbd holds without the qnetd, "
@@ -42,18 +42,18 @@ static void giveback_check(struct job *job)
 	if (!task_unedited(job) || !task_check_leaving(job))
 		command_exit(COMMAND_FAILED);
 	task_require_unit_writes(job);
-	unitcheck_require(job);
+	unit_check_require(job);
 }
 
 static void giveback_print_plan(const char *peer)
 {
-	const struct ipc_status *s = change_ask_qarbd();
+	const struct ipc_status *s = local_ask_qarbd();
 
 	(void)printf("Plan for this node only, because %s is not a member:\n"
 		     "  - replace qarbd by " QDEVICE " as the quorum device\n"
 		     "  - keep the qnetd as arbiter, and leave corosync.conf as it is\n",
 		     peer);
-	if (s != NULL && limit_ask_quorum().needs_device)
+	if (s != NULL && corosync_timeout_ask_quorum().needs_device)
 		(void)printf(
 			"warning: this node needs the device's vote, which corosync keeps for "
 			"%u ms. If corosync-qdevice has none by then, the services stop. If %s "
@@ -78,8 +78,8 @@ static bool giveback_await_vote(void)
 
 	(void)puts("Waiting for the vote of " QDEVICE ".");
 	while (clock_now_ms() < end_ms) {
-		if (CHANGE_ASK(QDEVICE "-tool", "-sv") &&
-		    strstr(change_output, "(cast vote)") != NULL)
+		if (LOCAL_ASK(QDEVICE "-tool", "-sv") &&
+		    strstr(local_output, "(cast vote)") != NULL)
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}
@@ -88,7 +88,7 @@ static bool giveback_await_vote(void)
 
 static int giveback_run(const struct job *job, const struct conf *f, const char *peer)
 {
-	bool had_vote = limit_ask_quorum().device_votes;
+	bool had_vote = corosync_timeout_ask_quorum().device_votes;
 	bool runs = giveback_switch(f);
 	bool votes = runs && !job->flags.voteless && giveback_await_vote();
 
@@ -96,7 +96,7 @@ static int giveback_run(const struct job *job, const struct conf *f, const char 
 		(void)command_refuse(COMMAND_FAILED,
 				     QDEVICE " does not vote, so qarbd returns: see "
 					     "'journalctl -u " QDEVICE "'");
-		(void)CHANGE_RUN("systemctl", "stop", QDEVICE);
+		(void)LOCAL_RUN("systemctl", "stop", QDEVICE);
 		(void)unit_start_standin();
 		return COMMAND_FAILED;
 	}
@@ -114,23 +114,23 @@ int giveback_if_alone(const struct change_options *o, const struct conf *f)
 	if (!config_suits_qdevice(&f->items) || geteuid() != 0)
 		return COMMAND_GO_ON;
 	/* A run that was killed may have removed the drop-in already. */
-	if (!f->taken_over && change_ask_qarbd() == NULL)
+	if (!f->taken_over && local_ask_qarbd() == NULL)
 		return COMMAND_GO_ON;
 	node_parse_as(&job.before, f->text, true);
 	node_parse_as(&job.after, f->text, false);
 	job.flags = (struct job_flags){ .pause = true, .old_taken = true };
-	limit_fit(&job.before.cluster.policy);
-	limit_report("nothing was changed");
+	corosync_timeout_fit(&job.before.cluster.policy);
+	corosync_timeout_report("nothing was changed");
 	peer = giveback_missing_peer(&job.before);
 	if (peer == NULL)
 		return COMMAND_GO_ON;
-	if (peers_join(&job.before.cluster.nodes, &self))
+	if (cpg_barrier_join(&job.before.cluster.nodes, &self))
 		return command_refuse(COMMAND_UNSAFE, "another node is changing the cluster");
 	giveback_check(&job);
 	giveback_print_plan(peer);
-	change_confirm(o);
+	local_confirm(o);
 	if (!o->yes)
 		giveback_check(&job);
-	change_catch_signals();
+	local_catch_signals();
 	return giveback_run(&job, f, peer);
 }

@@ -71,7 +71,7 @@ static bool standin_needs_qarbd(const struct standin_file *f)
 /* Whether the cluster's services would stop here without the device. */
 static bool standin_is_needed(void)
 {
-	return quorumstate_ask().needs_device && CHANGE_ASK("systemctl", "is-active", "pacemaker");
+	return quorumstate_ask().needs_device && LOCAL_ASK("systemctl", "is-active", "pacemaker");
 }
 
 /* pcs stops the unit with the cluster, before it removes the device from corosync.conf, and for a
@@ -80,7 +80,7 @@ static int standin_stop(void)
 {
 	const struct standin_file *f = standin_read();
 
-	if (f->refused && change_ask_qarbd() != NULL)
+	if (f->refused && local_ask_qarbd() != NULL)
 		(void)printf("qarbd keeps running, because it could not start again with "
 			     "corosync.conf: %s\n",
 			     f->why);
@@ -122,7 +122,7 @@ static int standin_become_qdevice(const struct standin_file *f, const char *why,
  * Until then qarbd goes on with the settings of the pair. */
 static bool standin_must_hand_over(const struct standin_file *f)
 {
-	const struct ipc_status *s = f->too_many ? change_ask_qarbd() : NULL;
+	const struct ipc_status *s = f->too_many ? local_ask_qarbd() : NULL;
 
 	return f->too_many && (s == NULL || (s->config_refused && !standin_is_needed()));
 }
@@ -159,11 +159,11 @@ static const char *standin_hold_trial(const struct standin_file *f, bool serves)
 		return NULL;
 	}
 	/* If the package came while the cluster was stopped, nothing was rehearsed. */
-	why = f->refused ? f->why : guard_takeover(&f->conf.items, &f->config);
+	why = f->refused ? f->why : harmful_settings_takeover(&f->conf.items, &f->config);
 	if (why == NULL)
 		why = takeover_judge(&f->config.policy, serves);
 	if (why != NULL) {
-		(void)CHANGE_ASK("systemctl", "--no-reload", "disable", "qarbd");
+		(void)LOCAL_ASK("systemctl", "--no-reload", "disable", "qarbd");
 		(void)unit_switch_off();
 	}
 	return why;
@@ -173,10 +173,10 @@ static int standin_run(char **options)
 {
 	const struct timespec look = { .tv_sec = STANDIN_LOOK_S };
 	const struct standin_file *f = standin_read();
-	bool runs = change_ask_qarbd() != NULL;
+	bool runs = local_ask_qarbd() != NULL;
 	bool on_trial = takeover_is_on_trial() && !f->too_many;
 	/* Ask now, because a Pacemaker that starts with this unit waits until it is ready. */
-	bool serves = on_trial && CHANGE_ASK("systemctl", "is-active", "pacemaker");
+	bool serves = on_trial && LOCAL_ASK("systemctl", "is-active", "pacemaker");
 	const char *failure;
 	sigset_t term;
 
@@ -191,15 +191,15 @@ static int standin_run(char **options)
 	(void)sigaddset(&term, SIGTERM);
 	(void)sigprocmask(SIG_BLOCK, &term, NULL);
 	/* Wants= is not enough: in a restart of this unit, systemd finds qarbd still running. */
-	(void)CHANGE_ASK("systemctl", "--no-block", "start", "qarbd");
-	(void)CHANGE_ASK("systemctl", "--no-block", "start", "qarb-fence-bridge");
+	(void)LOCAL_ASK("systemctl", "--no-block", "start", "qarbd");
+	(void)LOCAL_ASK("systemctl", "--no-block", "start", "qarb-fence-bridge");
 	while (!notify_ready())
 		clock_sleep_ms(STANDIN_RETRY_MS);
 	failure = on_trial ? standin_hold_trial(f, serves) : NULL;
 	if (failure != NULL)
 		return standin_become_qdevice(f, failure, options);
 	/* While this unit is active, `crm report` asks the qnetd, and fails if there is none. */
-	if (model_lacks_qnetd(&f->conf.items))
+	if (device_model_lacks_qnetd(&f->conf.items))
 		return COMMAND_DONE;
 	while (sigtimedwait(&term, NULL, &look) != SIGTERM) {
 		if (standin_file_changed())
@@ -228,7 +228,7 @@ static bool standin_update(void)
 {
 	const struct standin_file *f = standin_read();
 
-	if (!CHANGE_RUN("systemctl", "daemon-reload"))
+	if (!LOCAL_RUN("systemctl", "daemon-reload"))
 		return false;
 	if (!unit_is_standin())
 		return true;
@@ -250,8 +250,7 @@ static bool standin_update(void)
 		return true;
 	}
 	(void)puts("qarbd takes over from " QDEVICE ": see 'qarbctl health'");
-	return CHANGE_RUN("systemctl", "stop", QDEVICE) &&
-	       CHANGE_RUN("systemctl", "start", QDEVICE);
+	return LOCAL_RUN("systemctl", "stop", QDEVICE) && LOCAL_RUN("systemctl", "start", QDEVICE);
 }
 
 static bool standin_leave(void)
@@ -261,17 +260,17 @@ static bool standin_leave(void)
 	bool runs = unit_runs(UNIT_STANDIN) || (f->suits_qdevice && takeover_has_vote());
 
 	if (!node_mark(UNIT_TRIAL, false) || !unit_remove_dropin() ||
-	    !CHANGE_RUN("systemctl", "daemon-reload"))
+	    !LOCAL_RUN("systemctl", "daemon-reload"))
 		return false;
 	if (unit_is_standin())
 		return true;
 	/* At the next start, it would take the place of corosync-qdevice. */
-	if (f->suits_qdevice && !CHANGE_RUN("systemctl", "disable", "qarbd"))
+	if (f->suits_qdevice && !LOCAL_RUN("systemctl", "disable", "qarbd"))
 		return false;
 	if (!runs)
 		return true;
 	if (!f->suits_qdevice)
-		return CHANGE_RUN("systemctl", "stop", QDEVICE);
+		return LOCAL_RUN("systemctl", "stop", QDEVICE);
 	if (quorumstate_ask().needs_device) {
 		(void)puts(
 			"This node has quorum only with the vote of qarbd, so qarbd goes on. When "

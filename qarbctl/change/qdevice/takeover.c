@@ -33,7 +33,7 @@ static bool takeover_votes(const struct ipc_status *s, struct quorumstate state)
 
 bool takeover_has_vote(void)
 {
-	return takeover_votes(change_ask_qarbd(), quorumstate_ask());
+	return takeover_votes(local_ask_qarbd(), quorumstate_ask());
 }
 
 void takeover_decline(const char *why)
@@ -93,7 +93,7 @@ bool takeover_try(const char *text)
 	node_parse_as(&job.after, text, true);
 	job.flags = (struct job_flags){ .pause = true, .new_taken = true };
 	why = takeover_why_not_now(&job);
-	if (why == NULL && !CHANGE_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
+	if (why == NULL && !LOCAL_RUN("install", "-D", "-m", "600", "/dev/null", UNIT_TRIAL))
 		why = UNIT_TRIAL " cannot be written";
 	if (why != NULL) {
 		takeover_decline(why);
@@ -102,8 +102,8 @@ bool takeover_try(const char *text)
 	(void)puts("qarbd takes over from " QDEVICE ", and waits for the vote");
 	/* An interruption must not leave the unit stopped. A restart would start qarbd while
 	 * corosync-qdevice still runs. */
-	change_catch_signals();
-	if (CHANGE_RUN("systemctl", "stop", QDEVICE) && CHANGE_RUN("systemctl", "start", QDEVICE))
+	local_catch_signals();
+	if (LOCAL_RUN("systemctl", "stop", QDEVICE) && LOCAL_RUN("systemctl", "start", QDEVICE))
 		takeover_await_end(&job.after.config.policy);
 	if (takeover_has_vote()) {
 		(void)puts("qarbd has the vote: see 'qarbctl health'");
@@ -156,7 +156,7 @@ const char *takeover_judge(const struct policy *p, bool serves)
 	while (!takeover_is_stopped()) {
 		uint64_t waited_ms = clock_now_ms() - began_ms;
 		struct quorumstate state = quorumstate_ask();
-		const struct ipc_status *s = change_ask_qarbd();
+		const struct ipc_status *s = local_ask_qarbd();
 
 		if (takeover_votes(s, state)) {
 			(void)node_mark(UNIT_TRIAL, false);

@@ -27,9 +27,9 @@ static uint64_t self_bit, members, arrived; /* a bit for each index of a node */
 static uint32_t meeting;		    /* a digest of the change, plus 1 for each meeting */
 static uint32_t gathered;
 static bool started; /* from now on, a node that leaves the group cannot return */
-/* Set from peers_await() until the first meeting has shown that all commands take part. */
+/* Set from cpg_barrier_await() until the first meeting has shown that all commands take part. */
 static const struct config *awaited;
-static const struct config *named; /* from peers_await(), for the names of the nodes */
+static const struct config *named; /* from cpg_barrier_await(), for the names of the nodes */
 
 static uint64_t bit_of(uint32_t node_id)
 {
@@ -118,20 +118,20 @@ static void join(cpg_handle_t h, const struct cpg_name *group)
 static void dispatch(void)
 {
 	if (awaited != NULL)
-		peers_refuse_if_claimed(awaited);
-	limit_begin();
+		cpg_barrier_refuse_if_claimed(awaited);
+	corosync_timeout_begin();
 	require(cpg_dispatch(handle, CS_DISPATCH_ONE_NONBLOCKING));
-	limit_end();
+	corosync_timeout_end();
 }
 
-bool peers_join(const struct nodelist *nodes, uint32_t *self)
+bool cpg_barrier_join(const struct nodelist *nodes, uint32_t *self)
 {
 	uint32_t id;
 	cpg_callbacks_t callbacks = { deliver, regroup };
 	const struct cpg_name group = { sizeof(PEERS_GROUP) - 1, PEERS_GROUP };
 
 	nodelist = nodes;
-	limit_begin();
+	corosync_timeout_begin();
 	connect_to_corosync(&handle, &callbacks);
 	id = ask_own_id();
 	self_bit = bit_of(id);
@@ -141,11 +141,11 @@ bool peers_join(const struct nodelist *nodes, uint32_t *self)
 	join(handle, &group);
 	while ((members & self_bit) == 0)
 		dispatch();
-	limit_end();
+	corosync_timeout_end();
 	return members != self_bit;
 }
 
-bool peers_another_joins(uint32_t wait_ms)
+bool cpg_barrier_another_joins(uint32_t wait_ms)
 {
 	uint64_t end_ms = clock_now_ms() + wait_ms;
 
@@ -155,19 +155,19 @@ bool peers_another_joins(uint32_t wait_ms)
 }
 
 /* A handle can be in only one group. This one stays open until the program ends. */
-void peers_claim(void)
+void cpg_barrier_claim(void)
 {
 	const struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
 	cpg_callbacks_t callbacks = { NULL, NULL };
 	cpg_handle_t claim;
 
-	limit_begin();
+	corosync_timeout_begin();
 	connect_to_corosync(&claim, &callbacks);
 	join(claim, &group);
-	limit_end();
+	corosync_timeout_end();
 }
 
-void peers_refuse_if_claimed(const struct config *c)
+void cpg_barrier_refuse_if_claimed(const struct config *c)
 {
 	struct cpg_name group = { sizeof(PEERS_CLAIM) - 1, PEERS_CLAIM };
 	struct cpg_address member[CPG_MEMBERS_MAX];
@@ -175,9 +175,9 @@ void peers_refuse_if_claimed(const struct config *c)
 	cs_error_t error;
 	uint32_t n;
 
-	limit_begin();
+	corosync_timeout_begin();
 	error = cpg_membership_get(handle, &group, member, &count);
-	limit_end();
+	corosync_timeout_end();
 	if (error != CS_OK || count == 0)
 		return;
 	n = nodelist_find(&c->nodes, member[0].nodeid);
@@ -187,7 +187,7 @@ void peers_refuse_if_claimed(const struct config *c)
 			     member[0].pid, c->node_name[n]);
 }
 
-void peers_await(const struct config *c, uint32_t digest)
+void cpg_barrier_await(const struct config *c, uint32_t digest)
 {
 	uint64_t end_ms = clock_now_ms() + PEERS_AWAIT_MS;
 
@@ -219,20 +219,20 @@ static void await_the_others(void)
 		dispatch();
 }
 
-uint32_t peers_meet(uint32_t flags, uint64_t *lost)
+uint32_t cpg_barrier_meet(uint32_t flags, uint64_t *lost)
 {
 	uint32_t word[] = { htonl(meeting), htonl(flags) };
 	const struct iovec message = { word, sizeof(word) };
 	cs_error_t error;
 
 	arrived = gathered = 0;
-	limit_begin();
+	corosync_timeout_begin();
 	do
 		require(error = cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1));
 	while (error != CS_OK);
 	while ((members & self_bit & ~arrived) != 0)
 		dispatch();
-	limit_end();
+	corosync_timeout_end();
 	await_the_others();
 	meeting++;
 	awaited = NULL;

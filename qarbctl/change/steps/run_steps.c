@@ -28,7 +28,7 @@
 #include "qarbctl/change/steps/steps.h"
 
 /* Do a step, or on the way back undo it. It ends at the first task that is not done. */
-static enum team_result course_take(struct change *change, const struct change_step *step)
+static enum team_result run_steps_take(struct change *change, const struct change_step *step)
 {
 	const struct job *job = &change->job;
 	const struct step_task *tasks = job->flags.back ? step->undo : step->tasks;
@@ -46,20 +46,20 @@ static enum team_result course_take(struct change *change, const struct change_s
 	return TEAM_DONE;
 }
 
-/* Like course_take(), but if a node drops out, the others repeat the step without it.
+/* Like run_steps_take(), but if a node drops out, the others repeat the step without it.
  * returns: whether the nodes that remain have done the step. */
-static bool course_take_despite_losses(struct change *change, const struct change_step *step)
+static bool take_despite_losses(struct change *change, const struct change_step *step)
 {
 	enum team_result result;
 
 	do
-		result = course_take(change, step);
+		result = run_steps_take(change, step);
 	while (result == TEAM_NODE_LOST);
 	return result == TEAM_DONE;
 }
 
 /* Remove the saved files, unless a node is missing.  in: end, the result if that works. */
-static enum course_end course_close(struct change *change, enum course_end end)
+static enum run_steps_end run_steps_close(struct change *change, enum run_steps_end end)
 {
 	if (!team_is_complete(change))
 		return COURSE_NODE_MISSING;
@@ -69,37 +69,37 @@ static enum course_end course_close(struct change *change, enum course_end end)
 }
 
 /* Go forward from the beginning of a phase to the end, whatever signal comes or node drops out. */
-static enum course_end course_commit(struct change *change, enum phase phase)
+static enum run_steps_end run_steps_commit(struct change *change, enum phase phase)
 {
 	change->job.flags.back = false;
 	change->committed = true;
 	for (const struct change_step *step = steps_first(phase); step < steps + steps_count;
 	     step++)
-		if (!course_take_despite_losses(change, step))
+		if (!take_despite_losses(change, step))
 			return COURSE_STEP_FAILED;
 	if (team_is_complete(change) && team_do(change, TASK_RECORD, ON_ALL_NODES) == TEAM_FAILED)
 		return COURSE_STEP_FAILED;
-	return course_close(change, COURSE_DONE);
+	return run_steps_close(change, COURSE_DONE);
 }
 
 /* Undo this step and all earlier ones, whatever node drops out. The new device must not run. */
-static enum course_end course_undo_from(struct change *change, const struct change_step *last)
+static enum run_steps_end undo_from(struct change *change, const struct change_step *last)
 {
 	change->job.flags.back = true;
 	for (size_t left = (size_t)(last - steps) + 1; left > 0; left--)
-		if (!course_take_despite_losses(change, &steps[left - 1]))
+		if (!take_despite_losses(change, &steps[left - 1]))
 			return COURSE_UNDO_FAILED;
-	return course_close(change, COURSE_UNDONE);
+	return run_steps_close(change, COURSE_UNDONE);
 }
 
-static enum course_end course_undo_switch(struct change *change)
+static enum run_steps_end undo_switch(struct change *change)
 {
-	return course_undo_from(change, steps_first(PHASE_TRY) - 1);
+	return undo_from(change, steps_first(PHASE_TRY) - 1);
 }
 
 /* Undo PHASE_TRY.  in: reached, the phase of this run.
  * returns: whether the new device is known to be stopped on every node. */
-static bool course_stop_new_device(struct change *change, enum phase reached)
+static bool stop_new_device(struct change *change, enum phase reached)
 {
 	/* An earlier run may have switched maintenance mode off again. */
 	bool monitored = reached == PHASE_PREPARE && change->job.flags.maintenance;
@@ -111,43 +111,43 @@ static bool course_stop_new_device(struct change *change, enum phase reached)
 		return false;
 	for (const struct change_step *step = steps_first(PHASE_KEEP) - 1; step->phase == PHASE_TRY;
 	     step--)
-		if (course_take(change, step) != TEAM_DONE)
+		if (run_steps_take(change, step) != TEAM_DONE)
 			return false;
 	return true;
 }
 
 /* Go back although the new device may run somewhere.  in: reached, the phase of this run. */
-static enum course_end course_undo_try(struct change *change, enum phase reached)
+static enum run_steps_end undo_try(struct change *change, enum phase reached)
 {
 	if (change->job.flags.one_way)
 		return COURSE_NO_WAY_BACK;
-	if (course_stop_new_device(change, reached)) {
-		/* As in course_run(), but in the other direction. */
+	if (stop_new_device(change, reached)) {
+		/* As in run_steps_forward(), but in the other direction. */
 		if (!team_is_in_step(change))
 			return COURSE_NODE_MISSING;
-		return course_undo_switch(change);
+		return undo_switch(change);
 	}
 	/* The missing node may vote with the new file, and the others are ready to do the same. */
 	if (reached == PHASE_TRY && !team_is_complete(change))
-		return course_commit(change, PHASE_TRY);
+		return run_steps_commit(change, PHASE_TRY);
 	/* It is not known with which file a node votes, so neither way is safe. */
 	return COURSE_NOT_STOPPED;
 }
 
 /* The step has failed, a node has dropped out in it, or a signal has come. */
-static enum course_end course_turn(struct change *change, const struct change_step *step)
+static enum run_steps_end run_steps_turn(struct change *change, const struct change_step *step)
 {
 	if (step->phase == PHASE_TRY)
-		return course_undo_try(change, PHASE_TRY);
+		return undo_try(change, PHASE_TRY);
 	if (!change->job.flags.resumed)
-		return course_undo_from(change, step);
+		return undo_from(change, step);
 	/* An earlier run may have done any step. By PHASE_SWITCH, its device is stopped again. */
 	if (step->phase == PHASE_SWITCH)
-		return course_undo_switch(change);
-	return course_undo_try(change, step->phase);
+		return undo_switch(change);
+	return undo_try(change, step->phase);
 }
 
-enum course_end course_run(struct change *change)
+enum run_steps_end run_steps_forward(struct change *change)
 {
 	for (const struct change_step *step = steps; step->phase != PHASE_KEEP; step++) {
 		bool commits = step->phase == PHASE_SWITCH && change->job.flags.one_way;
@@ -158,14 +158,14 @@ enum course_end course_run(struct change *change)
 		if ((commits || step == steps_first(PHASE_TRY)) && !team_is_in_step(change))
 			return COURSE_NODE_MISSING;
 		if (commits)
-			return course_commit(change, PHASE_SWITCH);
-		if (course_take(change, step) != TEAM_DONE || change->interrupted)
-			return course_turn(change, step);
+			return run_steps_commit(change, PHASE_SWITCH);
+		if (run_steps_take(change, step) != TEAM_DONE || change->interrupted)
+			return run_steps_turn(change, step);
 	}
-	return course_commit(change, PHASE_KEEP);
+	return run_steps_commit(change, PHASE_KEEP);
 }
 
-enum course_end course_undo(struct change *change)
+enum run_steps_end run_steps_back(struct change *change)
 {
-	return course_undo_try(change, PHASE_PREPARE);
+	return undo_try(change, PHASE_PREPARE);
 }

@@ -5,7 +5,7 @@
 
 #include "qarbctl/change/engine.h"
 
-enum course_end {
+enum run_steps_end {
 	COURSE_DONE,   /* all nodes have the new file and the vote */
 	COURSE_UNDONE, /* all nodes are as they were before */
 	/* After all other ends the change is unfinished, and the saved files stay. */
@@ -18,8 +18,8 @@ enum course_end {
 };
 
 /* Make the change. If it is resumed, all steps are repeated. */
-enum course_end course_run(struct change *change);
+enum run_steps_end run_steps_forward(struct change *change);
 /* Take back an unfinished change, however far it has come. */
-enum course_end course_undo(struct change *change);
+enum run_steps_end run_steps_back(struct change *change);
 
 #endif

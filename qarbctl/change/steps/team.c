@@ -65,14 +65,14 @@ bool team_gather(struct change *change)
 				     "all nodes must be up, and %s is not a member%s", node->name,
 				     hint);
 	}
-	return peers_join(&change->cluster.nodes, &change->self);
+	return cpg_barrier_join(&change->cluster.nodes, &change->self);
 }
 
 uint32_t team_lock(const struct change *change)
 {
 	uint32_t self;
 
-	if (peers_join(&change->job.after.cluster.nodes, &self))
+	if (cpg_barrier_join(&change->job.after.cluster.nodes, &self))
 		COMMAND_FAIL(COMMAND_UNSAFE, "another node is changing the cluster");
 	return self;
 }
@@ -115,7 +115,7 @@ static void team_await_departure(const struct change *change)
 static void team_give_up_ssh(const struct change *change)
 {
 	for (uint32_t n = 0; n < change->node_count; n++)
-		if (change->node[n].lacks_program && !peers_another_joins(TEAM_MOMENT_MS))
+		if (change->node[n].lacks_program && !cpg_barrier_another_joins(TEAM_MOMENT_MS))
 			COMMAND_FAIL(
 				COMMAND_FAILED,
 				"nothing was changed: first install qarb on %s. If it is "
@@ -124,7 +124,7 @@ static void team_give_up_ssh(const struct change *change)
 	if (isatty(STDIN_FILENO))
 		(void)puts("Either press Ctrl-C and make ssh work (see above), or run the "
 			   "same command on every other node now.");
-	else if (!peers_another_joins(TEAM_MOMENT_MS))
+	else if (!cpg_barrier_another_joins(TEAM_MOMENT_MS))
 		COMMAND_FAIL(COMMAND_FAILED,
 			     "nothing was changed: make ssh work (see above), or run this "
 			     "command with --no-ssh on all nodes at once");
@@ -134,10 +134,10 @@ void team_connect(struct change *change, bool try_ssh)
 {
 	change->transport = &transport_ssh;
 	if (try_ssh && change->transport->open(change)) {
-		peers_claim();
+		cpg_barrier_claim();
 		return;
 	}
-	peers_refuse_if_claimed(&change->cluster);
+	cpg_barrier_refuse_if_claimed(&change->cluster);
 	if (try_ssh && change->options->others_are_off)
 		team_await_departure(change);
 	if (try_ssh)
@@ -170,7 +170,7 @@ static enum team_result team_conclude(struct change *change, bool failed, uint64
 	uint64_t newly_lost;
 
 	/* The way back is never interrupted. */
-	if (change_signal != 0 && !change->job.flags.back)
+	if (local_signal != 0 && !change->job.flags.back)
 		change->interrupted = true;
 	failed = change->transport->meet(change, failed);
 	newly_lost = team_lost(change) & ~lost_before;

@@ -11,7 +11,7 @@ bool transport_is_member(const struct change_node *node)
 {
 	struct disk_ring ring;
 
-	return limit_ask_ring(node->id, &ring) == RC_OK && ring.joined;
+	return corosync_timeout_ask_ring(node->id, &ring) == RC_OK && ring.joined;
 }
 
 void transport_show_reply(const struct change_node *node, struct task_reply *reply)

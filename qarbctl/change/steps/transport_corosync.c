@@ -26,7 +26,7 @@ static uint32_t corosync_digest(const struct job *job)
 
 static bool corosync_open(struct change *change)
 {
-	peers_await(&change->cluster, corosync_digest(&change->job));
+	cpg_barrier_await(&change->cluster, corosync_digest(&change->job));
 	return true;
 }
 
@@ -61,7 +61,7 @@ static bool corosync_meet(struct change *change, bool failed)
 		news |= NEWS_FAILED;
 	if (change->interrupted)
 		news |= NEWS_INTERRUPTED;
-	news = peers_meet(news, &gone);
+	news = cpg_barrier_meet(news, &gone);
 	job_merge_flags(&change->job.flags, news);
 	change->interrupted = (news & NEWS_INTERRUPTED) != 0;
 	for (uint32_t n = 0; n < change->node_count; n++)

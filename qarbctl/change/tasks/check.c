@@ -35,10 +35,10 @@ bool task_identify(const struct job *job)
 	const char *cluster = job->after.cluster.cluster_name;
 	struct disk_ring ring;
 
-	if (job->flags.catch_up && limit_ask_ring(job->node_id, &ring) != RC_OK &&
+	if (job->flags.catch_up && corosync_timeout_ask_ring(job->node_id, &ring) != RC_OK &&
 	    file_is_of_cluster(cluster))
 		return true;
-	if (limit_ask_ring(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
+	if (corosync_timeout_ask_ring(job->node_id, &ring) != RC_OK || ring.self != job->node_id ||
 	    strcmp(ring.cluster_name, cluster) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no corosync runs here as node %u of cluster %s",
 			     job->node_id, cluster);
@@ -48,11 +48,11 @@ bool task_identify(const struct job *job)
 /* If Pacemaker is stopped, its saved CIB answers. A node without Pacemaker has neither. */
 static bool has_timeout(const char *property)
 {
-	return (CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=0", "--name",
-			   property) ||
-		CHANGE_ASK("env", "CIB_file=/var/lib/pacemaker/cib/cib.xml", "crm_attribute",
-			   "--query", "--quiet", "--name", property)) &&
-	       strtol(change_output, NULL, 10) != 0;
+	return (LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=0", "--name",
+			  property) ||
+		LOCAL_ASK("env", "CIB_file=/var/lib/pacemaker/cib/cib.xml", "crm_attribute",
+			  "--query", "--quiet", "--name", property)) &&
+	       strtol(local_output, NULL, 10) != 0;
 }
 
 /* Pacemaker 3.0.2 renamed the property. */
@@ -74,9 +74,9 @@ static void check_patience(const struct job *job, struct config_problems *proble
 	static struct conf f;
 
 	conf_begin(&f, job->after.text);
-	limit_begin();
-	(void)patient_check(&f.items, &job->after.config, problems);
-	limit_end();
+	corosync_timeout_begin();
+	(void)end_consensus_check_file(&f.items, &job->after.config, problems);
+	corosync_timeout_end();
 }
 
 /* A cluster that already has end_consensus must still be able to replace an arbiter. */
@@ -97,9 +97,9 @@ static void refuse_conflict_with_sbd(const struct job *job)
 	const struct policy *p = &job->after.config.policy;
 	bool rises = p->sync_timeout_ms > job->before.config.policy.sync_timeout_ms;
 
-	if (!sbdfile_spares(NULL, p, &problems) || !sbdfile_allows(NULL, p, &problems))
+	if (!sbd_spares(NULL, p, &problems) || !sbd_allows(NULL, p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
-	if (rises && !sbdfile_is_in_force(p, &problems))
+	if (rises && !sbd_is_in_force(p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
 
@@ -176,7 +176,7 @@ static void refuse_nowayout(const char *watchdog)
 /* A change that only reloads needs a running qarbd. Any other must be able to stop it. */
 static void refuse_unfit_daemon(const struct job *job)
 {
-	if (!job->flags.pause && !CHANGE_ASK("systemctl", "is-active", "qarbd"))
+	if (!job->flags.pause && !LOCAL_ASK("systemctl", "is-active", "qarbd"))
 		COMMAND_FAIL(COMMAND_FAILED, "qarbd is not running: %s",
 			     job->before.suits_qdevice ? "run 'qarbctl setup' first"
 						       : "start it first");
@@ -194,7 +194,7 @@ static void refuse_resize_without_quorum(const struct job *job)
 {
 	struct members present = job_present(job);
 
-	if (!limit_ask_quorum().device_votes)
+	if (!corosync_timeout_ask_quorum().device_votes)
 		COMMAND_FAIL(COMMAND_UNSAFE, "this node lacks the vote: see 'qarbctl health'");
 	if (!votes_suffice(&job->after.config, &present, true))
 		COMMAND_FAIL(COMMAND_UNSAFE, "the members would lose quorum until the new node has "
@@ -220,7 +220,7 @@ static void borrow_credentials(const struct job *job, uint32_t arbiter)
 {
 	if (kind_of(job->after.config.arbiter[arbiter].device)->has_credentials &&
 	    task_needs_key(job, arbiter))
-		storefiles_borrow(job, arbiter);
+		key_files_borrow(job, arbiter);
 }
 
 static void refuse_unfit_arbiters(const struct job *job)
@@ -233,7 +233,7 @@ static void refuse_unfit_arbiters(const struct job *job)
 
 		borrow_credentials(job, i);
 		disk_prepare(c, i, own ? DISK_CHECK_OWN : DISK_CHECK_NEW);
-		storefiles_return();
+		key_files_return();
 	}
 }
 
@@ -248,7 +248,7 @@ bool task_reaches(const struct job *job, uint32_t arbiter)
 		return true;
 	borrow_credentials(job, arbiter);
 	reached = node_reaches(c, arbiter);
-	storefiles_return();
+	key_files_return();
 	return reached;
 }
 
@@ -262,8 +262,8 @@ static void measure_new_arbiters(const struct job *job, struct config_problems *
 		    access_ops_of(c->arbiter[i].device)->trial != NULL)
 			continue;
 		borrow_credentials(job, i);
-		survey_line(c, i, warnings);
-		storefiles_return();
+		live_settings_line(c, i, warnings);
+		key_files_return();
 	}
 }
 
@@ -279,19 +279,19 @@ bool task_check(const struct job *job)
 {
 	refuse_foreign_file(job);
 	refuse_unfit_daemon(job);
-	pending_require_reload(job);
+	unloaded_edits_require_reload(job);
 	task_require_writes(job);
 	if (job_leaves(job))
 		return task_check_leaving(job);
-	survey_require_votequorum(job);
+	live_settings_require_votequorum(job);
 	if (job->after.suits_qdevice && job->flags.pause)
 		task_require_qnetd(job, "");
-	else if (job->flags.pause && (model_has_pcs() || job->after.config.model_net))
+	else if (job->flags.pause && (device_model_has_pcs() || job->after.config.model_net))
 		unit_refuse_foreign_whole();
 	if (job_resizes(job))
 		refuse_resize_without_quorum(job);
 	refuse_conflict_with_sbd(job);
-	guard_require_takeover(job);
+	harmful_settings_require_takeover(job);
 	if (job->after.config.policy.end_consensus)
 		refuse_fencing_by_timeout();
 	refuse_new_end_consensus(job);
@@ -307,8 +307,8 @@ bool task_warn(const struct job *job)
 	warnings.count = 0;
 	(void)!check_warn_of_node(&job->after.config, NULL, true, &warnings);
 	check_patience(job, &warnings);
-	survey_votequorum(job, &warnings);
+	live_settings_votequorum(job, &warnings);
 	measure_new_arbiters(job, &warnings);
-	confile_show(stderr, "", &warnings);
+	corosync_conf_show(stderr, "", &warnings);
 	return true;
 }

@@ -16,26 +16,26 @@ static pid_t limit_reporter;
 static char limit_line[LIMIT_LINE_SIZE];
 static uint32_t limit_depth;
 
-void limit_fit(const struct policy *p)
+void corosync_timeout_fit(const struct policy *p)
 {
 	limit_s = LIMIT_SPARE_S + (unsigned int)(2 * timing_detection_ms(p) / 1000);
 }
 
-void limit_report(const char *outcome)
+void corosync_timeout_report(const char *outcome)
 {
 	limit_outcome = outcome;
 	limit_reporter = getpid();
 }
 
 /* The libraries repeat a call that a signal has interrupted, so the handler must not return. */
-static void limit_expire(int number)
+static void corosync_timeout_expire(int number)
 {
 	(void)number;
 	(void)!write(STDERR_FILENO, limit_line, strlen(limit_line));
 	_exit(COMMAND_FAILED);
 }
 
-void limit_begin(void)
+void corosync_timeout_begin(void)
 {
 	/* If a task runs out of time, the command goes on, and has the last line. */
 	bool reports = getpid() == limit_reporter;
@@ -47,32 +47,32 @@ void limit_begin(void)
 		"%s: corosync has not answered for %u s (see 'journalctl -u corosync'): %s%srun "
 		"the same command again when its membership is stable\n",
 		command_program, limit_s, reports ? limit_outcome : "", reports ? ": " : "");
-	(void)signal(SIGALRM, limit_expire);
+	(void)signal(SIGALRM, corosync_timeout_expire);
 	(void)alarm(limit_s);
 }
 
-void limit_end(void)
+void corosync_timeout_end(void)
 {
 	if (--limit_depth == 0)
 		(void)alarm(0);
 }
 
-enum rc limit_ask_ring(uint32_t node_id, struct disk_ring *ring)
+enum rc corosync_timeout_ask_ring(uint32_t node_id, struct disk_ring *ring)
 {
 	enum rc rc;
 
-	limit_begin();
+	corosync_timeout_begin();
 	rc = disk_ring_ask(node_id, ring);
-	limit_end();
+	corosync_timeout_end();
 	return rc;
 }
 
-struct quorumstate limit_ask_quorum(void)
+struct quorumstate corosync_timeout_ask_quorum(void)
 {
 	struct quorumstate state;
 
-	limit_begin();
+	corosync_timeout_begin();
 	state = quorumstate_ask();
-	limit_end();
+	corosync_timeout_end();
 	return state;
 }

@@ -10,16 +10,16 @@
 #include "qarbctl/shared/quorumstate.h"
 
 /* Allow for the time that this cluster needs to form a ring. */
-void limit_fit(const struct policy *p);
+void corosync_timeout_fit(const struct policy *p);
 /* in: outcome, what that line says about the change from now on. */
-void limit_report(const char *outcome);
+void corosync_timeout_report(const char *outcome);
 
 /* The limit holds for everything between these calls. Of nested pairs, the outermost counts. */
-void limit_begin(void);
-void limit_end(void);
+void corosync_timeout_begin(void);
+void corosync_timeout_end(void);
 
 /* disk_ring_ask() and quorumstate_ask() within the limit. */
-RC_MUST_CHECK enum rc limit_ask_ring(uint32_t node_id, struct disk_ring *ring);
-struct quorumstate limit_ask_quorum(void);
+RC_MUST_CHECK enum rc corosync_timeout_ask_ring(uint32_t node_id, struct disk_ring *ring);
+struct quorumstate corosync_timeout_ask_quorum(void);
 
 #endif

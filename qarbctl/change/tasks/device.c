@@ -37,14 +37,14 @@ static bool pcs_manages_cluster(void)
 
 static bool is_enabled(const char *unit)
 {
-	return CHANGE_ASK("systemctl", "is-enabled", unit);
+	return LOCAL_ASK("systemctl", "is-enabled", unit);
 }
 
 static bool start_standin(void)
 {
-	if (!CHANGE_RUN("systemctl", "start", QDEVICE))
+	if (!LOCAL_RUN("systemctl", "start", QDEVICE))
 		return false;
-	return !is_enabled("corosync") || CHANGE_RUN("systemctl", "enable", QDEVICE);
+	return !is_enabled("corosync") || LOCAL_RUN("systemctl", "enable", QDEVICE);
 }
 
 bool task_enable(const struct job *job)
@@ -55,15 +55,15 @@ bool task_enable(const struct job *job)
 	if (job_goal(job)->suits_qdevice)
 		return true;
 	/* The unit may be missing. corosync-qdevice sometimes fails when it is stopped. */
-	(void)CHANGE_ASK("systemctl", "reset-failed", QDEVICE);
+	(void)LOCAL_ASK("systemctl", "reset-failed", QDEVICE);
 	if (!standin)
-		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
-	if (!CHANGE_RUN("systemctl", "enable", "qarbd"))
+		(void)LOCAL_ASK("systemctl", "disable", QDEVICE);
+	if (!LOCAL_RUN("systemctl", "enable", "qarbd"))
 		return false;
 	if (is_enabled("qarb-fence-bridge") &&
-	    !CHANGE_RUN("systemctl", "start", "qarb-fence-bridge"))
+	    !LOCAL_RUN("systemctl", "start", "qarb-fence-bridge"))
 		return false;
-	if (!model_has_pcs() && !job_goal(job)->config.model_net)
+	if (!device_model_has_pcs() && !job_goal(job)->config.model_net)
 		return true;
 	if (!standin && !unit_install_whole())
 		return false;
@@ -77,19 +77,19 @@ static bool undo_enable(enum node_device device)
 	if (!unit_remove_own())
 		return false;
 	if (device == NODE_QDEVICE && (!pcs_manages_cluster() || is_enabled("corosync")))
-		(void)CHANGE_ASK("systemctl", "enable", QDEVICE);
-	return CHANGE_RUN("systemctl", "disable", "qarbd");
+		(void)LOCAL_ASK("systemctl", "enable", QDEVICE);
+	return LOCAL_RUN("systemctl", "disable", "qarbd");
 }
 
 bool task_disable(const struct job *job)
 {
-	if (!CHANGE_RUN("systemctl", "unmask", "qarbd") || !undo_enable(job->after.device))
+	if (!LOCAL_RUN("systemctl", "unmask", "qarbd") || !undo_enable(job->after.device))
 		return false;
 	/* That is the stand-in of the package qarb-qdevice. */
 	if (job->after.device == NODE_NO_DEVICE && unit_is_standin() &&
-	    !CHANGE_RUN("systemctl", "disable", "--now", QDEVICE))
+	    !LOCAL_RUN("systemctl", "disable", "--now", QDEVICE))
 		return false;
-	(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge"); /* It may not be installed. */
+	(void)LOCAL_ASK("systemctl", "stop", "qarb-fence-bridge"); /* It may not be installed. */
 	return true;
 }
 
@@ -97,7 +97,7 @@ bool task_disable(const struct job *job)
 static bool stop_restarted_qarbd(void)
 {
 	return unit_has("qarbd", "ActiveState", "inactive") ||
-	       CHANGE_RUN("systemctl", "stop", "qarbd");
+	       LOCAL_RUN("systemctl", "stop", "qarbd");
 }
 
 /* The mask keeps a node that drops out now from voting with a file that the others do not have. */
@@ -111,18 +111,18 @@ bool task_stop(const struct job *job)
 	/* An earlier run may have come as far as task_disable(). */
 	if (job->after.device == NODE_QDEVICE && job->flags.resumed && !job->before.suits_qdevice &&
 	    !unit_is_standin())
-		(void)CHANGE_ASK("systemctl", "disable", QDEVICE);
-	if (has_qdevice && CHANGE_ASK("systemctl", "cat", QDEVICE) &&
-	    !CHANGE_RUN("systemctl", "stop", QDEVICE))
+		(void)LOCAL_ASK("systemctl", "disable", QDEVICE);
+	if (has_qdevice && LOCAL_ASK("systemctl", "cat", QDEVICE) &&
+	    !LOCAL_RUN("systemctl", "stop", QDEVICE))
 		return false;
-	if (!CHANGE_RUN("systemctl", "stop", "qarbd"))
+	if (!LOCAL_RUN("systemctl", "stop", "qarbd"))
 		return false;
 	/* qarbd ends with an error if a dead arbiter could not record its shutdown. */
-	if (CHANGE_ASK("systemctl", "is-failed", "qarbd"))
-		(void)CHANGE_ASK("systemctl", "reset-failed", "qarbd");
-	if (!CHANGE_RUN("systemctl", "mask", "qarbd") || !stop_restarted_qarbd())
+	if (LOCAL_ASK("systemctl", "is-failed", "qarbd"))
+		(void)LOCAL_ASK("systemctl", "reset-failed", "qarbd");
+	if (!LOCAL_RUN("systemctl", "mask", "qarbd") || !stop_restarted_qarbd())
 		return false;
-	unitcheck_refuse_restarted(job);
+	unit_check_refuse_restarted(job);
 	return true;
 }
 
@@ -144,25 +144,25 @@ static bool start_qdevice(const struct job *job)
 
 	if (!(is_pair ? unit_restore_original() : unit_remove_own()))
 		return false;
-	if (unit_runs(UNIT_STANDIN) && !CHANGE_RUN("systemctl", "stop", QDEVICE))
+	if (unit_runs(UNIT_STANDIN) && !LOCAL_RUN("systemctl", "stop", QDEVICE))
 		return false;
 	if (!stop_restarted_qarbd())
 		return false;
 	if (job_source(job)->suits_qdevice) {
 		conf_begin(&f, job_goal(job)->text);
 		unit_restore_times(&f.items);
-		(void)CHANGE_ASK("systemctl", "stop", "qarb-fence-bridge");
-		if (!CHANGE_RUN("systemctl", "disable", "qarbd"))
+		(void)LOCAL_ASK("systemctl", "stop", "qarb-fence-bridge");
+		if (!LOCAL_RUN("systemctl", "disable", "qarbd"))
 			return false;
 	}
-	return CHANGE_RUN("systemctl", "start", QDEVICE);
+	return LOCAL_RUN("systemctl", "start", QDEVICE);
 }
 
 bool task_start(const struct job *job)
 {
 	const struct node_file *goal = job_goal(job);
 
-	if (!CHANGE_RUN("systemctl", "unmask", "qarbd"))
+	if (!LOCAL_RUN("systemctl", "unmask", "qarbd"))
 		return false;
 	/* An earlier run may have parked qarbd, while more nodes were off. */
 	if (park_is_needed(job) || access(PARKMARK, F_OK) == 0)
@@ -171,7 +171,7 @@ bool task_start(const struct job *job)
 		return start_with_qnetd(job);
 	/* A change that takes qarb out may have come as far as task_disable(). */
 	if (goal->device == NODE_QARB)
-		return CHANGE_RUN("systemctl", "start", "qarbd") &&
+		return LOCAL_RUN("systemctl", "start", "qarbd") &&
 		       (!job_leaves(job) || task_enable(job));
 	/* Only an earlier run can have come as far as task_enable(). */
 	if (job->flags.back && job->flags.resumed && !job->after.suits_qdevice &&
@@ -256,7 +256,7 @@ static const char *why_no_vote(const struct job *job)
 	if (job->flags.initialise && !job->flags.back && s->grants < s->arbiter_count)
 		return why_not_granted(job, &r.status, "not every arbiter grants it");
 	/* qarbd casts a new vote only after a test of the ring. */
-	if (!limit_ask_quorum().device_votes)
+	if (!corosync_timeout_ask_quorum().device_votes)
 		return "corosync does not count it";
 	return NULL;
 }
@@ -265,7 +265,7 @@ static const char *why_no_vote(const struct job *job)
 static bool await_qdevice(void)
 {
 	for (uint32_t ms = 0; ms < TASK_SPARE_MS; ms += TASK_POLL_MS) {
-		if (limit_ask_quorum().device_votes && change_ask_qarbd() == NULL)
+		if (corosync_timeout_ask_quorum().device_votes && local_ask_qarbd() == NULL)
 			return true;
 		clock_sleep_ms(TASK_POLL_MS);
 	}
@@ -286,7 +286,7 @@ bool task_voting(const struct job *job)
  * service. It only delays the second run, which can bring quorum back. */
 static bool waits_in_vain(const struct job *job)
 {
-	return job->flags.back && job->flags.unretired && !limit_ask_quorum().quorate &&
+	return job->flags.back && job->flags.unretired && !corosync_timeout_ask_quorum().quorate &&
 	       task_leaves_old_majority(job);
 }
 

@@ -28,12 +28,12 @@ static const char *key_path(const struct job *job, uint32_t arbiter)
 {
 	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
 
-	return a->key[0] != 0 ? a->key : storefiles_path(NULL, a->device, ACCESS_KEY);
+	return a->key[0] != 0 ? a->key : key_files_path(NULL, a->device, ACCESS_KEY);
 }
 
 static const char *ca_path(const struct job *job, uint32_t arbiter)
 {
-	return storefiles_path(NULL, job->after.config.arbiter[arbiter].device, ACCESS_CA);
+	return key_files_path(NULL, job->after.config.arbiter[arbiter].device, ACCESS_CA);
 }
 
 static void require_write(const char *path)
@@ -80,21 +80,21 @@ static bool save_key(const char *path, const char *copy)
 {
 	if (access(copy, F_OK) == 0)
 		return true; /* An earlier run has saved it. */
-	if (CHANGE_ASK("cp", path, copy))
+	if (LOCAL_ASK("cp", path, copy))
 		return true;
-	return change_write(copy, "", 0600);
+	return local_write(copy, "", 0600);
 }
 
 static bool install_file(const char *path, const char *copy, const char *text)
 {
-	return save_key(path, copy) && change_write(path, text, 0600);
+	return save_key(path, copy) && local_write(path, text, 0600);
 }
 
 static bool install_key(const struct job *job, uint32_t arbiter)
 {
 	const char *dir = access_ops_of(job->after.config.arbiter[arbiter].device)->key_dir;
 
-	if (dir == NULL || !CHANGE_RUN("mkdir", "-p", "-m", "700", dir))
+	if (dir == NULL || !LOCAL_RUN("mkdir", "-p", "-m", "700", dir))
 		return false;
 	if (job->ca[arbiter] != NULL &&
 	    !install_file(ca_path(job, arbiter), saved_path("ca", arbiter), job->ca[arbiter]))
@@ -118,8 +118,8 @@ static bool restore_file(const char *path, const char *copy)
 	if (old == NULL)
 		return true; /* The file was not replaced. */
 	if (old[0] == 0)
-		return CHANGE_RUN("rm", "-f", path);
-	return file_has(path, old) || CHANGE_RUN("cp", copy, path);
+		return LOCAL_RUN("rm", "-f", path);
+	return file_has(path, old) || LOCAL_RUN("cp", copy, path);
 }
 
 static bool restore_key(const struct job *job, uint32_t arbiter)
@@ -149,13 +149,13 @@ bool task_list_outdated(const struct job *job)
 bool task_record(const struct job *job)
 {
 	/* The nodes that have taken part are up to date, however they got the file. */
-	return task_list_outdated(job) && history_add(job);
+	return task_list_outdated(job) && past_changes_add(job);
 }
 
 bool task_forget(const struct job *job)
 {
 	(void)job;
-	return CHANGE_RUN("rm", "-rf", NODE_SAVED);
+	return LOCAL_RUN("rm", "-rf", NODE_SAVED);
 }
 
 static bool save_absent_nodes(const struct job *job)
@@ -171,17 +171,17 @@ bool task_save(const struct job *job)
 {
 	if (!job->flags.resumed && !task_forget(job))
 		return false;
-	if (!CHANGE_RUN("mkdir", "-p", "-m", "700", NODE_SAVED))
+	if (!LOCAL_RUN("mkdir", "-p", "-m", "700", NODE_SAVED))
 		return false;
-	if (job->flags.reverts && !change_write(NODE_SAVED_REVERTS, "", 0600))
+	if (job->flags.reverts && !local_write(NODE_SAVED_REVERTS, "", 0600))
 		return false;
 	if (job->flags.others_off && !save_absent_nodes(job))
 		return false;
 	if (!node_mark(NODE_SAVED_OLD_TAKEN, job->flags.old_taken) ||
 	    !node_mark(NODE_SAVED_NEW_TAKEN, job->flags.new_taken))
 		return false;
-	if (!change_write(NODE_SAVED_NEW, job->after.text, 0600) ||
-	    !change_write(NODE_SAVED_OLD, job->before.text, 0600))
+	if (!local_write(NODE_SAVED_NEW, job->after.text, 0600) ||
+	    !local_write(NODE_SAVED_OLD, job->before.text, 0600))
 		return false;
 	for (uint32_t i = 0; i < job->after.config.policy.arbiter_count; i++)
 		if (task_needs_key(job, i) && !install_key(job, i))
@@ -202,7 +202,7 @@ static bool write_config(const struct job *job, const char *text)
 {
 	if (job->flags.back && file_has(CTL_CONFIG, text))
 		return true;
-	return change_write(CTL_CONFIG, text, 0644);
+	return local_write(CTL_CONFIG, text, 0644);
 }
 
 bool task_publish(const struct job *job)
@@ -215,16 +215,16 @@ bool task_publish(const struct job *job)
 	if (pve != NULL && node_same(pve, goal))
 		return true;
 	if (pve != NULL)
-		return change_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
+		return local_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
 	if (!write_config(job, goal))
 		return false;
 	/* Both tools wait a minute for a dead node. If they fail, task_write() does their work. */
 	if (job->flags.node_lost)
 		return true;
 	if (access(MODEL_PCS_HOSTS, F_OK) == 0)
-		(void)CHANGE_ASK("timeout", "10", "pcs", "cluster", "sync", "corosync");
+		(void)LOCAL_ASK("timeout", "10", "pcs", "cluster", "sync", "corosync");
 	else
-		(void)CHANGE_ASK("timeout", "10", "crm", "corosync", "push");
+		(void)LOCAL_ASK("timeout", "10", "crm", "corosync", "push");
 	return true;
 }
 
@@ -253,10 +253,10 @@ static bool has_two_node(const struct node_file *file)
  * go on needing both nodes, and reset the one that survives. */
 static bool announce_end_of_two_node(void)
 {
-	if (!CHANGE_RUN("corosync-cmapctl", "-s", TWO_NODE, "u8", "0"))
+	if (!LOCAL_RUN("corosync-cmapctl", "-s", TWO_NODE, "u8", "0"))
 		return false;
 	/* Without ssh, the reload of another node may have deleted it already. */
-	(void)CHANGE_ASK("corosync-cmapctl", "-d", TWO_NODE);
+	(void)LOCAL_ASK("corosync-cmapctl", "-d", TWO_NODE);
 	return true;
 }
 
@@ -281,8 +281,8 @@ bool task_reload(const struct job *job)
 {
 	/* If corosync has also rejected the new file, the way back may need no reload. */
 	if (!reload_corosync())
-		return job->flags.back && pending_restore(job);
-	unitcheck_refuse_restarted(job);
+		return job->flags.back && unloaded_edits_restore(job);
+	unit_check_refuse_restarted(job);
 	if (has_two_node(job_source(job)) && !has_two_node(job_goal(job)))
 		return announce_end_of_two_node();
 	return true;

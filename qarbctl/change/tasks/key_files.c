@@ -10,14 +10,14 @@
 /* The directory of the borrowed files, or NULL. */
 static char *borrowed;
 
-const char *storefiles_load(const struct arbiter_config *a, enum access_file file)
+const char *key_files_load(const struct arbiter_config *a, enum access_file file)
 {
 	const struct access_ops *ops = access_ops_of(a->device);
 
 	return ops->key_dir != NULL ? ops->key_text(a, file, node_load) : NULL;
 }
 
-const char *storefiles_path(const char *dir, const char *device, enum access_file file)
+const char *key_files_path(const char *dir, const char *device, enum access_file file)
 {
 	const struct access_ops *ops = access_ops_of(device);
 	char path[ACCESS_PATH_SIZE];
@@ -29,30 +29,30 @@ const char *storefiles_path(const char *dir, const char *device, enum access_fil
 	return status_text("%s", path);
 }
 
-static void storefiles_put(const char *device, enum access_file file, const char *text)
+static void key_files_put(const char *device, enum access_file file, const char *text)
 {
-	if (text != NULL && !change_write(storefiles_path(borrowed, device, file), text, 0600))
+	if (text != NULL && !local_write(key_files_path(borrowed, device, file), text, 0600))
 		command_exit(COMMAND_FAILED);
 }
 
-void storefiles_borrow(const struct job *job, uint32_t arbiter)
+void key_files_borrow(const struct job *job, uint32_t arbiter)
 {
 	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
 
 	borrowed = mkdtemp(status_text("/run/qarbctl.XXXXXX"));
-	if (borrowed == NULL || atexit(storefiles_return) != 0)
+	if (borrowed == NULL || atexit(key_files_return) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no directory in /run: %s", strerror(errno));
-	storefiles_put(a->device, ACCESS_KEY, job->key[arbiter]);
-	storefiles_put(a->device, ACCESS_CA,
-		       job->ca[arbiter] != NULL ? job->ca[arbiter] : storefiles_load(a, ACCESS_CA));
+	key_files_put(a->device, ACCESS_KEY, job->key[arbiter]);
+	key_files_put(a->device, ACCESS_CA,
+		      job->ca[arbiter] != NULL ? job->ca[arbiter] : key_files_load(a, ACCESS_CA));
 	access_use_keys(borrowed);
 }
 
-void storefiles_return(void)
+void key_files_return(void)
 {
 	if (borrowed == NULL)
 		return;
 	access_use_keys(NULL);
-	(void)CHANGE_RUN("rm", "-rf", borrowed);
+	(void)LOCAL_RUN("rm", "-rf", borrowed);
 	borrowed = NULL;
 }

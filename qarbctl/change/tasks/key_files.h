@@ -7,14 +7,14 @@
 #include "qarbctl/change/tasks/job.h"
 
 /* returns: the text of this node's file, or NULL if it has none. */
-const char *storefiles_load(const struct arbiter_config *a, enum access_file file);
+const char *key_files_load(const struct arbiter_config *a, enum access_file file);
 /* in: dir, NULL for that of the kind.
  * returns: the path of the arbiter's own file; empty if its kind has no such file. */
-const char *storefiles_path(const char *dir, const char *device, enum access_file file);
+const char *key_files_path(const char *dir, const char *device, enum access_file file);
 
-/* Until storefiles_return(), this process opens a new arbiter with the files that the job brings.
+/* Until key_files_return(), this process opens a new arbiter with the files that the job brings.
  * They are kept in memory, and are removed if the program ends. */
-void storefiles_borrow(const struct job *job, uint32_t arbiter);
-void storefiles_return(void);
+void key_files_borrow(const struct job *job, uint32_t arbiter);
+void key_files_return(void);
 
 #endif

@@ -34,7 +34,7 @@ void task_require_qnetd(const struct job *job, const char *other_way)
 			     other_way);
 	if (job->flags.voteless)
 		return;
-	why = qnetd_why_unreachable(host, port);
+	why = find_qnetd_why_unreachable(host, port);
 	if (why != NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "corosync-qnetd on %s, port %s: %s: start it%s", host,
 			     port, why, other_way);
@@ -53,10 +53,10 @@ bool task_leaves_without_vote(const struct job *job)
 
 	if (!job_leaves(job) || !keeps_qnetd || !job->before.valid)
 		return false;
-	failure = qnetd_try(&job->before.config).failure;
+	failure = find_qnetd_try(&job->before.config).failure;
 	/* A connection outlasts its certificates, so there may still be a vote to lose. */
 	if (leave_blames_certificates(failure))
-		return !limit_ask_quorum().device_votes;
+		return !corosync_timeout_ask_quorum().device_votes;
 	return failure != FAILURE_NONE;
 }
 
@@ -70,7 +70,7 @@ static void refuse_wrong_certificates(const struct job *job, const struct conf *
 	if (job->flags.voteless ||
 	    (config_parse(&f->items, &c, &ignored) != RC_OK && c.net.host[0] == 0))
 		return;
-	trial = qnetd_try(&c);
+	trial = find_qnetd_try(&c);
 	/* Unlike qarbd, corosync-qdevice then does without TLS. */
 	if (trial.failure == FAILURE_TLS_DIFFERS && c.net.tls == NET_TLS_ON)
 		return;
@@ -86,14 +86,14 @@ static void refuse_qdevice_with_sbd(const struct job *job)
 	struct policy p = job->after.cluster.policy;
 
 	p.sync_timeout_ms = node_time_ms(&job->after, KEY_sync_timeout_ms);
-	if (sbdfile_diskless_timeout_s() != 0 &&
+	if (sbd_diskless_timeout_s() != 0 &&
 	    p.sync_timeout_ms < node_time_ms(&job->after, KEY_timeout_ms))
 		COMMAND_FAIL(
 			COMMAND_UNSAFE,
 			"sync_timeout %u is below the timeout of corosync-qdevice, so sbd could "
 			"reset a node that survives: first restore the longer times (sbd.md)",
 			p.sync_timeout_ms);
-	if (!sbdfile_spares(NULL, &p, &problems) || !sbdfile_is_in_force(&p, &problems))
+	if (!sbd_spares(NULL, &p, &problems) || !sbd_is_in_force(&p, &problems))
 		COMMAND_FAIL(COMMAND_UNSAFE, "%s", problems.line[0]);
 }
 
@@ -105,7 +105,7 @@ static void refuse_forgotten_device(const struct job *job)
 
 	if (!job->flags.lacks_history || job->after.device != NODE_NO_DEVICE)
 		return;
-	before = history_find(HISTORY_SETUP).before;
+	before = past_changes_find(HISTORY_SETUP).before;
 	if (before == NULL)
 		return;
 	conf_begin(&old, before);
@@ -139,7 +139,7 @@ bool task_await_quorum(const struct job *job)
 	bool needs_vote = job->after.device == NODE_QDEVICE;
 
 	for (uint32_t ms = 0; ms < LEAVE_WAIT_MS; ms += TASK_POLL_MS) {
-		struct quorumstate state = limit_ask_quorum();
+		struct quorumstate state = corosync_timeout_ask_quorum();
 
 		if (state.quorate && (state.device_votes == needs_vote || job->flags.voteless))
 			return true;

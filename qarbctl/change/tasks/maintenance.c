@@ -17,34 +17,34 @@ static bool maintenance_value_is_true(const char *value)
 
 bool maintenance_has_agents(void)
 {
-	return CHANGE_ASK("cibadmin", "--query", "--xpath",
-			  "//resources//*[@provider='qarb' or @type='fence_qarb']");
+	return LOCAL_ASK("cibadmin", "--query", "--xpath",
+			 "//resources//*[@provider='qarb' or @type='fence_qarb']");
 }
 
 bool maintenance_is_marked(void)
 {
-	return CHANGE_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK);
+	return LOCAL_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK);
 }
 
 bool maintenance_is_ours(void)
 {
 	if (maintenance_is_marked())
 		return true;
-	if (!CHANGE_ASK("crm_attribute", "--query", "--quiet", "--default=off", "--name",
-			"maintenance-mode"))
+	if (!LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=off", "--name",
+		       "maintenance-mode"))
 		return false;
-	return !maintenance_value_is_true(change_output);
+	return !maintenance_value_is_true(local_output);
 }
 
 bool maintenance_on(void)
 {
-	return CHANGE_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--update", "true") &&
-	       CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--update", "true") &&
-	       CHANGE_RUN("crm_resource", "--wait", "--timeout=60s");
+	return LOCAL_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--update", "true") &&
+	       LOCAL_RUN("crm_attribute", "--name", "maintenance-mode", "--update", "true") &&
+	       LOCAL_RUN("crm_resource", "--wait", "--timeout=60s");
 }
 
 bool maintenance_off(void)
 {
-	return CHANGE_RUN("crm_attribute", "--name", "maintenance-mode", "--delete") &&
-	       CHANGE_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--delete");
+	return LOCAL_RUN("crm_attribute", "--name", "maintenance-mode", "--delete") &&
+	       LOCAL_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--delete");
 }

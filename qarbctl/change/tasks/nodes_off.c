@@ -95,7 +95,8 @@ bool task_others_are_off(const struct job *job)
 	struct disk_ring ring;
 
 	for (uint32_t i = 0; i < job->absent.count; i++)
-		if (limit_ask_ring(job->absent.node_id[i], &ring) == RC_OK && ring.joined)
+		if (corosync_timeout_ask_ring(job->absent.node_id[i], &ring) == RC_OK &&
+		    ring.joined)
 			COMMAND_FAIL(COMMAND_UNSAFE, "%s has joined: run the command again",
 				     node_name(&job->after, job->absent.node_id[i]));
 	/* If a silent arbiter has just come back, no step overwrites it while a node writes to it.
@@ -174,7 +175,7 @@ bool task_publish_late(const struct job *job)
 
 	if (pve == NULL || node_same(pve, goal))
 		return true;
-	return change_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
+	return local_write(NODE_PVE_CONFIG, node_raise_version(goal, pve), 0640);
 }
 
 static bool record_missed_change(const struct job *job)
@@ -186,7 +187,7 @@ static bool record_missed_change(const struct job *job)
 		return true;
 	node_parse(&missed.before, present);
 	node_parse(&missed.after, job->after.text);
-	return history_add(&missed);
+	return past_changes_add(&missed);
 }
 
 /* Keep the old file in the history, and install the new one and the keys. */
@@ -200,7 +201,7 @@ static bool take_missed_files(const struct job *job)
 		return false;
 	if (!task_save(job))
 		return false;
-	return change_write(CTL_CONFIG, job->after.text, 0644);
+	return local_write(CTL_CONFIG, job->after.text, 0644);
 }
 
 /* The node may have died in the middle of a change. */
@@ -208,7 +209,7 @@ static bool forget_earlier_commands(const struct job *job)
 {
 	if (!task_forget(job))
 		return false;
-	return CHANGE_RUN("systemctl", "unmask", "qarbd");
+	return LOCAL_RUN("systemctl", "unmask", "qarbd");
 }
 
 bool task_catch_up(const struct job *job)
@@ -225,9 +226,9 @@ bool task_catch_up(const struct job *job)
 	if (!take_missed_files(job) || !forget_earlier_commands(job))
 		return false;
 	/* If the file has a config_version, corosync has ended when it met the newer nodes. */
-	if (limit_ask_ring(job->node_id, &ring) != RC_OK)
-		return CHANGE_RUN("systemctl", "try-restart", "qarbd");
+	if (corosync_timeout_ask_ring(job->node_id, &ring) != RC_OK)
+		return LOCAL_RUN("systemctl", "try-restart", "qarbd");
 	if (!reload_corosync())
 		return false;
-	return CHANGE_RUN("systemctl", "restart", "qarbd");
+	return LOCAL_RUN("systemctl", "restart", "qarbd");
 }

@@ -26,7 +26,7 @@ bool park_is_needed(const struct job *job)
  * `alone` on a stranded node, and the reload ends it. */
 bool park_may_drop_quorum(const struct job *job)
 {
-	if (!park_is_needed(job) || !limit_ask_quorum().quorate)
+	if (!park_is_needed(job) || !corosync_timeout_ask_quorum().quorate)
 		return false;
 	return timing_grace_ms(job->before.config.policy.outage_ms) == 0 || !declare_is_possible();
 }
@@ -54,7 +54,7 @@ void park_keep_quorum(const struct job *job)
 	/* Nobody has declared that a node is off which has dropped out of this run. */
 	if (!park_is_needed(job) || job->flags.node_lost)
 		return;
-	if (!limit_ask_quorum().quorate || !declare_is_possible())
+	if (!corosync_timeout_ask_quorum().quorate || !declare_is_possible())
 		return;
 	failure = declare_others_off(&present);
 	if (failure != NULL && !job->flags.back)
@@ -69,7 +69,7 @@ static void park_await_grace(void)
 		const struct ipc_status *s;
 
 		clock_sleep_ms(PARK_POLL_MS);
-		s = change_ask_qarbd();
+		s = local_ask_qarbd();
 		if (s == NULL || !s->arb.alone || s->arb.policy.grace_ms != 0)
 			return;
 	}
@@ -79,11 +79,11 @@ bool park_begin(const struct job *job)
 {
 	park_keep_quorum(job);
 	park_await_grace();
-	if (!change_write(PARKMARK, "", 0600))
+	if (!local_write(PARKMARK, "", 0600))
 		return false;
 	/* An earlier run may have masked qarbd. */
-	return !CHANGE_ASK("systemctl", "is-active", "qarbd") ||
-	       CHANGE_RUN("systemctl", "restart", "qarbd");
+	return !LOCAL_ASK("systemctl", "is-active", "qarbd") ||
+	       LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
 bool park_end(const struct job *job)
@@ -92,7 +92,7 @@ bool park_end(const struct job *job)
 	if (job->flags.back)
 		park_keep_quorum(job);
 	park_await_grace();
-	return CHANGE_RUN("rm", "-f", PARKMARK) && CHANGE_RUN("systemctl", "restart", "qarbd");
+	return LOCAL_RUN("rm", "-f", PARKMARK) && LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
 /* The next command would take that decree for the administrator's. */
@@ -101,7 +101,7 @@ void park_await_usual_vote(const struct job *job)
 	if (job->flags.too_few || (job->flags.back && job->flags.unretired))
 		return;
 	for (uint32_t ms = 0; ms < DECREE_SETTLE_MS + TASK_SPARE_MS; ms += PARK_POLL_MS) {
-		const struct ipc_status *s = change_ask_qarbd();
+		const struct ipc_status *s = local_ask_qarbd();
 
 		if (s == NULL || !s->arb.alone)
 			return;

@@ -7,23 +7,23 @@
 
 #define HISTORY "/var/lib/qarb/history"
 
-enum history_kind {
+enum past_changes_kind {
 	HISTORY_LAST,  /* the last change, unless that was an undo */
 	HISTORY_SETUP, /* the change that made qarb the device */
 };
 
 /* corosync.conf before and after a change. Both are NULL if the node knows of no such change. */
-struct history_change {
+struct past_changes_change {
 	const char *before, *after;
 	bool before_taken_over, after_taken_over; /* as in struct conf */
 };
 
 /* The texts are valid until the next call for this kind. */
-struct history_change history_find(enum history_kind kind);
+struct past_changes_change past_changes_find(enum past_changes_kind kind);
 /* Whether a dated copy has this arbiter.  in: word, as for conf_find_arbiter(). */
-bool history_had_arbiter(const char *word);
+bool past_changes_had_arbiter(const char *word);
 /* Remember a change that is made, and keep a dated copy of the old file. It can be repeated.
  * returns: whether it succeeded; the reason was printed. */
-bool history_add(const struct job *job);
+bool past_changes_add(const struct job *job);
 
 #endif

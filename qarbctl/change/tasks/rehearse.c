@@ -73,8 +73,8 @@ static const char *rehearse_once(const struct job *job, struct rehearsal *r)
 
 	memset(r, 0, sizeof(*r));
 	if (job->before.device == NODE_QDEVICE)
-		probe_qdevice(job, r->qdevice);
-	probe_qarbd(job, r->qarbd);
+		rehearsal_qdevice(job, r->qdevice);
+	rehearsal_qarbd(job, r->qarbd);
 	for (uint32_t i = 0; i < job->after.config.heuristics.count && why == NULL; i++)
 		why = rehearse_judge(job, r, i);
 	return why;
@@ -83,9 +83,9 @@ static const char *rehearse_once(const struct job *job, struct rehearsal *r)
 /* How long a split certainly waits for a run that begins at the loss of the token. */
 static uint32_t rehearse_split_waits_ms(const struct config *c)
 {
-	uint32_t sbd_ms = sbdfile_sync_limit_ms(NULL);
+	uint32_t sbd_ms = sbd_sync_limit_ms(NULL);
 
-	if (cibfence_decide(CIBFENCE_SAVED).fences_first)
+	if (fences_first_decide(FENCES_FIRST_SAVED).fences_first)
 		return c->policy.consensus_ms + min_u32(sbd_ms, STRETCH_MS);
 	return c->policy.consensus_ms +
 	       recheck_time_ms(&c->policy, fitness_run_ms(&c->heuristics), sbd_ms < STRETCH_MS);
@@ -135,10 +135,10 @@ static void rehearse_qarbd(const struct job *job)
 bool task_rehearse(const struct job *job)
 {
 	/* A takeover by the package has no other check. */
-	guard_require_takeover(job);
-	unitcheck_require(job);
+	harmful_settings_require_takeover(job);
+	unit_check_require(job);
 	if (!job_leaves(job))
 		rehearse_qarbd(job);
-	pending_rehearse(job);
+	unloaded_edits_rehearse(job);
 	return true;
 }

@@ -17,8 +17,8 @@ enum {
 
 static void reload_report(const char *const argv[])
 {
-	const char *code = strstr(change_output, "CS_ERR_");
-	const char *why = code != NULL ? code : change_output;
+	const char *code = strstr(local_output, "CS_ERR_");
+	const char *why = code != NULL ? code : local_output;
 
 	(void)command_refuse(COMMAND_FAILED, "%s %s failed: %.*s (see 'journalctl -u corosync')",
 			     argv[0], argv[1], (int)strcspn(why, "\n"), why);
@@ -28,8 +28,8 @@ static bool reload_run_tool(const char *const argv[])
 {
 	uint64_t end_ms = clock_now_ms() + RELOAD_WAIT_MS;
 
-	while (!change_run(argv, false)) {
-		if (strstr(change_output, "CS_ERR_TRY_AGAIN") == NULL || clock_now_ms() >= end_ms)
+	while (!local_run(argv, false)) {
+		if (strstr(local_output, "CS_ERR_TRY_AGAIN") == NULL || clock_now_ms() >= end_ms)
 			return false;
 		clock_sleep_ms(RELOAD_PAUSE_MS);
 	}
@@ -61,7 +61,7 @@ bool reload_usual_votes(const char *text)
 		return false;
 	/* Votequorum refuses a number that would end this node's quorum, or that is below the
 	 * members' votes. In both cases there is nothing to lower. */
-	if (reload_run_tool(argv) || strstr(change_output, "CS_ERR_INVALID_PARAM") != NULL)
+	if (reload_run_tool(argv) || strstr(local_output, "CS_ERR_INVALID_PARAM") != NULL)
 		return true;
 	reload_report(argv);
 	return false;

@@ -72,7 +72,7 @@ static int task_main(int argc, char **argv)
 	job_merge_flags(&job.flags, (uint32_t)flags);
 	__fpurge(stdin); /* the rest of the answer to the question */
 	job_read_texts(&job);
-	limit_fit(&job.before.cluster.policy);
+	corosync_timeout_fit(&job.before.cluster.policy);
 	return tasks[task].run(&job) ? COMMAND_DONE : COMMAND_FAILED;
 }
 
@@ -137,7 +137,7 @@ static struct child_options task_make_options(const struct task_call *call)
 	return (struct child_options){ .input_fd = job_write_texts(call->job),
 				       .timeout_ms = TASK_WAIT_MS,
 				       .slow_note = note,
-				       .interrupt = &change_signal,
+				       .interrupt = &local_signal,
 				       .grace_ms = call->interruptible ? 0 : TASK_WAIT_MS };
 }
 
@@ -179,7 +179,7 @@ static bool task_find_answer(const char *output, const char *const words[],
 static bool task_reaches_qarbctl(const struct ssh_login *login)
 {
 	static const char *const command[] = { "qarbctl", "--version", NULL };
-	const struct child_options o = { .timeout_ms = TASK_SPARE_MS, .interrupt = &change_signal };
+	const struct child_options o = { .timeout_ms = TASK_SPARE_MS, .interrupt = &local_signal };
 	char *output;
 	int code = child_run(ssh_command(login, command), &o, &output);
 

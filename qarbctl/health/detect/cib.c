@@ -53,7 +53,7 @@ static void check_watchdogs(struct health *h)
 static uint64_t digest_inputs(const char *cib)
 {
 	static const char *const files[] = { CTL_CONFIG, "/etc/default/sbd", "/etc/sysconfig/sbd" };
-	uint64_t digest = cibsim_digest(cib);
+	uint64_t digest = cibsimulate_digest(cib);
 	struct stat st;
 
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++)

@@ -136,7 +136,7 @@ void detect_no_status(struct health *h, const struct ctl_reply *reply)
 
 	if (reply->other_version)
 		PROBLEM_RAISE(h, OTHER_VERSION, 0);
-	else if (change_is_unfinished() && corosync_runs())
+	else if (unfinished_exists() && corosync_runs())
 		check_change(h);
 	else if ((stopped || reply->waits) && check_file(h))
 		return;

@@ -8,13 +8,13 @@
 
 /* Unfencing has the action "on". */
 #define PENDING_FENCINGS "//fence_event[@status='pending'][@action!='on'][@target=$node]"
-#define FENCINGS CRMSTATE_FENCINGS "[@target=$node]"
+#define FENCINGS CRM_MON_FENCINGS "[@target=$node]"
 /* The fence bridge reports a failure only until the next success, also if that is by hand. */
 #define FAILURE_CONFIRMED                                                                          \
-	"(" FENCINGS ")[1][" CRMSTATE_BY_HAND "] and "                                             \
-	"(" FENCINGS "[not(" CRMSTATE_BY_HAND ")])[1][@status='failed']"
+	"(" FENCINGS ")[1][" CRM_MON_BY_HAND "] and "                                              \
+	"(" FENCINGS "[not(" CRM_MON_BY_HAND ")])[1][@status='failed']"
 #define NODES_OFFLINE "/*/nodes/node[@online='false'][@unclean='false']"
-/* detect_devices() judges the fence devices. */
+/* detect_fence_devices() judges the fence devices. */
 #define INSTANCES                                                                                  \
 	"/*/resources//resource[@id=$resource][not(starts-with(@resource_agent, 'stonith:'))]"     \
 	"[@failed='false']"
@@ -32,9 +32,9 @@ static const struct takeover_action {
 static uint64_t member_named(const struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->members)
-		if (crmstate_holds(x, crmstate_root(x),
-				   status_text("/*/nodes/node[@id='%u'][@name=$node]",
-					       h->node[i].node_id)))
+		if (crm_mon_holds(x, crm_mon_root(x),
+				  status_text("/*/nodes/node[@id='%u'][@name=$node]",
+					      h->node[i].node_id)))
 			return slot_bit(i);
 	return 0;
 }
@@ -53,23 +53,23 @@ static bool is_down(const struct health *h, const char *resource)
 static void check_failure(struct health *h, xmlXPathContext *x, xmlNode *failure,
 			  const struct takeover_action *a)
 {
-	const char *resource = crmstate_text(
+	const char *resource = crm_mon_text(
 		x, failure, status_text("substring-before(@op_key, '_%s_0')", a->name));
-	const char *node = crmstate_text(x, failure, "@node");
+	const char *node = crm_mon_text(x, failure, "@node");
 	struct problem_facts facts = { .what = resource,
 				       .value = status_text("%s on %s", a->name, node) };
 	uint64_t member;
 
-	crmstate_set(x, "resource", resource);
-	crmstate_set(x, "node", node);
+	crm_mon_set(x, "resource", resource);
+	crm_mon_set(x, "node", node);
 	/* No failover goes to a node that is away, and a later attempt may have succeeded. */
-	if (!crmstate_holds(x, failure, "/*/nodes/node[@name=$node][@online='true']") ||
-	    crmstate_holds(x, failure, status_text("%s[node/@name=$node]", a->done)))
+	if (!crm_mon_holds(x, failure, "/*/nodes/node[@name=$node][@online='true']") ||
+	    crm_mon_holds(x, failure, status_text("%s[node/@name=$node]", a->done)))
 		return;
 	member = member_named(h, x);
 	if (is_down(h, resource))
 		verdict_count_exposed(h); /* Pacemaker may be repeating the action in vain. */
-	else if (!crmstate_holds(x, failure, a->done))
+	else if (!crm_mon_holds(x, failure, a->done))
 		return; /* The owner has switched it off. */
 	verdict_count_unchecked(h, is_down(h, resource) ? h->members : h->members & ~member);
 	facts.node = member != 0 ? &h->node[slot_first(member)] : NULL;
@@ -79,7 +79,7 @@ static void check_failure(struct health *h, xmlXPathContext *x, xmlNode *failure
 static void check_failures(struct health *h, xmlXPathContext *x, const struct takeover_action *a)
 {
 	int count;
-	xmlXPathObject *found = crmstate_select(
+	xmlXPathObject *found = crm_mon_select(
 		x, status_text("/*/failures/failure[@task='%s']", a->name), &count);
 
 	for (int i = 0; i < count; i++)
@@ -90,25 +90,25 @@ static void check_failures(struct health *h, xmlXPathContext *x, const struct ta
 /* The end of a fencing is rounded down to a second. */
 static void check_fenced(struct health *h, xmlXPathContext *x, struct health_node *n)
 {
-	long long end_s = crmstate_end_s(x, crmstate_root(x), FENCINGS "[@status='success']");
+	long long end_s = crm_mon_end_s(x, crm_mon_root(x), FENCINGS "[@status='success']");
 	long long ago_s = time(NULL) - end_s - 1;
 
 	if (end_s != 0)
 		health_note_fenced(h, n, ago_s > 0 ? (uint64_t)ago_s * 1000 : 0);
 }
 
-/* A node that has rejoined is fenced all the same. health_foresee() names the missing ones. */
+/* A node that has rejoined is fenced all the same. next_event_describe() names the missing ones. */
 static void check_fencings(struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->members | h->missing) {
 		const char *path = status_text("/*/nodes/node[@id='%u']/@name", h->node[i].node_id);
 
-		crmstate_set(x, "node", crmstate_text(x, crmstate_root(x), path));
-		if (crmstate_holds(x, crmstate_root(x), FAILURE_CONFIRMED))
+		crm_mon_set(x, "node", crm_mon_text(x, crm_mon_root(x), path));
+		if (crm_mon_holds(x, crm_mon_root(x), FAILURE_CONFIRMED))
 			health_raise_failed_fencing(h, i, PROBLEM_FENCING_FAILED);
 		if ((h->missing & slot_bit(i)) != 0) {
 			check_fenced(h, x, &h->node[i]);
-		} else if (crmstate_holds(x, crmstate_root(x), PENDING_FENCINGS)) {
+		} else if (crm_mon_holds(x, crm_mon_root(x), PENDING_FENCINGS)) {
 			h->node[i].note = "is being fenced";
 			PROBLEM_RAISE(h, FENCING_PENDING, .node = &h->node[i]);
 			verdict_count_leaving(h, slot_bit(i));
@@ -120,8 +120,8 @@ static void check_fencings(struct health *h, xmlXPathContext *x)
 static void check_missing(struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->missing)
-		if (crmstate_holds(x, crmstate_root(x),
-				   status_text(NODES_OFFLINE "[@id='%u']", h->node[i].node_id)))
+		if (crm_mon_holds(x, crm_mon_root(x),
+				  status_text(NODES_OFFLINE "[@id='%u']", h->node[i].node_id)))
 			verdict_count_offline(h, slot_bit(i));
 }
 
@@ -133,7 +133,7 @@ static void check_unlisted(struct health *h, xmlXPathContext *x)
 
 	for (uint32_t i = 0; i < h->s->node_count; i++)
 		path = status_text("%s[@id!='%u']", path, h->node[i].node_id);
-	name = crmstate_text(x, crmstate_root(x), status_text("%s/@name", path));
+	name = crm_mon_text(x, crm_mon_root(x), status_text("%s/@name", path));
 	if (name[0] != 0)
 		PROBLEM_RAISE(h, UNLISTED_UNCLEAN, .what = name,
 			      .value = status_text("make sure that %s runs no service, and run "
@@ -141,9 +141,9 @@ static void check_unlisted(struct health *h, xmlXPathContext *x)
 						   name, name));
 }
 
-void detect_actions(struct health *h)
+void detect_failed_actions(struct health *h)
 {
-	xmlXPathContext *x = health_sees_pacemaker(h) ? crmstate_open(h) : NULL;
+	xmlXPathContext *x = health_sees_pacemaker(h) ? crm_mon_open(h) : NULL;
 
 	if (x == NULL)
 		return;

@@ -21,17 +21,17 @@ static struct answers {
 } answers;
 
 /* returns: as ban_missing(). */
-static uint64_t ban(const struct cibusage_cluster *c, enum cibobstacle_kind kind, const char *id,
+static uint64_t ban(const struct cibservices_cluster *c, enum cibobstacle_kind kind, const char *id,
 		    uint32_t node_id)
 {
 	if (c != NULL)
 		cibobstacle_add_reported(c, kind, id, node_id);
-	return cibsim_digest(status_text("%d %u %s", (int)kind, node_id, id));
+	return cibsimulate_digest(status_text("%d %u %s", (int)kind, node_id, id));
 }
 
 /* Ban each resource from the nodes that could not start it.  in: c, or NULL for only the result.
  * returns: a number that changes with these bans. */
-static uint64_t ban_missing(const struct health *h, const struct cibusage_cluster *c)
+static uint64_t ban_missing(const struct health *h, const struct cibservices_cluster *c)
 {
 	uint64_t digest = 0;
 
@@ -61,7 +61,7 @@ static void ask_about_each(struct cibloss_cluster *cluster, const struct members
 
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t digest = cibsim_digest(cib) + ban_missing(h, NULL);
+	uint64_t digest = cibsimulate_digest(cib) + ban_missing(h, NULL);
 	uint64_t drbd_digest;
 	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
 			     clock_now_ms() < answers.until_ms;
@@ -165,7 +165,7 @@ static void check_cib(struct health *h, const char *cib, const struct members *n
 		renew_answers(h, cib, nodes);
 	if (answers.failure != NULL)
 		health_raise_unchecked(h, answers.failure);
-	detect_devices(h, cib);
+	detect_fence_devices(h, cib);
 	for (uint32_t k = 0; k < nodes->count; k++)
 		FOR_EACH_SLOT (i, h->members)
 			if (h->node[i].node_id == nodes->node_id[k])

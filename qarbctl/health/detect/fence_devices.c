@@ -9,33 +9,33 @@
 /* The devices for one node. */
 struct survey {
 	struct health *h;
-	const struct cibusage_cluster *c;
+	const struct cibservices_cluster *c;
 	const xmlNode *failed; /* one that has failed on another member, or NULL */
 	const char *failure;   /* how */
 	bool doubtful;	       /* one has failed on any member, and runs nowhere */
 };
 
-static bool runs_anywhere(const struct cibusage_cluster *c, const xmlNode *device)
+static bool runs_anywhere(const struct cibservices_cluster *c, const xmlNode *device)
 {
-	char guest[CIBUSAGE_ID_SIZE];
+	char guest[CIBSERVICES_ID_SIZE];
 	bool standby;
 
 	for (CIBXML_EACH(state, c->status, "node_state")) {
-		if (!cibactive_is_member(state))
+		if (!cibrunning_is_member(state))
 			continue;
-		for (CIBXML_EACH(history, cibusage_histories(state), "lrm_resource"))
-			if (cibusage_resource(c, cibxml_id(history), guest) == device &&
-			    cibusage_role(c, device, history, &standby) == ROLE_STARTED)
+		for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource"))
+			if (cibservices_resource(c, cibxml_id(history), guest) == device &&
+			    cibservices_role(c, device, history, &standby) == ROLE_STARTED)
 				return true;
 	}
 	return false;
 }
 
 /* A device may be stopped only because its node is away. Then that node is the problem. */
-static bool pacemaker_may_start(const struct health *h, const struct cibusage_cluster *c,
+static bool pacemaker_may_start(const struct health *h, const struct cibservices_cluster *c,
 				const xmlNode *device)
 {
-	if (h->s->arb.evict.maintenance || cibusage_unmanaged(c, device))
+	if (h->s->arb.evict.maintenance || cibservices_unmanaged(c, device))
 		return false;
 	/* Pacemaker is still at work. */
 	if (health_has(h, PROBLEM_RESOURCE_STARTING))
@@ -46,21 +46,21 @@ static bool pacemaker_may_start(const struct health *h, const struct cibusage_cl
 /* returns: the last operation of the device that has failed on this node, or NULL. */
 static const xmlNode *last_failure(const xmlNode *state, const xmlNode *device)
 {
-	const xmlNode *history = cibusage_child_with(cibusage_histories(state), "lrm_resource",
-						     "id", cibxml_id(device));
+	const xmlNode *history = cibservices_child_with(cibservices_histories(state),
+							"lrm_resource", "id", cibxml_id(device));
 
-	return cibusage_child_with(history, "lrm_rsc_op", "id",
-				   status_text("%s_last_failure_0", cibxml_id(device)));
+	return cibservices_child_with(history, "lrm_rsc_op", "id",
+				      status_text("%s_last_failure_0", cibxml_id(device)));
 }
 
 /* A failed monitor stays in the history after a restart that has cured it.
  * returns: the words for {value}, or NULL if the device has not failed on this node. */
-static const char *failure_on(const struct health *h, const struct cibusage_cluster *c,
+static const char *failure_on(const struct health *h, const struct cibservices_cluster *c,
 			      const xmlNode *state, const xmlNode *device)
 {
-	if (!cibactive_is_member(state))
+	if (!cibrunning_is_member(state))
 		return NULL;
-	if (cibactive_start_failed(c, state, device))
+	if (cibrunning_start_failed(c, state, device))
 		return "to start";
 	if (cibvalue_number(cibxml_attribute(last_failure(state, device), "interval"), 0) != 0 &&
 	    !runs_anywhere(c, device) && pacemaker_may_start(h, c, device))
@@ -68,7 +68,7 @@ static const char *failure_on(const struct health *h, const struct cibusage_clus
 	return NULL;
 }
 
-static const char *failure_anywhere(const struct health *h, const struct cibusage_cluster *c,
+static const char *failure_anywhere(const struct health *h, const struct cibservices_cluster *c,
 				    const xmlNode *device)
 {
 	const char *failure = NULL;
@@ -83,20 +83,20 @@ static const char *failure_anywhere(const struct health *h, const struct cibusag
  * repair. crm_mon does not name the device of a fencing. */
 static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, long long since_s)
 {
-	xmlXPathContext *x = crmstate_open(h);
+	xmlXPathContext *x = crm_mon_open(h);
 	xmlXPathObject *found;
 	bool fenced = false;
 	int count;
 
 	if (x == NULL)
 		return false;
-	found = crmstate_select(
-		x, CRMSTATE_FENCINGS "[@status='success'][not(" CRMSTATE_BY_HAND ")]", &count);
+	found = crm_mon_select(x, CRM_MON_FENCINGS "[@status='success'][not(" CRM_MON_BY_HAND ")]",
+			       &count);
 	for (int i = 0; i < count && !fenced; i++) {
 		xmlNode *event = found->nodesetval->nodeTab[i];
 
-		fenced = crmstate_end_s(x, event, ".") > since_s &&
-			 cibdevice_covers(d, crmstate_text(x, event, "@target")) != CIBDEVICE_NO;
+		fenced = crm_mon_end_s(x, event, ".") > since_s &&
+			 cibdevice_covers(d, crm_mon_text(x, event, "@target")) != CIBDEVICE_NO;
 	}
 	xmlXPathFreeObject(found);
 	xmlXPathFreeContext(x);
@@ -106,12 +106,12 @@ static bool may_have_fenced_since(struct health *h, const struct cibdevice *d, l
 static bool device_works(const struct cibdevice *d, const xmlNode *node, void *user)
 {
 	struct survey *s = user;
-	const xmlNode *state = cibusage_child_with(s->c->status, "node_state", "id",
-						   cibxml_id(node));
+	const xmlNode *state = cibservices_child_with(s->c->status, "node_state", "id",
+						      cibxml_id(node));
 	const char *failure = failure_on(s->h, s->c, state, d->rsc);
 	const char *at = cibxml_attribute(last_failure(state, d->rsc), "last-rc-change");
 
-	if (!cibactive_is_member(state))
+	if (!cibrunning_is_member(state))
 		return false;
 	if (cibdevice_is_disabled(d))
 		return true;
@@ -124,7 +124,7 @@ static bool device_works(const struct cibdevice *d, const xmlNode *node, void *u
 	return may_have_fenced_since(s->h, d, cibvalue_number(at, INT64_MAX));
 }
 
-static void check_node(struct health *h, const struct cibusage_cluster *c, uint8_t i)
+static void check_node(struct health *h, const struct cibservices_cluster *c, uint8_t i)
 {
 	const struct health_node *n = &h->node[i];
 	const xmlNode *nodes = cibxml_child(c->configuration, "nodes");
@@ -132,7 +132,8 @@ static void check_node(struct health *h, const struct cibusage_cluster *c, uint8
 	const struct cibfencer_question q = {
 		.ids = c->ids,
 		.configuration = c->configuration,
-		.target = cibusage_child_with(nodes, "node", "id", status_text("%u", n->node_id)),
+		.target = cibservices_child_with(nodes, "node", "id",
+						 status_text("%u", n->node_id)),
 		.works = device_works,
 		.user = &s,
 	};
@@ -183,7 +184,7 @@ static bool lacks_monitor(const struct cibdevice *d)
 	return true;
 }
 
-static void check_device(struct health *h, const struct cibusage_cluster *c, const xmlNode *rsc)
+static void check_device(struct health *h, const struct cibservices_cluster *c, const xmlNode *rsc)
 {
 	const struct cibdevice d = { c->ids, c->configuration, rsc };
 	const char *failure = failure_anywhere(h, c, rsc);
@@ -203,13 +204,13 @@ static void check_device(struct health *h, const struct cibusage_cluster *c, con
 	}
 }
 
-void detect_devices(struct health *h, const char *text)
+void detect_fence_devices(struct health *h, const char *text)
 {
 	xmlNode *cib = cibxml_parse(text);
-	struct cibusage_cluster c;
+	struct cibservices_cluster c;
 	const xmlNode *resources;
 
-	cibusage_open(&c, cib);
+	cibservices_open(&c, cib);
 	if (h->s->arb.evict.fencing_enabled)
 		FOR_EACH_SLOT (i, h->members)
 			check_node(h, &c, i);
@@ -217,6 +218,6 @@ void detect_devices(struct health *h, const char *text)
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
 		if (cibdevice_is(c.ids, n))
 			check_device(h, &c, n);
-	cibusage_close(&c);
+	cibservices_close(&c);
 	cibxml_free(cib);
 }

@@ -10,7 +10,7 @@ const enum problem_id problem_of_harm[HARM_COUNT] = {
 #undef HARM
 };
 
-void detect_harm(struct health *h)
+void detect_harmful_settings(struct health *h)
 {
 	struct harm_facts facts = { .items = health_file()->items,
 				    .config = health_file()->config };

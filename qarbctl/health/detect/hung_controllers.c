@@ -24,7 +24,7 @@ static bool may_ask(const struct health *h)
 	xmlNode *cib = text != NULL ? cibxml_parse(text) : NULL;
 	const xmlNode *configuration = cibxml_child(cib, "configuration");
 	xmlHashTable *ids = cibxml_index(configuration);
-	bool may = cib != NULL && !cibfence_has_diskless_sbd(ids, configuration);
+	bool may = cib != NULL && !fences_first_has_diskless_sbd(ids, configuration);
 
 	xmlHashFree(ids, NULL);
 	cibxml_free(cib);
@@ -45,7 +45,7 @@ void detect_hangs(struct health *h)
 	}
 }
 
-void detect_controllers(struct health *h, const char *const names[NODES_MAX])
+void detect_hung_controllers(struct health *h, const char *const names[NODES_MAX])
 {
 	static uint64_t hung, keep_until_ms;
 

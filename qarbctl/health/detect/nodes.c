@@ -105,7 +105,7 @@ static enum problem_id problem_of_unable(enum unable unable)
 static const char *detail_of_unable(const struct health *h, const struct health_node *n,
 				    enum unable unable)
 {
-	const char *wait = n == h->this_node && !h->s->arb.quorate ? startwait_reason() : NULL;
+	const char *wait = n == h->this_node && !h->s->arb.quorate ? boot_wait_reason() : NULL;
 
 	return wait != NULL ? wait : status_unable(unable);
 }
@@ -270,6 +270,6 @@ void detect_nodes(struct health *h)
 			      .what = "a node has release 0.5.0 and may serve alone: upgrade it");
 	else if (a->reason == REASON_COLD_START)
 		raise_cold_start(h);
-	else if (a->quorate && h->missing != 0 && startwait_reason() != NULL)
-		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = startwait_reason());
+	else if (a->quorate && h->missing != 0 && boot_wait_reason() != NULL)
+		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = boot_wait_reason());
 }

@@ -55,7 +55,7 @@ static uint64_t outdated_and_absent(const struct health *h)
 	return nodes & ~h->members;
 }
 
-void detect_absent(struct health *h)
+void detect_nodes_off(struct health *h)
 {
 	for (uint32_t i = 0; i < h->s->node_count; i++) {
 		const struct problem_facts f = { .node = &h->node[i],
@@ -78,7 +78,7 @@ bool health_has_usual_quorum(const struct health *h)
 	if (h->missing == 0)
 		return true;
 	ignored.count = ignored.votes = 0;
-	if (confile_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
+	if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
 	    config_parse(&items, &usual, &ignored) != RC_OK)
 		return device;
 	return votes_suffice(&usual, &h->s->arb.view.members, device);

@@ -77,7 +77,7 @@ static void check_answer(struct health *h, const struct inquiry *p, uint8_t i)
 		PROBLEM_RAISE(h, NODE_UNCHECKED, .node = n, .detail = gap);
 }
 
-void detect_peers(struct health *h)
+void detect_other_nodes(struct health *h)
 {
 	const struct inquiry *p = inquiry_await(h);
 

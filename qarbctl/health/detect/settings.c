@@ -90,7 +90,7 @@ void detect_paths(struct health *h)
 	if (!h->s->arb.policy.end_consensus || h->verdict != HEALTH_HEALTHY)
 		return;
 	problems.count = 0;
-	found = patient_check_running(&problems);
+	found = end_consensus_check_running(&problems);
 	if (found.cannot_end)
 		PROBLEM_RAISE(h, NO_FORCE_GATHER, 0);
 	/* The line about the path is the last one. */

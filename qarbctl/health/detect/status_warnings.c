@@ -84,9 +84,9 @@ static void raise_fact(struct health *h, const struct fact *fact)
 	problem_raise(h, id, &f);
 }
 
-void detect_facts(struct health *h)
+void detect_status_warnings(struct health *h)
 {
-	const struct facts *facts = statusfacts_collect(h->s);
+	const struct facts *facts = facts_collect(h->s);
 
 	for (uint32_t i = 0; i < facts->count; i++)
 		if (problem_of[facts->fact[i].kind] != PROBLEM_NO_VOTE)

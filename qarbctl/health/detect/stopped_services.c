@@ -10,7 +10,7 @@
 enum { OTHERS_NAMED_MAX = 5 };
 
 /* The scheduler's answer is kept while the CIB stays the same. */
-static struct cibdown answer;
+static struct cibstopped answer;
 static struct {
 	uint64_t digest, until_ms;
 	const char *failure; /* of any simulation, or NULL */
@@ -20,7 +20,7 @@ static struct {
 /* The part of that answer that crm_mon does not contradict. */
 static struct {
 	size_t count;
-	struct cibdown_resource *resource;
+	struct cibstopped_resource *resource;
 	const char **names;
 	bool in_maintenance;
 	bool complete; /* no service was left out because its state is not known */
@@ -28,16 +28,16 @@ static struct {
 
 static void renew_answer(const char *cib)
 {
-	uint64_t digest = cibsim_digest(cib);
+	uint64_t digest = cibsimulate_digest(cib);
 	struct cibloss_cluster cluster;
 
 	if (digest == asked.digest && clock_now_ms() < asked.until_ms)
 		return;
 	free(answer.resource);
 	cibloss_open(&cluster, cib, SCHEDULER_LIMIT_MS);
-	answer = cibdown_find(&cluster);
-	asked.has_status = cibusage_child_with(cluster.live.c.status, "node_state", "join",
-					       "member") != NULL;
+	answer = cibstopped_find(&cluster);
+	asked.has_status = cibservices_child_with(cluster.live.c.status, "node_state", "join",
+						  "member") != NULL;
 	asked.digest = digest;
 	asked.failure = cluster.failure;
 	asked.until_ms = scheduler_keep_until_ms(&cluster);
@@ -60,14 +60,14 @@ static void renew_answer(const char *cib)
 
 static bool shows(xmlXPathContext *x, const char *path)
 {
-	return crmstate_holds(x, crmstate_root(x), path);
+	return crm_mon_holds(x, crm_mon_root(x), path);
 }
 
 /* The scheduler is asked only about members, but an unmanaged service outlasts the cluster on its
  * node.  in and out: r.  returns: whether it is known to be down. */
-static bool confirm(xmlXPathContext *x, struct cibdown_resource *r)
+static bool confirm(xmlXPathContext *x, struct cibstopped_resource *r)
 {
-	crmstate_set(x, "resource", r->id);
+	crm_mon_set(x, "resource", r->id);
 	if (shows(x, r->role == ROLE_PROMOTED ? RUNNING "[" IS_PROMOTED "]"
 					      : RUNNING "[" IS_STARTED "]"))
 		return false;
@@ -79,8 +79,8 @@ static bool confirm(xmlXPathContext *x, struct cibdown_resource *r)
 		return false;
 	}
 	/* The simulations leave maintenance mode out. */
-	if (r->kind == CIBDOWN_STARTING) {
-		r->kind = CIBDOWN_STOPPED;
+	if (r->kind == CIBSTOPPED_STARTING) {
+		r->kind = CIBSTOPPED_STOPPED;
 		down.in_maintenance = true;
 	}
 	return true;
@@ -89,7 +89,7 @@ static bool confirm(xmlXPathContext *x, struct cibdown_resource *r)
 /* Fill `down` from the scheduler's answer. */
 static void list_down(struct health *h)
 {
-	xmlXPathContext *x = answer.count != 0 ? crmstate_open(h) : NULL;
+	xmlXPathContext *x = answer.count != 0 ? crm_mon_open(h) : NULL;
 
 	free(down.resource);
 	free((void *)down.names);
@@ -101,7 +101,7 @@ static void list_down(struct health *h)
 	if (down.resource == NULL || down.names == NULL)
 		abort();
 	for (size_t i = 0; i < answer.count; i++) {
-		struct cibdown_resource *r = &down.resource[down.count];
+		struct cibstopped_resource *r = &down.resource[down.count];
 
 		*r = answer.resource[i];
 		if (x == NULL && h->s->arb.evict.maintenance)
@@ -129,7 +129,7 @@ static const char *others_text(size_t first)
 	return count != 0 ? status_text(" (also down: %s)", names) : "";
 }
 
-static const char *cause_of_stop(const struct health *h, const struct cibdown_resource *r)
+static const char *cause_of_stop(const struct health *h, const struct cibstopped_resource *r)
 {
 	const char *obstacle = scheduler_obstacle_text(&r->obstacle);
 
@@ -148,14 +148,14 @@ static const char *cause_of_stop(const struct health *h, const struct cibdown_re
 
 static void raise_first_of_kind(struct health *h, size_t first)
 {
-	const struct cibdown_resource *r = &down.resource[first];
+	const struct cibstopped_resource *r = &down.resource[first];
 	struct problem_facts facts = { .what = r->id,
 				       .value = r->role == ROLE_PROMOTED ? "promoted" : "started",
 				       .others = others_text(first) };
 
-	if (r->kind == CIBDOWN_FAILED) {
+	if (r->kind == CIBSTOPPED_FAILED) {
 		problem_raise(h, PROBLEM_RESOURCE_DOWN, &facts);
-	} else if (r->kind == CIBDOWN_STOPPED) {
+	} else if (r->kind == CIBSTOPPED_STOPPED) {
 		facts.detail = cause_of_stop(h, r);
 		problem_raise(h, PROBLEM_RESOURCE_STOPPED, &facts);
 	} else {
@@ -163,9 +163,9 @@ static void raise_first_of_kind(struct health *h, size_t first)
 	}
 }
 
-void detect_outage(struct health *h)
+void detect_stopped_services(struct health *h)
 {
-	bool raised[CIBDOWN_KINDS] = { false };
+	bool raised[CIBSTOPPED_KINDS] = { false };
 	const char *cib = health_sees_services(h) ? health_cib(h) : NULL;
 
 	/* Later detectors report why the CIB cannot be read. */
@@ -179,12 +179,12 @@ void detect_outage(struct health *h)
 	list_down(h);
 	verdict_list_down(h, down.names, (uint32_t)down.count, down.complete);
 	for (size_t i = 0; i < down.count; i++) {
-		const struct cibdown_resource *r = &down.resource[i];
+		const struct cibstopped_resource *r = &down.resource[i];
 
 		if (!raised[r->kind])
 			raise_first_of_kind(h, i);
 		raised[r->kind] = true;
-		if (r->kind != CIBDOWN_STARTING && !r->pinned)
+		if (r->kind != CIBSTOPPED_STARTING && !r->pinned)
 			verdict_count_outage(h);
 	}
 	if (asked.failure != NULL)

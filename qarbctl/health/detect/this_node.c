@@ -100,11 +100,11 @@ static void check_unit(struct health *h)
 		PROBLEM_RAISE(h, NOT_ENABLED, .node = h->this_node);
 }
 
-void detect_local(struct health *h)
+void detect_this_node(struct health *h)
 {
 	if (!health_has(h, PROBLEM_CONFIG_REFUSED) && health_file()->error != NULL)
 		PROBLEM_RAISE(h, FILE_INVALID, .detail = health_file()->error);
-	detect_harm(h);
+	detect_harmful_settings(h);
 	check_bridge(h);
 	if (h->verdict == HEALTH_HEALTHY)
 		check_unit(h);

@@ -47,10 +47,10 @@ static void check_alone(struct health *h)
 
 void health_mark_change(struct health *h)
 {
-	h->change_unfinished = change_is_unfinished();
+	h->change_unfinished = unfinished_exists();
 }
 
-void detect_change(struct health *h)
+void detect_unfinished_change(struct health *h)
 {
 	check_alone(h);
 	if (h->change_unfinished)
@@ -66,7 +66,7 @@ void detect_taker(struct health *h)
 	uint32_t taker = 0;
 
 	if (status_current(h->s) || health_has(h, PROBLEM_ALONE))
-		return; /* detect_change() has seen what there is to see */
+		return; /* detect_unfinished_change() has seen what there is to see */
 	if ((h->members & ~h->self) == 0 || health_file()->config == NULL)
 		return;
 	if (child_run(argv, &options, &list) >= 0)

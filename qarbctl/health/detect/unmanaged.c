@@ -20,8 +20,8 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 	FOR_EACH_SLOT (i, h->members) {
 		struct health_node *n = &h->node[i];
 
-		if (!crmstate_holds(x, crmstate_root(x),
-				    status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
+		if (!crm_mon_holds(x, crm_mon_root(x),
+				   status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
 			continue;
 		found |= slot_bit(i);
 		/* Otherwise it runs no service, and detect_nodes() has named it. */
@@ -51,7 +51,7 @@ static void check_peer(struct health *h, xmlXPathContext *x)
 			const char *path = status_text("/*/nodes/node[@id='%u'][%s]",
 						       h->node[i].node_id, states[k].condition);
 
-			if (crmstate_holds(x, crmstate_root(x), path)) {
+			if (crm_mon_holds(x, crm_mon_root(x), path)) {
 				health_raise_unable(h, i, states[k].unable);
 				break;
 			}
@@ -64,26 +64,26 @@ static void check_controllers(struct health *h, xmlXPathContext *x)
 	const char *names[NODES_MAX] = { 0 };
 
 	FOR_EACH_SLOT (i, h->members)
-		names[i] = crmstate_text(x, crmstate_root(x),
-					 status_text(NODES_JOINED "[@id='%u']/@name",
-						     h->node[i].node_id));
-	detect_controllers(h, names);
+		names[i] = crm_mon_text(x, crm_mon_root(x),
+					status_text(NODES_JOINED "[@id='%u']/@name",
+						    h->node[i].node_id));
+	detect_hung_controllers(h, names);
 }
 
 static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *service,
 			    uint64_t in_maintenance)
 {
-	const char *name = crmstate_text(x, service, "@id");
+	const char *name = crm_mon_text(x, service, "@id");
 
 	FOR_EACH_SLOT (i, h->members) {
 		const struct problem_facts facts = { .node = &h->node[i], .what = name };
 
-		if (!crmstate_holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
+		if (!crm_mon_holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
 			continue;
 		verdict_depends_on(h, slot_bit(i));
 		if ((in_maintenance & slot_bit(i)) != 0)
 			continue;
-		if (crmstate_holds(x, service, "@failed='true' and @blocked='true'"))
+		if (crm_mon_holds(x, service, "@failed='true' and @blocked='true'"))
 			problem_raise(h, PROBLEM_RESOURCE_BLOCKED, &facts);
 		else
 			problem_raise(h, PROBLEM_RESOURCE_UNMANAGED, &facts);
@@ -92,8 +92,8 @@ static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *servi
 
 static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char *services)
 {
-	return crmstate_holds(x, crmstate_root(x),
-			      status_text("%s[node/@id='%u']", services, n->node_id));
+	return crm_mon_holds(x, crm_mon_root(x),
+			     status_text("%s[node/@id='%u']", services, n->node_id));
 }
 
 /* Beside corosync-qdevice no weight counts, and that of the peer is not even known. */
@@ -125,7 +125,7 @@ static void check_state(struct health *h, xmlXPathContext *x)
 {
 	uint64_t in_maintenance = check_nodes(h, x);
 	int count;
-	xmlXPathObject *found = crmstate_select(x, SERVICES "[@managed='false']", &count);
+	xmlXPathObject *found = crm_mon_select(x, SERVICES "[@managed='false']", &count);
 
 	/* In a larger cluster, a node may be meant to run only corosync. */
 	if (h->s->node_count == 2)
@@ -137,15 +137,15 @@ static void check_state(struct health *h, xmlXPathContext *x)
 		check_unmanaged(h, x, found->nodesetval->nodeTab[i], in_maintenance);
 	/* Some services are left unmanaged on purpose. That is no emergency while others fail
 	 * over. */
-	if (count != 0 && !crmstate_holds(x, crmstate_root(x), SERVICES "[@managed='true']"))
+	if (count != 0 && !crm_mon_holds(x, crm_mon_root(x), SERVICES "[@managed='true']"))
 		verdict_count_exposed(h);
 	xmlXPathFreeObject(found);
 	check_winner(h, x);
 }
 
-void detect_resources(struct health *h)
+void detect_unmanaged(struct health *h)
 {
-	xmlXPathContext *x = health_may_ask_pacemaker(h) ? crmstate_open(h) : NULL;
+	xmlXPathContext *x = health_may_ask_pacemaker(h) ? crm_mon_open(h) : NULL;
 
 	if (x != NULL)
 		check_state(h, x);

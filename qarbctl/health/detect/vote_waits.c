@@ -48,7 +48,7 @@ uint64_t health_late_write_ms(const struct health *h, uint32_t k)
 	return status_left(h->s, d->write_failed_ms + h->s->arb.policy.late_ms);
 }
 
-void detect_waits(struct health *h)
+void detect_vote_waits(struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
 	const struct disk_status *d = &a->disk[0];

@@ -20,75 +20,77 @@ enum { SYNC_LEAST_MS = 750 }; /* below the shortest timeout of a watchdog */
 
 /* Release 1.0.0 writes the first word. After a downgrade, any other word makes it wait in full, and
  * it replaces that word, so no pact outlasts the downgrade. */
-static const char *const pairmap_pact_words[] = {
+static const char *const cmap_pair_pact_words[] = {
 	[SBD_PACT_NONE] = "current",
 	[SBD_PACT_BOUND] = "sbd-bound",
 	[SBD_PACT_AGREED] = "sbd",
 };
 
-void pairmap_recall(struct pairmap *map, struct shm *m)
+void cmap_pair_recall(struct cmap_pair *map, struct shm *m)
 {
 	char word[NAME_SIZE];
 
-	if (statefile_read(STATE_DIR, PAIRMAP_PEER_FILE, word, sizeof(word)) != RC_OK)
+	if (statefile_read(STATE_DIR, CMAP_PAIR_PEER_FILE, word, sizeof(word)) != RC_OK)
 		return;
-	for (uint32_t pact = 0; pact < ARRAY_SIZE(pairmap_pact_words); pact++)
-		if (strcmp(word, pairmap_pact_words[pact]) == 0)
+	for (uint32_t pact = 0; pact < ARRAY_SIZE(cmap_pair_pact_words); pact++)
+		if (strcmp(word, cmap_pair_pact_words[pact]) == 0)
 			map->sbd_pact = pact;
 	/* After a restart of the service alone, the decider has the newer one. */
 	if (LATEST_COUNT(&m->config) == 0)
 		atomic_store(&m->sbd_pact, map->sbd_pact);
 }
 
-static void pairmap_store(uint32_t pact)
+static void cmap_pair_store(uint32_t pact)
 {
-	if (statefile_write(STATE_DIR, PAIRMAP_PEER_FILE, pairmap_pact_words[pact]) != RC_OK)
-		log_warning(STATE_DIR "/" PAIRMAP_PEER_FILE
+	if (statefile_write(STATE_DIR, CMAP_PAIR_PEER_FILE, cmap_pair_pact_words[pact]) != RC_OK)
+		log_warning(STATE_DIR "/" CMAP_PAIR_PEER_FILE
 				      " cannot be written: the next start will "
 				      "not know whether sbd covers both nodes");
 }
 
-bool pairmap_follow(struct pairmap *map, const struct shm *m)
+bool cmap_pair_follow(struct cmap_pair *map, const struct shm *m)
 {
-	struct pairmap before = *map;
+	struct cmap_pair before = *map;
 
 	map->timeouts = atomic_load(&m->pair_timeouts);
 	map->sbd_pact = atomic_load(&m->sbd_pact);
 	if (map->sbd_pact != before.sbd_pact)
-		pairmap_store(map->sbd_pact);
+		cmap_pair_store(map->sbd_pact);
 	return map->timeouts != before.timeouts;
 }
 
 /* returns: the time that votequorum has now. */
-static uint32_t pairmap_time(const struct config_items *items, enum config_key_id id)
+static uint32_t cmap_pair_time(const struct config_items *items, enum config_key_id id)
 {
-	return confmap_number(items, config_keys[id].name, config_keys[id].fallback);
+	return cmap_config_number(items, config_keys[id].name, config_keys[id].fallback);
 }
 
 /* Until a new daemon has met its peer, it goes on with the choice of the previous one. */
-static enum pair_timeouts pairmap_timeouts(const struct pairmap *map,
-					   const struct config_items *items, const struct policy *y)
+static enum pair_timeouts cmap_pair_timeouts(const struct cmap_pair *map,
+					     const struct config_items *items,
+					     const struct policy *y)
 {
 	if (map->timeouts != PAIR_TIMEOUTS_AS_THEY_ARE)
 		return (enum pair_timeouts)map->timeouts;
-	if (pairmap_time(items, KEY_sync_timeout_ms) <= y->sync_timeout_ms)
+	if (cmap_pair_time(items, KEY_sync_timeout_ms) <= y->sync_timeout_ms)
 		return PAIR_TIMEOUTS_SHORT_SYNC;
 	if (map->sbd_pact == SBD_PACT_AGREED)
 		return PAIR_TIMEOUTS_SBD;
-	if (pairmap_time(items, KEY_timeout_ms) == y->dead_ms / 2)
+	if (cmap_pair_time(items, KEY_timeout_ms) == y->dead_ms / 2)
 		return PAIR_TIMEOUTS_SHORT_TIMEOUT;
 	return PAIR_TIMEOUTS_LONG;
 }
 
-void pairmap_choose(const struct pairmap *map, const struct config_items *items, struct config *c)
+void cmap_pair_choose(const struct cmap_pair *map, const struct config_items *items,
+		      struct config *c)
 {
 	struct policy *y = &c->policy;
-	uint32_t limit_ms = max_u32(sbdfile_sync_limit_ms(NULL), SYNC_LEAST_MS);
+	uint32_t limit_ms = max_u32(sbd_sync_limit_ms(NULL), SYNC_LEAST_MS);
 	enum pair_timeouts timeouts;
 
 	y->sync_timeout_ms += recheck_time_ms(y, fitness_run_ms(&c->heuristics),
 					      limit_ms < QNETD_LONG_SYNC_MS);
-	timeouts = pairmap_timeouts(map, items, y);
+	timeouts = cmap_pair_timeouts(map, items, y);
 	if (timeouts == PAIR_TIMEOUTS_SBD)
 		y->sync_timeout_ms = max_u32(y->sync_timeout_ms, QNETD_SBD_SYNC_MS);
 	else if (timeouts != PAIR_TIMEOUTS_SHORT_SYNC)
@@ -98,22 +100,22 @@ void pairmap_choose(const struct pairmap *map, const struct config_items *items,
 		y->timeout_ms = y->dead_ms / 2;
 }
 
-static bool pairmap_set_time(const struct config_items *items, enum config_key_id id, uint32_t ms)
+static bool set_time(const struct config_items *items, enum config_key_id id, uint32_t ms)
 {
 	const char *key = config_keys[id].name;
 
-	if (config_find(items, key) != NULL && pairmap_time(items, id) == ms)
+	if (config_find(items, key) != NULL && cmap_pair_time(items, id) == ms)
 		return true;
-	return confmap_set(key, ms) == RC_OK;
+	return cmap_config_set(key, ms) == RC_OK;
 }
 
-bool pairmap_set(struct shm *m, const struct config_items *items, const struct policy *y)
+bool cmap_pair_set(struct shm *m, const struct config_items *items, const struct policy *y)
 {
-	if (!pairmap_set_time(items, KEY_timeout_ms, y->timeout_ms) ||
-	    !pairmap_set_time(items, KEY_sync_timeout_ms, y->sync_timeout_ms))
+	if (!set_time(items, KEY_timeout_ms, y->timeout_ms) ||
+	    !set_time(items, KEY_sync_timeout_ms, y->sync_timeout_ms))
 		return false;
 	/* A poll since the reload has started a timer that may end before the next poll. */
-	if (pairmap_time(items, KEY_timeout_ms) < y->timeout_ms) {
+	if (cmap_pair_time(items, KEY_timeout_ms) < y->timeout_ms) {
 		atomic_store(&m->poll_wanted, true);
 		shm_wake(m, PROC_VOTER);
 	}

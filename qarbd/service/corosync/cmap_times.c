@@ -23,23 +23,23 @@ struct sum {
 	const char *extra_key;
 };
 
-static const struct sum sync_timeout = { KEY_sync_timeout_ms, CONFMAP_SYNC_TIMEOUT,
-					 CONFMAP_STRETCH };
-static const struct sum timeout = { KEY_timeout_ms, CONFMAP_TIMEOUT, CONFMAP_GRACE };
-static const struct sum votes = { KEY_device_votes, CONFMAP_VOTES, CONFMAP_EXTRA_VOTES };
+static const struct sum sync_timeout = { KEY_sync_timeout_ms, CMAP_CONFIG_SYNC_TIMEOUT,
+					 CMAP_CONFIG_STRETCH };
+static const struct sum timeout = { KEY_timeout_ms, CMAP_CONFIG_TIMEOUT, CMAP_CONFIG_GRACE };
+static const struct sum votes = { KEY_device_votes, CMAP_CONFIG_VOTES, CMAP_CONFIG_EXTRA_VOTES };
 
 static uint32_t sum_take_out(const struct sum *sum, struct config_items *items)
 {
 	const char *key = config_keys[sum->id].name;
-	uint32_t configured = confmap_number(items, sum->configured_key, 0);
-	uint32_t extra = confmap_number(items, sum->extra_key, 0);
+	uint32_t configured = cmap_config_number(items, sum->configured_key, 0);
+	uint32_t extra = cmap_config_number(items, sum->extra_key, 0);
 	char text[16];
 
 	if (extra == 0)
 		return 0;
-	if (confmap_number(items, key, 0) != (uint64_t)configured + extra) {
+	if (cmap_config_number(items, key, 0) != (uint64_t)configured + extra) {
 		/* Otherwise a later file with just this sum would seem to have the extra. */
-		(void)!confmap_set(sum->extra_key, 0);
+		(void)!cmap_config_set(sum->extra_key, 0);
 		return 0;
 	}
 	(void)snprintf(text, sizeof(text), "%u", configured);
@@ -50,41 +50,41 @@ static uint32_t sum_take_out(const struct sum *sum, struct config_items *items)
 /* The record comes first, so that a sum is never taken for the configured value. */
 static bool sum_add(const struct sum *sum, uint32_t configured, uint32_t extra)
 {
-	if (confmap_set(sum->configured_key, configured) != RC_OK ||
-	    confmap_set(sum->extra_key, extra) != RC_OK)
+	if (cmap_config_set(sum->configured_key, configured) != RC_OK ||
+	    cmap_config_set(sum->extra_key, extra) != RC_OK)
 		return false;
-	return confmap_set(config_keys[sum->id].name, configured + extra) == RC_OK;
+	return cmap_config_set(config_keys[sum->id].name, configured + extra) == RC_OK;
 }
 
 /* For the same reason, an earlier extra goes before the record changes. */
 static bool sum_set(const struct sum *sum, uint32_t configured, uint32_t extra)
 {
-	if (confmap_set(config_keys[sum->id].name, configured) != RC_OK)
+	if (cmap_config_set(config_keys[sum->id].name, configured) != RC_OK)
 		return false;
 	return extra == 0 || sum_add(sum, configured, extra);
 }
 
-struct extras stretchmap_take_out(struct config_items *items)
+struct extras cmap_times_take_out(struct config_items *items)
 {
 	uint32_t both_ms = sum_take_out(&sync_timeout, items);
 	struct extras e;
 
-	e.wait_ms = min_u32(both_ms, confmap_number(items, CONFMAP_WAIT, 0));
+	e.wait_ms = min_u32(both_ms, cmap_config_number(items, CMAP_CONFIG_WAIT, 0));
 	e.stretch_ms = both_ms - e.wait_ms;
 	e.grace_ms = sum_take_out(&timeout, items);
 	return e;
 }
 
-static uint32_t stretchmap_wait_max_ms(const struct policy *y)
+static uint32_t cmap_times_wait_max_ms(const struct policy *y)
 {
-	uint32_t limit_ms = sbdfile_sync_limit_ms(NULL);
+	uint32_t limit_ms = sbd_sync_limit_ms(NULL);
 
 	if (y->sync_timeout_ms >= min_u32(limit_ms, STRETCH_MS))
 		return 0;
 	return min_u32(limit_ms - y->sync_timeout_ms, STRETCH_MS);
 }
 
-void stretchmap_limit(struct policy *y)
+void cmap_times_limit(struct policy *y)
 {
 	if (!policy_has_slots(y))
 		return;
@@ -93,10 +93,10 @@ void stretchmap_limit(struct policy *y)
 	/* sbd follows the key, and resets a node whose synchronisation outlasts its watchdog. */
 	if (y->sync_timeout_ms >= STRETCH_MS || sbd_is_in_use())
 		y->stretch_max_ms = 0;
-	y->wait_max_ms = stretchmap_wait_max_ms(y);
+	y->wait_max_ms = cmap_times_wait_max_ms(y);
 }
 
-struct extras stretchmap_wanted(const struct shm *m)
+struct extras cmap_times_wanted(const struct shm *m)
 {
 	return (struct extras){ .stretch_ms = atomic_load(&m->stretch_wanted_ms),
 				.wait_ms = atomic_load(&m->wait_wanted_ms),
@@ -104,14 +104,14 @@ struct extras stretchmap_wanted(const struct shm *m)
 }
 
 /* The decider must never publish a shorter time than votequorum has. */
-struct extras stretchmap_during(struct extras a, struct extras b)
+struct extras cmap_times_during(struct extras a, struct extras b)
 {
 	return (struct extras){ .stretch_ms = max_u32(a.stretch_ms, b.stretch_ms),
 				.wait_ms = min_u32(a.wait_ms, b.wait_ms),
 				.grace_ms = max_u32(a.grace_ms, b.grace_ms) };
 }
 
-bool stretchmap_set(const struct policy *y, struct extras wanted)
+bool cmap_times_set(const struct policy *y, struct extras wanted)
 {
 	if (wanted.grace_ms != y->grace_ms && !sum_set(&timeout, y->timeout_ms, wanted.grace_ms))
 		return false;
@@ -119,18 +119,18 @@ bool stretchmap_set(const struct policy *y, struct extras wanted)
 		return true;
 	/* The share changes while there is no sum, so that it never divides another one. */
 	if (!sum_set(&sync_timeout, y->sync_timeout_ms, 0) ||
-	    confmap_set(CONFMAP_WAIT, wanted.wait_ms) != RC_OK)
+	    cmap_config_set(CMAP_CONFIG_WAIT, wanted.wait_ms) != RC_OK)
 		return false;
 	return sum_set(&sync_timeout, y->sync_timeout_ms, wanted.stretch_ms + wanted.wait_ms);
 }
 
-uint32_t stretchmap_take_out_votes(struct config_items *items)
+uint32_t cmap_times_take_out_votes(struct config_items *items)
 {
 	return sum_take_out(&votes, items);
 }
 
 /* A node that has joined may have quorum by the votes that it has taken from a member. */
-bool stretchmap_set_votes(uint32_t configured, uint32_t extra)
+bool cmap_times_set_votes(uint32_t configured, uint32_t extra)
 {
 	return extra != 0 ? sum_add(&votes, configured, extra) : sum_set(&votes, configured, 0);
 }

@@ -10,7 +10,7 @@
 /* A new value of any key in this section makes votequorum read the votes again. */
 #define RECOUNT_KEY "quorum.qarb_recount"
 
-bool extravotes_are_wrong(const struct shm *m, const struct config *c, uint32_t in_map)
+bool cmap_votes_are_wrong(const struct shm *m, const struct config *c, uint32_t in_map)
 {
 	struct shm_decree decree;
 	struct voter_report voter;
@@ -25,14 +25,14 @@ bool extravotes_are_wrong(const struct shm *m, const struct config *c, uint32_t 
 	return LATEST_GET(&m->voter, &voter) != 0 && voter.device_votes > c->device_votes;
 }
 
-void extravotes_correct(const struct shm *m, const struct config *c, uint32_t in_map)
+void cmap_votes_correct(const struct shm *m, const struct config *c, uint32_t in_map)
 {
 	struct shm_decree decree;
 
 	if (LATEST_GET(&m->decree, &decree) == 0)
 		return;
 	if (decree.extra_votes != in_map)
-		(void)stretchmap_set_votes(c->device_votes, decree.extra_votes);
+		(void)cmap_times_set_votes(c->device_votes, decree.extra_votes);
 	else
-		(void)!confmap_set(RECOUNT_KEY, (uint32_t)clock_now_ms());
+		(void)!cmap_config_set(RECOUNT_KEY, (uint32_t)clock_now_ms());
 }

@@ -21,14 +21,14 @@ static void consensus_read_links(const struct config *config, struct gather_fact
 	for (uint32_t i = 0; i < f->voter.members.count; i++) {
 		uint32_t node_id = f->voter.members.node_id[i];
 
-		if (node_id != config->own_node_id && totemmap_packets(node_id, &f->packets[i]))
+		if (node_id != config->own_node_id && cmap_totem_packets(node_id, &f->packets[i]))
 			f->has_links = true;
 	}
 }
 
 static void consensus_end(struct consensus *c, enum gather_end end)
 {
-	if (!totemmap_force_gather()) {
+	if (!cmap_totem_force_gather()) {
 		gather_not_ended(&c->gather);
 		return;
 	}
@@ -55,14 +55,14 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 	bool waited = gather_waits(&c->gather);
 	enum gather_end end;
 
-	if (!totemmap_connect())
+	if (!cmap_totem_connect())
 		return clock_now_ms() + CONSENSUS_RETRY_MS;
 	(void)LATEST_GET(&m->voter, &f.voter);
 	(void)LATEST_GET(&m->publication, &f.publication);
 	(void)LATEST_GET(&m->sight, &f.sight);
 	if (gather_waits(&c->gather) && config->policy.end_consensus)
 		consensus_read_links(config, &f);
-	if (!totemmap_counts(&f.counts))
+	if (!cmap_totem_counts(&f.counts))
 		return clock_now_ms() + CONSENSUS_RETRY_MS;
 	f.now_ms = clock_now_ms();
 	end = gather_step(&c->gather, config, &f);
@@ -80,7 +80,7 @@ uint64_t consensus_step(struct consensus *c, struct shm *m, const struct config 
 
 void consensus_stop(struct consensus *c, struct shm *m)
 {
-	totemmap_close();
+	cmap_totem_close();
 	c->gather = (struct gather){ 0 };
 	atomic_store(&m->gathers_since_ms, 0);
 }

@@ -24,27 +24,28 @@ enum {
 	PAIR_HELLO_SIZE_MAX = 128,
 };
 
-static cpg_handle_t hellocpg_handle;
-static void (*hellocpg_take)(const struct hello_record *r, void *user);
-static void (*hellocpg_pair_take)(const struct pair_heard *heard, void *user);
-static void *hellocpg_user;
-static void (*hellocpg_decree_take)(uint32_t node_id, const struct decree_notice *n, void *user);
-static void (*hellocpg_poison_take)(uint32_t node_id, uint32_t target_id, void *user);
-static renewal_taker *hellocpg_renewal_take;
-static bool hellocpg_has_peer; /* the group has members on several nodes */
-static bool hellocpg_had_peer; /* a peer has joined since the last hello of a pair */
+static cpg_handle_t cpg_messages_handle;
+static void (*cpg_messages_take)(const struct hello_record *r, void *user);
+static void (*cpg_messages_pair_take)(const struct pair_heard *heard, void *user);
+static void *cpg_messages_user;
+static void (*cpg_messages_decree_take)(uint32_t node_id, const struct decree_notice *n,
+					void *user);
+static void (*cpg_messages_poison_take)(uint32_t node_id, uint32_t target_id, void *user);
+static renewal_taker *cpg_messages_renewal_take;
+static bool cpg_messages_has_peer; /* the group has members on several nodes */
+static bool cpg_messages_had_peer; /* a peer has joined since the last hello of a pair */
 
-static uint32_t hellocpg_version(const struct hello_record *r)
+static uint32_t cpg_messages_version(const struct hello_record *r)
 {
 	if (r->hello.sequence == HELLO_CUT_OFF)
 		return HELLO_VERSION_CUT_OFF;
 	return r->hello.calm_block != 0 ? HELLO_VERSION_CALM : HELLO_VERSION;
 }
 
-static void hellocpg_walk(struct codec *l, struct hello_record *r)
+static void cpg_messages_walk(struct codec *l, struct hello_record *r)
 {
 	uint32_t magic = HELLO_MAGIC;
-	uint32_t version = hellocpg_version(r);
+	uint32_t version = cpg_messages_version(r);
 
 	codec_u32(l, &magic);
 	codec_u32(l, &version);
@@ -55,11 +56,11 @@ static void hellocpg_walk(struct codec *l, struct hello_record *r)
 	codec_u64(l, &r->hello.sequence);
 	if (version == HELLO_VERSION_CALM)
 		codec_u64(l, &r->hello.calm_block);
-	l->failed |= magic != HELLO_MAGIC || version != hellocpg_version(r);
+	l->failed |= magic != HELLO_MAGIC || version != cpg_messages_version(r);
 }
 
 /* A later release may append fields. */
-static void hellocpg_walk_pair(struct codec *l, struct pair_hello *h)
+static void walk_pair(struct codec *l, struct pair_hello *h)
 {
 	uint32_t magic = PAIR_HELLO_MAGIC;
 
@@ -94,19 +95,20 @@ static void hellocpg_walk_pair(struct codec *l, struct pair_hello *h)
 	l->failed |= magic != PAIR_HELLO_MAGIC;
 }
 
-static void hellocpg_read_pair(uint32_t node_id, const void *message, size_t size)
+static void read_pair(uint32_t node_id, const void *message, size_t size)
 {
-	struct pair_heard heard = { .peer_listens = hellocpg_has_peer || hellocpg_had_peer };
+	struct pair_heard heard = { .peer_listens = cpg_messages_has_peer ||
+						    cpg_messages_had_peer };
 	struct codec l = codec_reader(message, size);
 
-	hellocpg_had_peer = false;
-	hellocpg_walk_pair(&l, &heard.hello);
-	if (!l.failed && heard.hello.node_id == node_id && hellocpg_pair_take != NULL)
-		hellocpg_pair_take(&heard, hellocpg_user);
+	cpg_messages_had_peer = false;
+	walk_pair(&l, &heard.hello);
+	if (!l.failed && heard.hello.node_id == node_id && cpg_messages_pair_take != NULL)
+		cpg_messages_pair_take(&heard, cpg_messages_user);
 }
 
 /* A later release may append fields. */
-static void hellocpg_walk_decree(struct codec *l, struct decree_notice *n)
+static void walk_decree(struct codec *l, struct decree_notice *n)
 {
 	uint32_t magic = DECREE_MAGIC;
 
@@ -118,18 +120,18 @@ static void hellocpg_walk_decree(struct codec *l, struct decree_notice *n)
 }
 
 /* returns: whether the message is the notice of a decree. */
-static bool hellocpg_read_decree(uint32_t node_id, const void *message, size_t size)
+static bool read_decree(uint32_t node_id, const void *message, size_t size)
 {
 	struct decree_notice notice = { 0 };
 	struct codec l = codec_reader(message, size);
 
-	hellocpg_walk_decree(&l, &notice);
-	if (!l.failed && hellocpg_decree_take != NULL)
-		hellocpg_decree_take(node_id, &notice, hellocpg_user);
+	walk_decree(&l, &notice);
+	if (!l.failed && cpg_messages_decree_take != NULL)
+		cpg_messages_decree_take(node_id, &notice, cpg_messages_user);
 	return !l.failed;
 }
 
-static void hellocpg_walk_poison(struct codec *l, uint32_t *target_id)
+static void cpg_messages_walk_poison(struct codec *l, uint32_t *target_id)
 {
 	uint32_t magic = POISON_MAGIC;
 
@@ -139,19 +141,19 @@ static void hellocpg_walk_poison(struct codec *l, uint32_t *target_id)
 }
 
 /* returns: whether the message is a poison. */
-static bool hellocpg_read_poison(uint32_t node_id, const void *message, size_t size)
+static bool read_poison(uint32_t node_id, const void *message, size_t size)
 {
 	struct codec l = codec_reader(message, size);
 	uint32_t target_id = 0;
 
-	hellocpg_walk_poison(&l, &target_id);
-	if (codec_done(&l) && hellocpg_poison_take != NULL)
-		hellocpg_poison_take(node_id, target_id, hellocpg_user);
+	cpg_messages_walk_poison(&l, &target_id);
+	if (codec_done(&l) && cpg_messages_poison_take != NULL)
+		cpg_messages_poison_take(node_id, target_id, cpg_messages_user);
 	return !l.failed;
 }
 
 /* A later release may append fields. */
-static void hellocpg_walk_renewal(struct codec *l, struct renewal_message *r)
+static void walk_renewal(struct codec *l, struct renewal_message *r)
 {
 	uint32_t magic = RENEWAL_MAGIC;
 
@@ -166,21 +168,21 @@ static void hellocpg_walk_renewal(struct codec *l, struct renewal_message *r)
 }
 
 /* returns: whether the message belongs to a renewal. */
-static bool hellocpg_read_renewal(uint32_t node_id, const void *message, size_t size)
+static bool read_renewal(uint32_t node_id, const void *message, size_t size)
 {
 	struct renewal_message r = { 0 };
 	struct codec l = codec_reader(message, size);
 
-	hellocpg_walk_renewal(&l, &r);
-	if (!l.failed && hellocpg_renewal_take != NULL)
-		hellocpg_renewal_take(node_id, &r, hellocpg_user);
+	walk_renewal(&l, &r);
+	if (!l.failed && cpg_messages_renewal_take != NULL)
+		cpg_messages_renewal_take(node_id, &r, cpg_messages_user);
 	return !l.failed;
 }
 
-static void hellocpg_on_members(cpg_handle_t handle, const struct cpg_name *group,
-				const struct cpg_address *member, size_t count,
-				const struct cpg_address *left, size_t left_count,
-				const struct cpg_address *joined, size_t joined_count)
+static void on_members(cpg_handle_t handle, const struct cpg_name *group,
+		       const struct cpg_address *member, size_t count,
+		       const struct cpg_address *left, size_t left_count,
+		       const struct cpg_address *joined, size_t joined_count)
 {
 	(void)handle;
 	(void)group;
@@ -188,14 +190,14 @@ static void hellocpg_on_members(cpg_handle_t handle, const struct cpg_name *grou
 	(void)left_count;
 	(void)joined;
 	(void)joined_count;
-	hellocpg_has_peer = false;
+	cpg_messages_has_peer = false;
 	for (size_t i = 1; i < count; i++)
-		hellocpg_has_peer |= member[i].nodeid != member[0].nodeid;
-	hellocpg_had_peer |= hellocpg_has_peer;
+		cpg_messages_has_peer |= member[i].nodeid != member[0].nodeid;
+	cpg_messages_had_peer |= cpg_messages_has_peer;
 }
 
-static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
-				uint32_t pid, void *message, size_t size)
+static void on_message(cpg_handle_t handle, const struct cpg_name *group, uint32_t node_id,
+		       uint32_t pid, void *message, size_t size)
 {
 	struct hello_record r;
 	struct codec l = codec_reader(message, size);
@@ -203,138 +205,137 @@ static void hellocpg_on_message(cpg_handle_t handle, const struct cpg_name *grou
 	(void)handle;
 	(void)group;
 	(void)pid;
-	if (hellocpg_read_decree(node_id, message, size) ||
-	    hellocpg_read_poison(node_id, message, size) ||
-	    hellocpg_read_renewal(node_id, message, size))
+	if (read_decree(node_id, message, size) || read_poison(node_id, message, size) ||
+	    read_renewal(node_id, message, size))
 		return;
 	memset(&r, 0, sizeof(r));
-	hellocpg_walk(&l, &r);
+	cpg_messages_walk(&l, &r);
 	/* corosync supplies the sender's id, so no node can send a hello for another node. */
 	if (codec_done(&l) && r.arbiter_index < ARBITERS_MAX && r.hello.node_id == node_id)
-		hellocpg_take(&r, hellocpg_user);
+		cpg_messages_take(&r, cpg_messages_user);
 	else
-		hellocpg_read_pair(node_id, message, size);
+		read_pair(node_id, message, size);
 }
 
-void hellocpg_take_decrees(void (*take)(uint32_t node_id, const struct decree_notice *n,
-					void *user))
+void cpg_messages_take_decrees(void (*take)(uint32_t node_id, const struct decree_notice *n,
+					    void *user))
 {
-	hellocpg_decree_take = take;
+	cpg_messages_decree_take = take;
 }
 
-void hellocpg_take_poison(void (*take)(uint32_t node_id, uint32_t target_id, void *user))
+void cpg_messages_take_poison(void (*take)(uint32_t node_id, uint32_t target_id, void *user))
 {
-	hellocpg_poison_take = take;
+	cpg_messages_poison_take = take;
 }
 
-void hellocpg_take_renewals(renewal_taker *take)
+void cpg_messages_take_renewals(renewal_taker *take)
 {
-	hellocpg_renewal_take = take;
+	cpg_messages_renewal_take = take;
 }
 
-void hellocpg_take_pair(void (*take)(const struct pair_heard *heard, void *user))
+void cpg_messages_take_pair(void (*take)(const struct pair_heard *heard, void *user))
 {
-	hellocpg_pair_take = take;
+	cpg_messages_pair_take = take;
 }
 
-bool hellocpg_peer_listens(void)
+bool cpg_messages_peer_listens(void)
 {
-	return hellocpg_has_peer;
+	return cpg_messages_has_peer;
 }
 
-enum rc hellocpg_connect(void (*take)(const struct hello_record *r, void *user), void *user)
+enum rc cpg_messages_connect(void (*take)(const struct hello_record *r, void *user), void *user)
 {
-	cpg_callbacks_t callbacks = { hellocpg_on_message, hellocpg_on_members };
+	cpg_callbacks_t callbacks = { on_message, on_members };
 	struct cpg_name group = { .length = 4, .value = "qarb" };
 	enum rc rc;
 
-	hellocpg_take = take;
-	hellocpg_user = user;
+	cpg_messages_take = take;
+	cpg_messages_user = user;
 	/* Check before connecting: cpg_finalize() would send a request to the listener and wait
 	 * for an answer. */
 	if (peer_name_check("cpg") != RC_OK)
 		return RC_REFUSED;
-	if (COROCALL(cpg_initialize, &hellocpg_handle, &callbacks) != RC_OK)
+	if (COROCALL(cpg_initialize, &cpg_messages_handle, &callbacks) != RC_OK)
 		return RC_GONE;
-	rc = COROCALL(cpg_join, hellocpg_handle, &group);
+	rc = COROCALL(cpg_join, cpg_messages_handle, &group);
 	if (rc != RC_OK)
-		hellocpg_close();
+		cpg_messages_close();
 	return rc == RC_OK || rc == RC_AGAIN ? rc : RC_GONE;
 }
 
-void hellocpg_close(void)
+void cpg_messages_close(void)
 {
-	(void)cpg_finalize(hellocpg_handle);
+	(void)cpg_finalize(cpg_messages_handle);
 }
 
-int hellocpg_fd(void)
+int cpg_messages_fd(void)
 {
 	int fd = -1;
 
-	return cpg_fd_get(hellocpg_handle, &fd) == CS_OK ? fd : -1;
+	return cpg_fd_get(cpg_messages_handle, &fd) == CS_OK ? fd : -1;
 }
 
-enum rc hellocpg_dispatch(void)
+enum rc cpg_messages_dispatch(void)
 {
-	cs_error_t e = cpg_dispatch(hellocpg_handle, CS_DISPATCH_ALL);
+	cs_error_t e = cpg_dispatch(cpg_messages_handle, CS_DISPATCH_ALL);
 
 	return corocall_result("cpg_dispatch", e) == RC_OK || e == CS_ERR_TRY_AGAIN ? RC_OK
 										    : RC_GONE;
 }
 
-static enum rc hellocpg_mcast(const struct codec *l)
+static enum rc cpg_messages_mcast(const struct codec *l)
 {
 	struct iovec v = { .iov_base = l->data, .iov_len = l->at };
-	enum rc rc = COROCALL(cpg_mcast_joined, hellocpg_handle, CPG_TYPE_AGREED, &v, 1);
+	enum rc rc = COROCALL(cpg_mcast_joined, cpg_messages_handle, CPG_TYPE_AGREED, &v, 1);
 
 	return rc == RC_OK || rc == RC_GONE ? rc : RC_AGAIN;
 }
 
-enum rc hellocpg_send_decree(const struct decree_notice *notice)
+enum rc cpg_messages_send_decree(const struct decree_notice *notice)
 {
 	uint8_t block[DECREE_SIZE];
 	struct codec l = { .data = block, .size = sizeof(block) };
 	struct decree_notice copy = *notice;
 
-	hellocpg_walk_decree(&l, &copy);
-	return hellocpg_mcast(&l);
+	walk_decree(&l, &copy);
+	return cpg_messages_mcast(&l);
 }
 
-enum rc hellocpg_send_poison(uint32_t target_id)
+enum rc cpg_messages_send_poison(uint32_t target_id)
 {
 	uint8_t block[POISON_SIZE];
 	struct codec l = { .data = block, .size = sizeof(block) };
 
-	hellocpg_walk_poison(&l, &target_id);
-	return hellocpg_mcast(&l);
+	cpg_messages_walk_poison(&l, &target_id);
+	return cpg_messages_mcast(&l);
 }
 
-enum rc hellocpg_send_renewal(const struct renewal_message *message)
+enum rc cpg_messages_send_renewal(const struct renewal_message *message)
 {
 	uint8_t block[RENEWAL_SIZE];
 	struct codec l = { .data = block, .size = sizeof(block) };
 	struct renewal_message copy = *message;
 
-	hellocpg_walk_renewal(&l, &copy);
-	return hellocpg_mcast(&l);
+	walk_renewal(&l, &copy);
+	return cpg_messages_mcast(&l);
 }
 
-enum rc hellocpg_send(const struct hello_record *r)
+enum rc cpg_messages_send(const struct hello_record *r)
 {
 	uint8_t block[HELLO_SIZE];
 	struct codec l = { .data = block, .size = sizeof(block) };
 	struct hello_record copy = *r;
 
-	hellocpg_walk(&l, &copy);
-	return hellocpg_mcast(&l);
+	cpg_messages_walk(&l, &copy);
+	return cpg_messages_mcast(&l);
 }
 
-enum rc hellocpg_send_pair(const struct pair_hello *hello)
+enum rc cpg_messages_send_pair(const struct pair_hello *hello)
 {
 	uint8_t block[PAIR_HELLO_SIZE_MAX];
 	struct codec l = { .data = block, .size = sizeof(block) };
 	struct pair_hello copy = *hello;
 
-	hellocpg_walk_pair(&l, &copy);
-	return hellocpg_mcast(&l);
+	walk_pair(&l, &copy);
+	return cpg_messages_mcast(&l);
 }

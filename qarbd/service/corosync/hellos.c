@@ -12,7 +12,7 @@ enum { EXCHANGE_ECHO_MS = 250 };
 
 enum { EXCHANGE_NOTICE_MS = 1000 };
 
-static void exchange_take_hello(const struct hello_record *r, void *user)
+static void take_hello(const struct hello_record *r, void *user)
 {
 	struct exchange *x = user;
 
@@ -29,7 +29,7 @@ static void exchange_take_hello(const struct hello_record *r, void *user)
 	shm_wake(x->m, PROC_DECIDER);
 }
 
-static void exchange_take_decree(uint32_t node_id, const struct decree_notice *n, void *user)
+static void take_decree(uint32_t node_id, const struct decree_notice *n, void *user)
 {
 	struct exchange *x = user;
 
@@ -41,7 +41,7 @@ static void exchange_take_decree(uint32_t node_id, const struct decree_notice *n
 	}
 }
 
-static void exchange_take_pair_hello(const struct pair_heard *heard, void *user)
+static void take_pair_hello(const struct pair_heard *heard, void *user)
 {
 	static bool was_older;
 	struct exchange *x = user;
@@ -60,7 +60,7 @@ static void exchange_take_pair_hello(const struct pair_heard *heard, void *user)
 	shm_wake(x->m, PROC_DECIDER);
 }
 
-static void exchange_take_poison(uint32_t node_id, uint32_t target_id, void *user)
+static void take_poison(uint32_t node_id, uint32_t target_id, void *user)
 {
 	struct exchange *x = user;
 
@@ -70,8 +70,7 @@ static void exchange_take_poison(uint32_t node_id, uint32_t target_id, void *use
 	shm_fence_self(x->m, x->config->policy.on_poison, true);
 }
 
-static void exchange_take_renewal(uint32_t node_id, const struct renewal_message *message,
-				  void *user)
+static void take_renewal(uint32_t node_id, const struct renewal_message *message, void *user)
 {
 	struct exchange *x = user;
 
@@ -79,57 +78,57 @@ static void exchange_take_renewal(uint32_t node_id, const struct renewal_message
 }
 
 /* A poison is not repeated, because the node may have rebooted by the next ring. */
-static void exchange_send_poison(struct exchange *x)
+static void send_poison(struct exchange *x)
 {
 	uint32_t target_id = atomic_exchange(&x->m->poison_id, 0);
 
-	if (target_id != 0 && x->joined && hellocpg_send_poison(target_id) == RC_OK)
+	if (target_id != 0 && x->joined && cpg_messages_send_poison(target_id) == RC_OK)
 		log_err("node %u still runs after its fencing, and is poisoned", target_id);
 }
 
-void exchange_send(struct exchange *x)
+void hellos_send(struct exchange *x)
 {
 	struct pair_hello hello;
 
-	exchange_send_poison(x);
+	send_poison(x);
 	/* Hellos are rare, and only one that comes back shows the decider who listens. */
-	if (x->peer_listens != hellocpg_peer_listens()) {
+	if (x->peer_listens != cpg_messages_peer_listens()) {
 		x->peer_listens = !x->peer_listens;
 		x->pair_hello_count = 0;
 	}
 	if (x->joined && LATEST_TAKE(&x->m->pair_hello, x->pair_hello_count, &hello) &&
-	    hellocpg_send_pair(&hello) == RC_GONE) {
-		hellocpg_close();
+	    cpg_messages_send_pair(&hello) == RC_GONE) {
+		cpg_messages_close();
 		x->joined = false;
 	}
 	for (uint32_t i = 0; i < ARBITERS_MAX && x->joined; i++) {
 		if (!LATEST_TAKE(&x->m->hello[i], x->hello_count[i], &x->sent))
 			continue;
 		x->sent_ms = clock_now_ms();
-		if (hellocpg_send(&x->sent) == RC_GONE) {
-			hellocpg_close();
+		if (cpg_messages_send(&x->sent) == RC_GONE) {
+			cpg_messages_close();
 			x->joined = false;
 		}
 	}
 }
 
-void exchange_init(struct exchange *x, struct shm *m, const struct config *config)
+void hellos_init(struct exchange *x, struct shm *m, const struct config *config)
 {
 	*x = (struct exchange){ .m = m, .config = config };
 	x->renew = (struct renew){ .m = m, .config = config, .dir = STATE_DIR };
-	hellocpg_take_renewals(exchange_take_renewal);
-	hellocpg_take_decrees(exchange_take_decree);
-	hellocpg_take_poison(exchange_take_poison);
-	hellocpg_take_pair(exchange_take_pair_hello);
+	cpg_messages_take_renewals(take_renewal);
+	cpg_messages_take_decrees(take_decree);
+	cpg_messages_take_poison(take_poison);
+	cpg_messages_take_pair(take_pair_hello);
 }
 
-void exchange_join(struct exchange *x)
+void hellos_join(struct exchange *x)
 {
 	if (!x->joined)
-		x->joined = hellocpg_connect(exchange_take_hello, x) == RC_OK;
+		x->joined = cpg_messages_connect(take_hello, x) == RC_OK;
 }
 
-uint64_t exchange_send_decree(struct exchange *x, bool wants_echo)
+uint64_t hellos_send_decree(struct exchange *x, bool wants_echo)
 {
 	struct shm_decree decree = { 0 };
 	uint64_t now_ms = clock_now_ms();
@@ -140,36 +139,36 @@ uint64_t exchange_send_decree(struct exchange *x, bool wants_echo)
 	if (now_ms < x->notice_due_ms)
 		return x->notice_due_ms;
 	x->notice_due_ms = now_ms + EXCHANGE_NOTICE_MS;
-	if (hellocpg_send_decree(&(struct decree_notice){ decree.ring, now_ms }) == RC_GONE) {
-		hellocpg_close();
+	if (cpg_messages_send_decree(&(struct decree_notice){ decree.ring, now_ms }) == RC_GONE) {
+		cpg_messages_close();
 		x->joined = false;
 	}
 	return x->notice_due_ms;
 }
 
-uint64_t exchange_renew(struct exchange *x)
+uint64_t hellos_renew(struct exchange *x)
 {
 	struct renewal_message message;
 
 	renew_record(&x->renew);
 	while (x->joined && renew_next(&x->renew, &message)) {
-		if (hellocpg_send_renewal(&message) == RC_GONE) {
-			hellocpg_close();
+		if (cpg_messages_send_renewal(&message) == RC_GONE) {
+			cpg_messages_close();
 			x->joined = false;
 		}
 	}
 	return x->joined ? renew_deadline_ms(&x->renew) : UINT64_MAX;
 }
 
-void exchange_receive(struct exchange *x)
+void hellos_receive(struct exchange *x)
 {
-	if (hellocpg_dispatch() != RC_OK) {
-		hellocpg_close();
+	if (cpg_messages_dispatch() != RC_OK) {
+		cpg_messages_close();
 		x->joined = false;
 	}
 }
 
-bool exchange_take_echo(struct exchange *x)
+bool hellos_take_echo(struct exchange *x)
 {
 	uint64_t sent_ms = x->echoed ? x->sent_ms : x->echoed_notice_ms;
 

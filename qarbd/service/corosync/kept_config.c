@@ -20,21 +20,22 @@
 #include "qarbd/shared/proc.h"
 #include "sys/smallfile.h"
 
-enum { KEPTCONF_HEAD_SIZE = 64, KEPTCONF_LINE_SIZE = sizeof(struct config_item) + 1 };
+enum { KEPT_CONFIG_HEAD_SIZE = 64, KEPT_CONFIG_LINE_SIZE = sizeof(struct config_item) + 1 };
 
 /* returns: false if the process of corosync is not known. */
-static bool keptconf_head(char head[KEPTCONF_HEAD_SIZE])
+static bool kept_config_head(char head[KEPT_CONFIG_HEAD_SIZE])
 {
 	uint64_t ticks;
 	int32_t pid;
 
 	if (peer_find("cmap", &pid) != RC_OK || !proc_start_ticks(pid, &ticks) || ticks == 0)
 		return false;
-	(void)snprintf(head, KEPTCONF_HEAD_SIZE, "corosync %" PRId32 " %" PRIu64 "\n", pid, ticks);
+	(void)snprintf(head, KEPT_CONFIG_HEAD_SIZE, "corosync %" PRId32 " %" PRIu64 "\n", pid,
+		       ticks);
 	return true;
 }
 
-static bool keptconf_write(const char *path, const char *head, const struct config_items *items)
+static bool kept_config_write(const char *path, const char *head, const struct config_items *items)
 {
 	char *text = NULL;
 	size_t size;
@@ -54,28 +55,28 @@ static bool keptconf_write(const char *path, const char *head, const struct conf
 	return good;
 }
 
-void keptconf_forget(const char *path)
+void kept_config_forget(const char *path)
 {
 	(void)unlink(path);
 }
 
-void keptconf_save(const char *path, const struct config_items *items)
+void kept_config_save(const char *path, const struct config_items *items)
 {
-	char head[KEPTCONF_HEAD_SIZE];
+	char head[KEPT_CONFIG_HEAD_SIZE];
 
-	keptconf_forget(path);
-	if (keptconf_head(head) && !keptconf_write(path, head, items))
+	kept_config_forget(path);
+	if (kept_config_head(head) && !kept_config_write(path, head, items))
 		log_warning("%s cannot be written: %s; do not restart qarbd after a refused reload",
 			    path, strerror(errno));
 }
 
 /* out: same_corosync, whether the file was saved for the corosync process that runs now. */
-static bool keptconf_read(FILE *f, struct config_items *items, bool *same_corosync)
+static bool kept_config_read(FILE *f, struct config_items *items, bool *same_corosync)
 {
-	char head[KEPTCONF_HEAD_SIZE];
-	char line[KEPTCONF_LINE_SIZE];
+	char head[KEPT_CONFIG_HEAD_SIZE];
+	char line[KEPT_CONFIG_LINE_SIZE];
 
-	if (!keptconf_head(head) || fgets(line, sizeof(line), f) == NULL)
+	if (!kept_config_head(head) || fgets(line, sizeof(line), f) == NULL)
 		return false;
 	*same_corosync = strcmp(line, head) == 0;
 	while (fgets(line, sizeof(line), f) != NULL) {
@@ -90,7 +91,7 @@ static bool keptconf_read(FILE *f, struct config_items *items, bool *same_corosy
 	return ferror(f) == 0;
 }
 
-static bool keptconf_has_arbiter(const struct config *kept, const struct arbiter_config *a)
+static bool kept_config_has_arbiter(const struct config *kept, const struct arbiter_config *a)
 {
 	for (uint32_t i = 0; i < kept->policy.arbiter_count; i++) {
 		if (strcmp(a->device, kept->arbiter[i].device) == 0 &&
@@ -100,7 +101,7 @@ static bool keptconf_has_arbiter(const struct config *kept, const struct arbiter
 	return false;
 }
 
-static bool keptconf_defines_cluster(const char *key)
+static bool defines_cluster(const char *key)
 {
 	static const char *const prefixes[] = { "nodelist.", "totem.cluster_name",
 						"quorum.device.model", "quorum.device.votes" };
@@ -113,12 +114,12 @@ static bool keptconf_defines_cluster(const char *key)
 }
 
 /* Does b have each key of a that defines the cluster, with the same value? */
-static bool keptconf_cluster_is_in(const struct config_items *a, const struct config_items *b)
+static bool cluster_is_in(const struct config_items *a, const struct config_items *b)
 {
 	for (uint32_t i = 0; i < a->count; i++) {
 		const char *value;
 
-		if (!keptconf_defines_cluster(a->item[i].key))
+		if (!defines_cluster(a->item[i].key))
 			continue;
 		value = config_find(b, a->item[i].key);
 		if (value == NULL || strcmp(value, a->item[i].value) != 0)
@@ -129,35 +130,35 @@ static bool keptconf_cluster_is_in(const struct config_items *a, const struct co
 
 /* A change of the arbiters needs a restart, and the other nodes may have made it already. While
  * corosync was down, they may have changed anything. */
-static bool keptconf_still_applies(const struct config *kept, const struct config_items *items,
-				   const struct config_items *refused, bool same_corosync)
+static bool still_applies(const struct config *kept, const struct config_items *items,
+			  const struct config_items *refused, bool same_corosync)
 {
 	struct config named;
 
 	config_arbiters(refused, &named);
 	for (uint32_t i = 0; i < named.policy.arbiter_count; i++) {
-		if (!keptconf_has_arbiter(kept, &named.arbiter[i]))
+		if (!kept_config_has_arbiter(kept, &named.arbiter[i]))
 			return false;
 	}
 	if (same_corosync)
 		return true;
 	return named.policy.arbiter_count == kept->policy.arbiter_count &&
-	       keptconf_cluster_is_in(items, refused) && keptconf_cluster_is_in(refused, items);
+	       cluster_is_in(items, refused) && cluster_is_in(refused, items);
 }
 
-bool keptconf_load(const char *path, const struct config_items *refused, struct config *c)
+bool kept_config_load(const char *path, const struct config_items *refused, struct config *c)
 {
 	struct config_items *items = calloc(1, sizeof(*items));
 	struct config_problems problems;
 	FILE *f = fopen(path, "re");
 	bool same_corosync = false;
-	bool good = items != NULL && f != NULL && keptconf_read(f, items, &same_corosync);
+	bool good = items != NULL && f != NULL && kept_config_read(f, items, &same_corosync);
 
 	if (good && config_parse(items, c, &problems) != RC_OK)
 		good = config_only_votes(&problems);
 	if (f != NULL)
 		(void)fclose(f);
-	good = good && keptconf_still_applies(c, items, refused, same_corosync);
+	good = good && still_applies(c, items, refused, same_corosync);
 	free(items);
 	return good;
 }

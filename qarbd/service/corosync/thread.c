@@ -28,8 +28,8 @@ struct cluster {
 	uint64_t read_ms; /* 0: the configuration is up to date */
 	uint64_t retry_ms;
 	struct exchange exchange;
-	struct pairmap pairmap;
-	struct diskrecord diskrecord;
+	struct cmap_pair cmap_pair;
+	struct disk_uuid disk_uuid;
 	uint64_t paths_ms;	  /* when to compare the paths again; 0: they are known */
 	uint32_t problems_logged; /* so that each refusal is logged once */
 	uint32_t warnings_logged;
@@ -96,7 +96,7 @@ static void cluster_put_extras(struct cluster *c, struct extras extras)
 /* returns: false if this must be tried again. */
 static bool cluster_set_times(struct cluster *c, const struct policy *y)
 {
-	if (policy_has_slots(y) || pairmap_set(c->m, &c->items, y))
+	if (policy_has_slots(y) || cmap_pair_set(c->m, &c->items, y))
 		return true;
 	c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	return false;
@@ -120,7 +120,7 @@ static void cluster_refuse(struct cluster *c, bool running)
 	if (!running) {
 		atomic_store(&c->m->waits_for, device ? SHM_WAIT_CORRECTION : SHM_WAIT_DEVICE);
 		/* While qarbd waits, the other nodes may change to any configuration. */
-		keptconf_forget(KEPTCONF_PATH);
+		kept_config_forget(KEPT_CONFIG_PATH);
 	}
 	if (!running && !device) {
 		if (cluster_lines_changed(&c->problems, &c->problems_logged))
@@ -137,14 +137,14 @@ static void cluster_refuse(struct cluster *c, bool running)
 	log_warning("corosync uses quorum.device.timeout = %u and sync_timeout = %u from the "
 		    "refused file, so qarbd takes them into account",
 		    c->next.policy.timeout_ms, c->next.policy.sync_timeout_ms);
-	stretchmap_limit(&c->next.policy);
+	cmap_times_limit(&c->next.policy);
 	cluster_put_config(c);
 }
 
 static void cluster_warn(struct cluster *c)
 {
 	config_warn(&c->items, &c->next, &c->problems);
-	(void)!sbdfile_warn(NULL, NULL, &c->next.policy, &c->problems);
+	(void)!sbd_warn(NULL, NULL, &c->next.policy, &c->problems);
 	nowayout_warn(NULL, &c->next, &c->problems);
 	(void)cluster_log_lines(&c->problems, &c->warnings_logged, LEVEL_WARNING);
 }
@@ -187,11 +187,11 @@ static bool cluster_map_differs(const struct cluster *c, const char *key, const 
 
 static bool cluster_reload_failed(const struct cluster *c)
 {
-	return cluster_map_differs(c, CONFMAP_RELOAD_STATUS, "1"); /* CS_OK */
+	return cluster_map_differs(c, CMAP_CONFIG_RELOAD_STATUS, "1"); /* CS_OK */
 }
 
-/* If corosync cannot read the file, the flag CONFMAP_READING stays set. Until a later reload can
- * read it, votequorum ignores every change of the map. */
+/* If corosync cannot read the file, the flag CMAP_CONFIG_READING stays set. Until a later reload
+ * can read it, votequorum ignores every change of the map. */
 static void cluster_explain_reload(struct cluster *c, bool running)
 {
 	static const char remedy[] =
@@ -201,7 +201,7 @@ static void cluster_explain_reload(struct cluster *c, bool running)
 	static const char waits[] =
 		"parts of it may be missing, so qarbd waits until a reload succeeds";
 	bool refused = cluster_reload_failed(c);
-	bool unread = cluster_map_differs(c, CONFMAP_READING, "0");
+	bool unread = cluster_map_differs(c, CMAP_CONFIG_READING, "0");
 
 	if (refused && !c->refused)
 		log_err("corosync refused to reload its configuration: %s; %s",
@@ -242,13 +242,13 @@ static bool cluster_ignores_map(struct cluster *c, bool running)
 /* In a corosync without the key, a write would only create it. */
 static void cluster_check_force_gather(struct cluster *c)
 {
-	const char *value = config_find(&c->items, CONFMAP_FORCE_GATHER);
+	const char *value = config_find(&c->items, CMAP_CONFIG_FORCE_GATHER);
 	bool lacks_key = c->next.policy.end_consensus &&
 			 (value == NULL || strcmp(value, "no") != 0);
 
 	if (lacks_key && !c->consensus.lacks_key)
 		log_err("end_consensus has no effect, because this corosync "
-			"lacks " CONFMAP_FORCE_GATHER
+			"lacks " CMAP_CONFIG_FORCE_GATHER
 			": each failover takes token + consensus; choose another profile");
 	c->consensus.lacks_key = lacks_key;
 	atomic_store(&c->m->lacks_force_gather, lacks_key);
@@ -286,7 +286,8 @@ static bool cluster_waits_for_qdevice(struct cluster *c)
 static bool cluster_waits_for_upgrade(struct cluster *c)
 {
 	char word[NAME_SIZE];
-	bool is_older = statefile_read(STATE_DIR, PAIRMAP_PEER_FILE, word, sizeof(word)) == RC_OK &&
+	bool is_older = statefile_read(STATE_DIR, CMAP_PAIR_PEER_FILE, word, sizeof(word)) ==
+				RC_OK &&
 			strcmp(word, "older") == 0;
 
 	if (policy_has_slots(&c->next.policy) ? access(STATE_DIR "/pledge", F_OK) != 0 : !is_older)
@@ -299,7 +300,7 @@ static bool cluster_waits_for_upgrade(struct cluster *c)
 
 static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 {
-	const char *waits = config_find(&c->items, CONFMAP_WAIT_FOR_ALL);
+	const char *waits = config_find(&c->items, CMAP_CONFIG_WAIT_FOR_ALL);
 
 	if (waits == NULL)
 		return IPC_WFA_OFF;
@@ -309,9 +310,9 @@ static enum ipc_wait_for_all cluster_wait_for_all(const struct cluster *c)
 static void cluster_prepare_pair(struct cluster *c)
 {
 	/* The peer takes a device that polls outside the group for corosync-qdevice. */
-	exchange_join(&c->exchange);
-	(void)pairmap_follow(&c->pairmap, c->m);
-	pairmap_choose(&c->pairmap, &c->items, &c->next);
+	hellos_join(&c->exchange);
+	(void)cmap_pair_follow(&c->cmap_pair, c->m);
+	cmap_pair_choose(&c->cmap_pair, &c->items, &c->next);
 }
 
 /* The times of a pair with a qnetd also change without a reload. */
@@ -332,7 +333,7 @@ static void cluster_put_links(struct cluster *c)
 	struct shm_links links = { 0 }, before = { 0 };
 
 	if (c->next.policy.workload && c->next.heuristics.count == 0)
-		confmap_links(&c->items, c->next.own_node_id, &links);
+		cmap_config_links(&c->items, c->next.own_node_id, &links);
 	(void)LATEST_GET(&c->m->links, &before);
 	if (memcmp(&links, &before, sizeof(links)) == 0)
 		return;
@@ -345,12 +346,12 @@ static void cluster_put_links(struct cluster *c)
 static void cluster_complete(struct cluster *c, struct extras extras)
 {
 	/* Refuse only this key, so that a node on which sbd was set up later still has a vote. */
-	if (!sbdfile_allows(NULL, &c->next.policy, &c->problems)) {
+	if (!sbd_allows(NULL, &c->next.policy, &c->problems)) {
 		log_err("end_consensus stays off: %s", c->problems.line[0]);
 		c->next.policy.end_consensus = false;
 	}
 	policy_set_extras(&c->next.policy, extras);
-	stretchmap_limit(&c->next.policy);
+	cmap_times_limit(&c->next.policy);
 	cluster_check_force_gather(c);
 	cluster_put_links(c);
 	/* A restarted service finds the configuration in force, but must compare the paths too. */
@@ -366,7 +367,7 @@ static bool cluster_resume(struct cluster *c, struct extras extras, bool partial
 	struct config kept;
 
 	if (!RULE(a_restart_keeps_the_configuration) ||
-	    !keptconf_load(KEPTCONF_PATH, &c->items, &kept))
+	    !kept_config_load(KEPT_CONFIG_PATH, &c->items, &kept))
 		return false;
 	c->next = kept;
 	if (cluster_waits_for_qdevice(c) || cluster_waits_for_upgrade(c))
@@ -393,18 +394,19 @@ static void cluster_take_config(struct cluster *c)
 	enum rc rc;
 
 	/* A whole reload may have happened between two of the requests. */
-	if (confmap_read(&c->items) != RC_OK || confmap_dispatch(&changed) != RC_OK || changed) {
+	if (cmap_config_read(&c->items) != RC_OK || cmap_config_dispatch(&changed) != RC_OK ||
+	    changed) {
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 		return;
 	}
 	c->read_ms = 0;
-	extras = stretchmap_take_out(&c->items);
-	c->extra_votes = stretchmap_take_out_votes(&c->items);
+	extras = cmap_times_take_out(&c->items);
+	c->extra_votes = cmap_times_take_out_votes(&c->items);
 	/* Without a device, votequorum keeps its old times. */
 	if (running && config_has_device(&c->items))
 		cluster_put_extras(c, extras);
 	c->invalid = false;
-	c->two_node = twonode_needs_clearing(&c->items);
+	c->two_node = two_node_needs_clearing(&c->items);
 	atomic_store(&c->m->wait_for_all, cluster_wait_for_all(c));
 	if (!running && cluster_reload_failed(c) && cluster_resume(c, extras, true))
 		return;
@@ -446,7 +448,7 @@ static void cluster_take_config(struct cluster *c)
 	if (running && cluster_was_reloaded(c))
 		log_notice("configuration reloaded");
 	cluster_put_config(c);
-	keptconf_save(KEPTCONF_PATH, &c->items);
+	kept_config_save(KEPT_CONFIG_PATH, &c->items);
 	if (!c->votes)
 		cluster_mark(c);
 	cluster_warn(c);
@@ -462,7 +464,7 @@ static bool cluster_is_up_to_date(struct cluster *c)
 		return false;
 	if (atomic_load(&c->m->config_refused) != 0 && !c->invalid)
 		return false;
-	if (confmap_dispatch(&changed) == RC_OK && !changed)
+	if (cmap_config_dispatch(&changed) == RC_OK && !changed)
 		return true;
 	c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	return false;
@@ -472,30 +474,30 @@ static bool cluster_is_up_to_date(struct cluster *c)
 static bool cluster_must_correct_votes(const struct cluster *c)
 {
 	return atomic_load(&c->m->config_refused) == 0 &&
-	       extravotes_are_wrong(c->m, &c->now, c->extra_votes);
+	       cmap_votes_are_wrong(c->m, &c->now, c->extra_votes);
 }
 
 /* A write makes votequorum send its present vote, and a "yes" must not stay queued in a broken
  * ring. So write only when a hello has just gone round the ring, or when this node has left. */
 static void cluster_write_map(struct cluster *c)
 {
-	struct extras wanted = stretchmap_wanted(c->m);
+	struct extras wanted = cmap_times_wanted(c->m);
 	struct policy before = c->now.policy;
-	bool ring_works = exchange_take_echo(&c->exchange);
+	bool ring_works = hellos_take_echo(&c->exchange);
 
 	if (c->two_node && ring_works && cluster_is_up_to_date(c))
-		twonode_clear(c->m, &c->items);
+		two_node_clear(c->m, &c->items);
 	if (ring_works && cluster_must_correct_votes(c) && cluster_is_up_to_date(c)) {
-		extravotes_correct(c->m, &c->now, c->extra_votes);
+		cmap_votes_correct(c->m, &c->now, c->extra_votes);
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	}
 	if (extras_same(wanted, policy_extras(&before)) ||
 	    (!ring_works && atomic_load(&c->m->left) == 0) || !cluster_is_up_to_date(c))
 		return;
-	cluster_put_extras(c, stretchmap_during(policy_extras(&before), wanted));
+	cluster_put_extras(c, cmap_times_during(policy_extras(&before), wanted));
 	/* If the decider has stopped asking meanwhile, its slot may no longer publish the extras.
 	 */
-	if (extras_same(wanted, stretchmap_wanted(c->m)) && stretchmap_set(&before, wanted))
+	if (extras_same(wanted, cmap_times_wanted(c->m)) && cmap_times_set(&before, wanted))
 		cluster_put_extras(c, wanted);
 	else
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
@@ -518,14 +520,14 @@ static void cluster_connect(struct cluster *c)
 		return;
 	c->retry_ms = now + CLUSTER_RETRY_MS;
 	if (!c->map) {
-		c->map = confmap_connect() == RC_OK;
+		c->map = cmap_config_connect() == RC_OK;
 		c->read_ms = c->map ? now : 0;
 		consensus_stop(&c->consensus, c->m);
 		if (!c->map && !RULE(corosync_is_retried))
 			c->retry_ms = UINT64_MAX;
 	}
 	if (c->map && !c->exchange.joined && LATEST_GET(&c->m->config, &c->now) != 0)
-		exchange_join(&c->exchange);
+		hellos_join(&c->exchange);
 }
 
 static void cluster_round(struct cluster *c)
@@ -535,7 +537,7 @@ static void cluster_round(struct cluster *c)
 	bool changed = false;
 
 	cluster_connect(c);
-	if (pairmap_follow(&c->pairmap, c->m) && c->map)
+	if (cmap_pair_follow(&c->cmap_pair, c->m) && c->map)
 		c->read_ms = clock_now_ms();
 	if (c->map && c->read_ms != 0 && clock_now_ms() >= c->read_ms)
 		cluster_take_config(c);
@@ -544,27 +546,28 @@ static void cluster_round(struct cluster *c)
 	if (c->paths_ms != 0 && clock_now_ms() >= c->paths_ms &&
 	    !gather_waits(&c->consensus.gather))
 		cluster_check_paths(c);
-	exchange_send(&c->exchange);
-	diskrecord_follow(&c->diskrecord, c->m, &c->now);
-	until_ms = exchange_send_decree(&c->exchange, cluster_must_correct_votes(c));
-	until_ms = min_u64(until_ms, exchange_renew(&c->exchange));
+	hellos_send(&c->exchange);
+	disk_uuid_follow(&c->disk_uuid, c->m, &c->now);
+	until_ms = hellos_send_decree(&c->exchange, cluster_must_correct_votes(c));
+	until_ms = min_u64(until_ms, hellos_renew(&c->exchange));
 	until_ms = min_u64(until_ms, cluster_watch_totem(c));
 	if (!c->map || !c->exchange.joined)
 		until_ms = min_u64(until_ms, c->retry_ms);
 	if (c->read_ms != 0)
 		until_ms = min_u64(until_ms, c->read_ms);
 	p[0] = (struct pollfd){ .fd = c->m->wake_fd[PROC_CLUSTER], .events = POLLIN };
-	p[1] = (struct pollfd){ .fd = c->map ? confmap_fd() : -1, .events = POLLIN };
-	p[2] = (struct pollfd){ .fd = c->exchange.joined ? hellocpg_fd() : -1, .events = POLLIN };
+	p[1] = (struct pollfd){ .fd = c->map ? cmap_config_fd() : -1, .events = POLLIN };
+	p[2] = (struct pollfd){ .fd = c->exchange.joined ? cpg_messages_fd() : -1,
+				.events = POLLIN };
 	shm_wait(p, 3, until_ms);
-	if (p[1].revents != 0 && confmap_dispatch(&changed) != RC_OK) {
-		confmap_close();
+	if (p[1].revents != 0 && cmap_config_dispatch(&changed) != RC_OK) {
+		cmap_config_close();
 		c->map = false;
 	}
 	if (changed)
 		c->read_ms = clock_now_ms() + CLUSTER_QUIET_MS;
 	if (p[2].revents != 0)
-		exchange_receive(&c->exchange);
+		hellos_receive(&c->exchange);
 }
 
 static void *cluster_run(void *user)
@@ -572,13 +575,13 @@ static void *cluster_run(void *user)
 	struct cluster *c = user;
 
 	log_init_thread(PROC_CLUSTER);
-	exchange_init(&c->exchange, c->m, &c->now);
+	hellos_init(&c->exchange, c->m, &c->now);
 	for (;;)
 		cluster_round(c);
 	return NULL;
 }
 
-enum rc cluster_start(struct shm *m)
+enum rc corosync_thread_start(struct shm *m)
 {
 	/* Allocate this here. A static variable would exist in every process, and some processes
 	 * lock their memory. */
@@ -587,7 +590,7 @@ enum rc cluster_start(struct shm *m)
 	if (c == NULL)
 		return RC_AGAIN;
 	c->m = m;
-	pairmap_recall(&c->pairmap, m);
+	cmap_pair_recall(&c->cmap_pair, m);
 	if (proc_start_thread(cluster_run, c, CLUSTER_STACK))
 		return RC_OK;
 	free(c);

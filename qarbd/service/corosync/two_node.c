@@ -8,23 +8,24 @@
 
 #include "qarbd/shared/log.h"
 
-bool twonode_needs_clearing(const struct config_items *items)
+bool two_node_needs_clearing(const struct config_items *items)
 {
 	if (!config_model_is_supported(items))
 		return false;
-	if (config_find(items, CONFMAP_TWO_NODE) == NULL)
+	if (config_find(items, CMAP_CONFIG_TWO_NODE) == NULL)
 		return sbd_is_in_use();
-	return confmap_number(items, CONFMAP_TWO_NODE, 0) != 0;
+	return cmap_config_number(items, CMAP_CONFIG_TWO_NODE, 0) != 0;
 }
 
-void twonode_clear(const struct shm *m, const struct config_items *items)
+void two_node_clear(const struct shm *m, const struct config_items *items)
 {
 	struct voter_report voter;
 
 	/* Without the device, this node's quorum may depend on two_node. */
 	if (LATEST_GET(&m->voter, &voter) == 0 || !voter.registered)
 		return;
-	if (confmap_clear_two_node() == RC_OK && config_find(items, CONFMAP_TWO_NODE) != NULL)
+	if (cmap_config_clear_two_node() == RC_OK &&
+	    config_find(items, CMAP_CONFIG_TWO_NODE) != NULL)
 		log_err("two_node excludes a quorum device, so qarbd has switched it off: remove "
 			"it "
 			"from corosync.conf on all nodes, or corosync will not start again");

@@ -267,7 +267,7 @@ static void ipc_server_request(qb_ipcs_connection_t *c, const struct ipc_request
 		ipc_server_send_text(c, q->type, RC_OK, QARB_VERSION);
 		break;
 	case IPC_TRACE:
-		r.rc = recorder_flush(r.text, sizeof(r.text));
+		r.rc = flight_recorder_flush(r.text, sizeof(r.text));
 		ipc_server_send(c, &r);
 		break;
 	case IPC_TYPE_END:

@@ -87,14 +87,14 @@ void ipc_status_fill(const struct shm *m, struct ipc_status *s, const struct con
 {
 	struct voter_report voter;
 	struct shm_trouble watchdog;
-	struct cibfence fence = { .reason = "the saved CIB has not been read yet" };
+	struct fences_first fence = { .reason = "the saved CIB has not been read yet" };
 	struct sbd_times sbd;
 
-	(void)LATEST_GET(&m->cibfence, &fence);
+	(void)LATEST_GET(&m->fences_first_reason, &fence);
 	s->fences_first = fence.fences_first;
 	s->fencing_leaves_running = fence.leaves_running;
 	if (LATEST_GET(&m->sbd_times, &sbd) != 0)
-		(void)sbdcover_is_lacking(&sbd, &fence, &config->policy, s->sbd_cure);
+		(void)sbd_cover_is_lacking(&sbd, &fence, &config->policy, s->sbd_cure);
 	(void)snprintf(s->fences_first_reason, sizeof(s->fences_first_reason), "%s", fence.reason);
 	(void)snprintf(s->hang_obstacle, sizeof(s->hang_obstacle), "%s", fence.hang_obstacle);
 	if (LATEST_GET(&m->watchdog, &watchdog) != 0)

@@ -20,7 +20,7 @@ static void ipc_weight_publish(struct shm *m, const struct weight_table *t)
 	(void)LATEST_GET(&m->leases, &before);
 	LATEST_PUT(&m->leases, t);
 	shm_wake(m, PROC_DECIDER);
-	weightfile_follow(&before, t);
+	weight_file_follow(&before, t);
 }
 
 static void ipc_weight_set(struct shm *m, struct weight_table *t, const struct ipc_request *q,

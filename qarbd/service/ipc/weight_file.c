@@ -16,11 +16,11 @@
 #include "qarbd/shared/log.h"
 #include "sys/smallfile.h"
 
-enum { WEIGHTFILE_SIZE = WEIGHTS_MAX * (NAME_SIZE + sizeof(" 4294967295")) };
+enum { WEIGHT_FILE_SIZE = WEIGHTS_MAX * (NAME_SIZE + sizeof(" 4294967295")) };
 
-static const char *weightfile_path;
+static const char *weight_file_path;
 
-static bool weightfile_parse(char *line, struct weight_table *t)
+static bool weight_file_parse(char *line, struct weight_table *t)
 {
 	char *blank = strchr(line, ' ');
 	uint64_t weight;
@@ -31,17 +31,17 @@ static bool weightfile_parse(char *line, struct weight_table *t)
 	return weight_table_set(t, line, (uint32_t)weight, 0, 0) == RC_OK;
 }
 
-void weightfile_load(struct shm *m, const char *path)
+void weight_file_load(struct shm *m, const char *path)
 {
-	char text[WEIGHTFILE_SIZE] = "";
+	char text[WEIGHT_FILE_SIZE] = "";
 	struct weight_table t = { 0 };
 	bool good = true;
 
-	weightfile_path = path;
+	weight_file_path = path;
 	if (smallfile_read(AT_FDCWD, path, O_NOFOLLOW, text, sizeof(text) - 1) <= 0)
 		return;
 	for (char *rest = text; rest != NULL && rest[0] != 0;) {
-		if (!weightfile_parse(strsep(&rest, "\n"), &t))
+		if (!weight_file_parse(strsep(&rest, "\n"), &t))
 			good = false;
 	}
 	if (!good)
@@ -49,29 +49,29 @@ void weightfile_load(struct shm *m, const char *path)
 	LATEST_PUT(&m->leases, &t);
 }
 
-static void weightfile_format(const struct weight_table *t, char text[WEIGHTFILE_SIZE])
+static void weight_file_format(const struct weight_table *t, char text[WEIGHT_FILE_SIZE])
 {
 	size_t used = 0;
 
 	text[0] = 0;
 	for (const struct weight_entry *e = t->lease; e < t->lease + t->count; e++) {
 		if (e->until_ms == UINT64_MAX)
-			used += (size_t)snprintf(text + used, WEIGHTFILE_SIZE - used, "%s %u\n",
+			used += (size_t)snprintf(text + used, WEIGHT_FILE_SIZE - used, "%s %u\n",
 						 e->name, e->weight);
 	}
 }
 
-void weightfile_follow(const struct weight_table *before, const struct weight_table *now)
+void weight_file_follow(const struct weight_table *before, const struct weight_table *now)
 {
-	char old_text[WEIGHTFILE_SIZE], text[WEIGHTFILE_SIZE];
+	char old_text[WEIGHT_FILE_SIZE], text[WEIGHT_FILE_SIZE];
 
-	weightfile_format(before, old_text);
-	weightfile_format(now, text);
-	if (weightfile_path == NULL || strcmp(old_text, text) == 0)
+	weight_file_format(before, old_text);
+	weight_file_format(now, text);
+	if (weight_file_path == NULL || strcmp(old_text, text) == 0)
 		return;
-	if (smallfile_replace(AT_FDCWD, weightfile_path, text, 0600))
+	if (smallfile_replace(AT_FDCWD, weight_file_path, text, 0600))
 		return;
 	log_warning("%s cannot be written: %s; set the weights again after a restart of qarbd",
-		    weightfile_path, strerror(errno));
-	(void)unlink(weightfile_path);
+		    weight_file_path, strerror(errno));
+	(void)unlink(weight_file_path);
 }
