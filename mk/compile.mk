@@ -105,7 +105,7 @@ $(BUILD)/$1/flags: FORCE
 endef
 
 # hooks VARIANT,LIBRARY: the test code that a library calls in this variant. Installed programs have none.
-hooks = $(patsubst %,tests/hooks/%.c,$(if $(filter %-mutants,$1),$(MUTANT_HOOKS.$2)) \
+hooks = $(patsubst %,tests/tools/hooks/%.c,$(if $(filter %-mutants,$1),$(MUTANT_HOOKS.$2)) \
 	$(if $(filter release,$1),,$(CHECK_HOOKS.$2)))
 MUTANT_HOOKS.base := mutant
 MUTANT_HOOKS.core := without

@@ -6,7 +6,7 @@
 
 lint: check-lint
 check-lint:
-	@tests/deps/deps.sh build pacemaker headers lint
+	@tests/tools/deps/deps.sh build pacemaker headers lint
 	$(call build,lint-build)
 	@MAKE='$(MAKE)' $(counted) tests/lint/run '$(BUILD)' $(PROGRAMS:%=$(BUILD)/release/%)
 lint-build: witness schemas $(addprefix $(BUILD)/release/,$(PROGRAMS)) $(AGENT_MANUALS)
@@ -18,7 +18,7 @@ lint-changed:
 # clang-tidy also reports clang's warnings. The core and the decoders also go through gcc's analyzer.
 C_SOURCES := $(sort $(foreach l,$(LIBRARIES),$(SOURCES.$l) $(wildcard $(DIR.$l:%=%/main.c))) \
 	$(wildcard doc/schema/*.c tests/*/*.c tests/*/*/*.c))
-lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/% tests/pairsim/% tests/hooks/%,$<),-mutants),$<) -Werror
+lint-flags = $(call compile-flags,clang$(if $(filter tests/sim/% tests/tools/hooks/%,$<),-mutants),$<) -Werror
 lint-tidied: $(C_SOURCES:%=$(BUILD)/tidy/%.ok)
 $(BUILD)/tidy/tests/unit/%: PKGS.tests/unit += $(PKGS.qarbd) $(PKGS.qarbctl) $(PKGS.fence-bridge)
 $(BUILD)/tidy/%.ok: % .clang-tidy tests/.clang-tidy | $(BUILD)/include/qarb-commit.h

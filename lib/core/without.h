@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The faulty behaviour that replaces a rule when a test switches the rule off
- * (base/mutant.h). These functions are in tests/hooks/without.c, which only builds with
+ * (base/mutant.h). These functions are in tests/tools/hooks/without.c, which only builds with
  * MUTANT_ENABLE link. In other builds RULE() is constant, and the compiler drops the calls.
  */
 #ifndef QARB_CORE_WITHOUT_H

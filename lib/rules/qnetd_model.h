@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A model of what corosync-qnetd decides for two nodes, with ffsplit and lms. qarbctl's predictions
- * and tests/pairsim both run it. tests/unit/test_qnetd.c checks the real server.
+ * and tests/sim/pair both run it. tests/unit/test_qnetd.c checks the real server.
  *
  * The caller provides the connections. Node 0 is the one with the lower id.
  */

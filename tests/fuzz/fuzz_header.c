@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "wire/headwire.h"
-#include "tests/layout/header.h"
+#include "tests/tools/layout/header.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "wire/slotwire.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 

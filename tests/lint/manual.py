@@ -15,7 +15,7 @@ WITH_OTHER_CODE = {"ansible.md", "bucket.md", "databases.md", "drbd.md", "measur
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
 FOR_ADMINISTRATORS = [*(page for page in FOR_USERS if os.path.basename(page) not in WITH_OTHER_CODE),
                       *sorted(glob.glob("doc/man/*"))]
-PAGES = sorted({*FOR_ADMINISTRATORS, INDEX, *glob.glob("doc/*/*.md"), *glob.glob("tests/*/README.md")})
+PAGES = sorted({*FOR_ADMINISTRATORS, INDEX, *glob.glob("doc/*/*.md"), *glob.glob("tests/**/README.md", recursive=True)})
 
 
 def read(path: str) -> str:

@@ -13,7 +13,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "wire/headwire.h"
-#include "tests/layout/header.h"
+#include "tests/tools/layout/header.h"
 #include "wire/slotwire.h"
 
 static inline uint64_t fixture_u64(uint32_t n)

@@ -6,7 +6,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "fixture_disk.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 
 enum { SLOT = 5 };
 

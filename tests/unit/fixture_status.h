@@ -86,7 +86,7 @@ static inline void all_answers_match_their_schemas(void **state)
 	assert_int_equal(setenv("COMMAND", shown.type == IPC_WHY ? "why" : "status", 1), 0);
 	assert_int_equal(
 		system("failed=0; for form in xml json; do "
-		       "tests/schema-validate $form $COMMAND \"$SAVED\"*.$form || failed=1; "
+		       "tests/tools/schema-validate $form $COMMAND \"$SAVED\"*.$form || failed=1; "
 		       "rm -f \"$SAVED\"*.$form; done; exit $failed"),
 		0);
 }

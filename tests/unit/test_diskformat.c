@@ -11,8 +11,8 @@
 
 #include "fixture_disk.h"
 #include "base/util.h"
-#include "tests/layout/header.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/header.h"
+#include "tests/tools/layout/slot.h"
 
 enum { ROWS_MAX = 64 };
 

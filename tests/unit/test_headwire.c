@@ -10,7 +10,7 @@
 #include "base/crc32c.h"
 #include "base/util.h"
 #include "fixture_disk.h"
-#include "tests/layout/header.h"
+#include "tests/tools/layout/header.h"
 
 static void two_nodes(struct disk_header *h)
 {

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 /* The unit is compiled in here, so that it is tested in builds that hold no faults. */
-#include "tests/hooks/mutant.c"
+#include "tests/tools/hooks/mutant.c"
 
 static int faulty(void)
 {

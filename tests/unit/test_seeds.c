@@ -17,7 +17,7 @@
 #include "wire/headwire.h"
 #include "wire/ipcwire.h"
 #include "wire/slotwire.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 #include "wire/trace/line.h"
 
 enum { SEED_SIZE_MAX = 128 * 1024 };

@@ -9,7 +9,7 @@
 
 #include "base/bytes.h"
 #include "fixture_slotwire.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 
 /* A decision ahead makes the block one of format 2; nothing else does. */
 static void a_block_has_the_oldest_format_that_can_hold_it(void **state)

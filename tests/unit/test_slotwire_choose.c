@@ -10,7 +10,7 @@
 
 #include "base/util.h"
 #include "fixture_slotwire.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 #include "wire/headwire.h"
 
 /* Copy 1 is written first, copy 0 when that is complete. */

@@ -10,7 +10,7 @@
 #include "base/bytes.h"
 #include "base/util.h"
 #include "fixture_slotwire.h"
-#include "tests/layout/slot.h"
+#include "tests/tools/layout/slot.h"
 
 static void rejects_a_block_of_zeros(void **state)
 {

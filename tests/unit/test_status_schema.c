@@ -22,7 +22,7 @@ static void assert_all_refused(const char *form, const char *const (*table)[2], 
 	fixture_path("*.bad", file);
 	assert_int_equal(setenv("BAD", file, 1), 0);
 	(void)snprintf(command, sizeof(command),
-		       "tests/schema-validate %s status $BAD 2>&1; e=$?; rm $BAD; exit $e", form);
+		       "tests/tools/schema-validate %s status $BAD 2>&1; e=$?; rm $BAD; exit $e", form);
 	f = popen(command, "re");
 	assert_non_null(f);
 	err[fread(err, 1, sizeof(err) - 1, f)] = 0;
@@ -60,7 +60,7 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 static void no_two_fields_have_the_same_shell_variable(void **state)
 {
 	(void)state;
-	assert_int_equal(system("tests/schema-validate fields status | cut -d' ' -f1 | sort -u | "
+	assert_int_equal(system("tests/tools/schema-validate fields status | cut -d' ' -f1 | sort -u | "
 				"sed 's/?//g; s/\\[]/.0/g' | tr . _ | sort | uniq -c | "
 				"awk '$1 != 1 { exit 1 } END { if (NR < 100) exit 1 }'"),
 			 0);

@@ -382,7 +382,7 @@ static void trouble_shows_in_every_form(void **state)
 	assert_int_equal(witness("status --output-as=json >\"$T/a.json\"; cat \"$T/a.json\""), 0);
 	assert_printed("\"state\": \"failing\"");
 	assert_printed("\"key_name\": \"old key\"");
-	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
+	assert_int_equal(run("tests/tools/schema-validate json witness-status \"$T/a.json\""), 0);
 	assert_int_equal(control_socket_ask(dir, SERVICE_WAIT_MS, &s), 0);
 	assert_int_equal(control_socket_count_nodes(&s, "web", "web@1"), 1);
 }
@@ -394,7 +394,7 @@ static void a_witness_that_never_ran_has_json_and_metrics(void **state)
 	assert_int_equal(witness("status --output-as=prometheus"), 1);
 	assert_printed("\nqarb_witness_up 0\n");
 	assert_int_equal(witness("status --output-as=json >\"$T/a.json\""), 1);
-	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
+	assert_int_equal(run("tests/tools/schema-validate json witness-status \"$T/a.json\""), 0);
 	assert_int_equal(witness("list --output-as=json"), 2);
 }
 

@@ -111,7 +111,7 @@ static void a_split_shows_in_status_metrics_and_log(void **state)
 			       "qarb_witness_node_vote{cluster=\"demo\",node=\"2\"} 1\n");
 	assert_int_equal(witness("status --output-as=json | tee \"$T/a.json\""), 0);
 	assert_printed("\"vote\": true");
-	assert_int_equal(run("tests/schema-validate json witness-status \"$T/a.json\""), 0);
+	assert_int_equal(run("tests/tools/schema-validate json witness-status \"$T/a.json\""), 0);
 	assert_int_equal(nbd_shutdown(node[0], 0), 0);
 	await_printed(
 		"\"$W\" --state=\"$S\" status demo",

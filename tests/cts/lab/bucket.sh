@@ -2,9 +2,9 @@
 # shellcheck shell=bash
 #
 # A bucket, for LAB_ARBITERS=bucket: a machine called "bucket" runs the real object store LAB_STORE behind
-# tests/bucket/proxy. It has no route. tests/bucket/install unpacks the servers.
+# tests/cts/bucket/proxy. It has no route. tests/cts/bucket/install unpacks the servers.
 
-LAB_BUCKET_TOOLS=$LAB_TOP/tests/bucket
+LAB_BUCKET_TOOLS=$LAB_TOP/tests/cts/bucket
 LAB_BUCKET_FILE=/etc/qarb/quorum.credentials
 LAB_BUCKET_USER=qarbtest
 LAB_BUCKET_SECRET=a-secret-for-test-clusters-0123456789

@@ -3,8 +3,8 @@
 #
 # What this machine permits, and how busy it is.
 
-# shellcheck source=tests/tap/clock.sh
-. "${BASH_SOURCE[0]%/*}/../../tap/clock.sh"
+# shellcheck source=tests/tools/tap/clock.sh
+. "${BASH_SOURCE[0]%/*}/../../tools/tap/clock.sh"
 
 # End the scenario because this machine cannot run it: a permission, a device or a kernel module is missing.
 lab_skip()
@@ -41,7 +41,7 @@ lab_need_kernel()
 }
 
 # How long the processors were idle since the boot, in hundredths of a second. The time of a stage with the lowest
-# priority (tests/run-check) counts as idle, unless our own processes would be taken for it.
+# priority (tests/tools/run-check) counts as idle, unless our own processes would be taken for it.
 lab_idle_ticks()
 {
 	local spare=0

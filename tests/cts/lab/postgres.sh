@@ -3,7 +3,7 @@
 #
 # PostgreSQL with asynchronous streaming replication on node1 and node2, under PAF and the template "database",
 # and a client that records each acknowledged commit. The packages are the group "database" of
-# tests/deps/packages.
+# tests/tools/deps/packages.
 
 LAB_PG_DATA=/var/lib/postgresql/data
 LAB_PG_ADDRESS=10.77.0.50
@@ -13,7 +13,7 @@ lab_pg_find()
 {
 	LAB_PG_BIN=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 	[[ -x $LAB_PG_BIN/initdb && -x /usr/lib/ocf/resource.d/heartbeat/pgsqlms ]] ||
-		lab_fail "PostgreSQL or PAF is not installed: run tests/deps/deps.sh database"
+		lab_fail "PostgreSQL or PAF is not installed: run tests/tools/deps/deps.sh database"
 }
 
 # Run a shell command as the user postgres: lab_pg_run NODE COMMAND

@@ -75,7 +75,7 @@ def fencing_delay(c: Cluster) -> int:
 def postgres_programs() -> Path:
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"), key=lambda p: float(p.parts[-3]))
     if not found or not Path("/usr/lib/ocf/resource.d/heartbeat/pgsqlms").exists():
-        raise Broken("PostgreSQL or PAF is not installed: run tests/deps/deps.sh database")
+        raise Broken("PostgreSQL or PAF is not installed: run tests/tools/deps/deps.sh database")
     return found[-1].parent
 
 
@@ -260,7 +260,7 @@ def prepare_machines(c: Cluster) -> None:
     c.on_switch(CLIENTS, "sh", "-ec", f"ip link set br0 address 02:00:00:00:77:fa; ip addr add {ROUTER}/24 dev br0")
     for program, needed in (("sbd", c.story.runs_sbd), ("fence_sbd", c.story.sbd_disk)):
         if needed and not Path("/usr/sbin", program).exists():
-            raise Broken(f"{program} is not installed: run tests/deps/deps.sh outcomes seeds")
+            raise Broken(f"{program} is not installed: run tests/tools/deps/deps.sh outcomes seeds")
     shutil.copy(HERE / "rc.local", c.dir)
     for node in c.story.nodes:
         c.must(node, "/run/lab/rc.local")

@@ -16,7 +16,7 @@ answers_are_valid()
 				file=$LAB_DIR/$node/$command.$form
 				lab_in "$node" "$LAB_QARBCTL" "$command" --output-as="$form" >"$file" ||
 					lab_fail "$command on $node as $form: exit $?"
-				"$LAB_TOP/tests/schema-validate" "$form" "$command" "$file" ||
+				"$LAB_TOP/tests/tools/schema-validate" "$form" "$command" "$file" ||
 					lab_fail "$command on $node as $form is not what the schema says"
 			done
 		done

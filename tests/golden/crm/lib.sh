@@ -20,8 +20,8 @@ tmp=$(mktemp -d) || exit 1
 trap 'rm -rf "$tmp"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM HUP
-. "$here/../../tap/tap.sh"
-. "$here/../../tap/clock.sh"
+. "$here/../../tools/tap/tap.sh"
+. "$here/../../tools/tap/clock.sh"
 tap_begin "$tmp/results.tap"
 
 # Writes the input of each golden case to $cases/RULE/NAME, and the list of RULE/NAME to $tmp/cases.

@@ -1,4 +1,0 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
-/* pairsim must notice the removal of each rule that is linked into it. So it links no core. */
-#define RELEASE_WITHOUT_CORE
-#include "tests/beside/release.c" /* NOLINT(bugprone-suspicious-include) */

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pairsim: the command line (README.md). */
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/mutant.h"
+#include "base/number.h"
+#include "tests/sim/pair/world.h"
+
+enum { STORY_SEEDS = 10, NEWCOMER_RUNS = 300, FINDING_SIZE = 160 };
+
+static struct world world;
+static const struct release *previous;	   /* that one node of each schedule runs, or NULL */
+static uint64_t left_to_fencing, upgrades; /* schedules */
+static uint64_t left_to_sbd, stale_sbd, sbd_overlap_ms;
+static struct excused excused;
+
+struct tally {
+	uint32_t tests;
+	bool failed;
+};
+
+/* out: finding. returns: whether a story fails. */
+static bool find_in_stories(char *finding)
+{
+	const char *name, *violation;
+
+	for (uint64_t seed = 1; seed <= STORY_SEEDS; seed++) {
+		for (uint32_t i = 0; story_run(&world, i, seed, false, &name, &violation); i++) {
+			if (violation == NULL)
+				continue;
+			(void)snprintf(finding, FINDING_SIZE,
+				       "%s (--story %u --seed %" PRIu64 ": %s)", violation, i, seed,
+				       name);
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool schedule_fails(const struct release *beside, uint64_t seed, char *finding)
+{
+	const char *violation = schedule_run(&world, beside, seed, false);
+
+	if (violation != NULL)
+		(void)snprintf(finding, FINDING_SIZE, "%s (--seed %" PRIu64 ")", violation, seed);
+	return violation != NULL;
+}
+
+/* in: lists, whether to name each schedule that fails. Otherwise the first one ends the search. */
+static bool find_in_schedules(uint64_t first, uint64_t count, bool lists, char *finding)
+{
+	bool found = false;
+
+	for (uint64_t seed = first; seed < first + count; seed++) {
+		bool fails = schedule_fails(previous, seed, finding);
+
+		left_to_fencing += world.left_to_fencing;
+		left_to_sbd += world.sbd_overlap_ms != 0;
+		stale_sbd += world.stale_sbd;
+		sbd_overlap_ms = max_u64(sbd_overlap_ms, world.sbd_overlap_ms);
+		upgrades += world.node[0].upgraded || world.node[1].upgraded;
+		promise_add(&excused, &world.excused);
+		if (!fails)
+			continue;
+		if (!lists)
+			return true;
+		printf("# %s\n", finding);
+		found = true;
+	}
+	return found;
+}
+
+/* Schedules beyond the default count that have failed once. */
+static bool find_in_kept_schedules(char *finding)
+{
+	static const uint64_t seeds[] = { 32696,      33868,	  44805,     2070898230,
+					  2070910557, 2070920482, 3678159603 };
+
+	for (size_t i = 0; i < ARRAY_SIZE(seeds); i++)
+		if (schedule_fails(NULL, seeds[i], finding))
+			return true;
+	return false;
+}
+
+/* One line of TAP. */
+static void report(struct tally *t, bool passed, const char *what, const char *finding)
+{
+	printf("%s - %s%s%s\n", passed ? "ok" : "not ok", what, finding[0] != 0 ? ": " : "",
+	       finding);
+	(void)fflush(stdout);
+	t->tests++;
+	if (!passed)
+		t->failed = true;
+}
+
+#ifdef MUTANT_ENABLE
+/* The core's simulator answers for the rules of lib/rules/vote.c. */
+static bool is_voters_rule(const char *name)
+{
+	static const char *const names[] = { "a_missed_no_is_polled", "an_unguided_voter_says_no",
+					     "a_yes_waits_for_the_ring", "one_node_polls_ahead",
+					     "a_crash_leaves_the_yes" };
+
+	for (size_t i = 0; i < ARRAY_SIZE(names); i++) {
+		if (strcmp(name, names[i]) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Without that rule, it is this judge that must fail first. */
+static void check_judge(struct tally *t, const char *judge, const char *rule)
+{
+	char finding[FINDING_SIZE] = "nothing fails";
+	bool found = mutant_select(rule) && find_in_stories(finding);
+
+	report(t, found && strncmp(finding, judge, strlen(judge)) == 0, judge, finding);
+}
+
+static void report_count(struct tally *t, const char *what, uint32_t count, bool passed)
+{
+	char finding[FINDING_SIZE];
+
+	(void)snprintf(finding, sizeof(finding), "%u of %u", count, NEWCOMER_RUNS);
+	report(t, passed, what, finding);
+}
+
+static void check_newcomer(struct tally *t)
+{
+	struct newcomer_counts c = newcomer_compare(&world, NEWCOMER_RUNS);
+
+	report_count(t, "a quick reboot costs the survivor its quorum", c.survivor_loses,
+		     c.survivor_loses == 0);
+	report_count(t, "the same without a_newcomer_yields", c.survivor_loses_without,
+		     c.survivor_loses_without != 0);
+	report_count(t, "qarbd restarts during a split, and the serving node newly loses",
+		     c.serving_newly_loses, c.serving_newly_loses == 0);
+	report_count(t, "both boot into a split, and another node wins", c.other_winner,
+		     c.other_winner == 0);
+}
+
+static void check_excuses(struct tally *t)
+{
+	const char *name;
+	bool noticed;
+
+	for (uint32_t i = 0; excuses_try(&world, i, &name, &noticed); i++)
+		report(t, noticed, "this is no excuse", name);
+}
+
+/* The same stories and schedules have passed with all rules. */
+static void check_rules(struct tally *t, uint64_t runs)
+{
+	check_newcomer(t);
+	check_excuses(t);
+	check_judge(t, "Q1", "cut_off_node_waits_on");
+	check_judge(t, "Q2", "a_nack_ends_the_silence");
+	for (const char *name = mutant_next(NULL); name != NULL; name = mutant_next(name)) {
+		char finding[FINDING_SIZE] = "nothing fails without this rule";
+
+		if (!is_voters_rule(name) && mutant_select(name))
+			report(t,
+			       find_in_stories(finding) ||
+				       find_in_schedules(1, runs, false, finding),
+			       name, finding);
+	}
+}
+#else
+#define check_rules(t, runs) ((void)0)
+#endif
+
+static int check_all(uint64_t first, uint64_t runs, bool rules)
+{
+	struct tally t = { 0 };
+	char finding[FINDING_SIZE] = "";
+	char what[40];
+
+	if (previous == NULL) {
+		report(&t, !find_in_stories(finding), "stories", finding);
+		finding[0] = 0;
+		if (!schedule_has_sbd)
+			report(&t, !find_in_kept_schedules(finding), "kept schedules", finding);
+	}
+	finding[0] = 0;
+	(void)snprintf(what, sizeof(what), "%" PRIu64 " schedules", runs);
+	report(&t, !find_in_schedules(first, runs, true, finding), what, finding);
+	printf("# %" PRIu64 " of them left two votes to fencing\n", left_to_fencing);
+	if (schedule_has_sbd)
+		printf("# %" PRIu64 " to sbd, for up to %" PRIu64 " ms; in %" PRIu64
+		       " the holder no longer had it\n",
+		       left_to_sbd, sbd_overlap_ms, stale_sbd);
+	if (previous != NULL)
+		printf("# %" PRIu64 " of them upgraded the previous release\n", upgrades);
+	promise_print(&excused);
+	if (rules && !t.failed)
+		check_rules(&t, runs);
+	printf("1..%u\n", t.tests);
+	return t.failed;
+}
+
+static int show_one(uint64_t story, uint64_t seed)
+{
+	const char *name, *violation = "there is no such story";
+
+	if (story == NEVER)
+		violation = schedule_run(&world, previous, seed, true);
+	else
+		(void)story_run(&world, (uint32_t)story, seed, true, &name, &violation);
+	printf("%s\n", violation != NULL ? violation : "ok");
+	return violation != NULL;
+}
+
+int main(int argc, char **argv)
+{
+	static const struct option options[] = {
+		{ "runs", required_argument, NULL, 'r' },
+		{ "first-seed", required_argument, NULL, 'f' },
+		{ "seed", required_argument, NULL, 's' },
+		{ "story", required_argument, NULL, 't' },
+		{ "without", required_argument, NULL, 'w' },
+		{ "rules", no_argument, NULL, 'm' },
+		{ "beside", no_argument, NULL, 'b' },
+		{ "sbd", no_argument, NULL, 'd' },
+		{ 0 },
+	};
+	uint64_t first = 1, runs = 1000, seed = 0, story = NEVER;
+	bool rules = false, valid = true;
+	const char *without = NULL;
+	const struct release *faulty;
+
+	for (int c; valid && (c = getopt_long(argc, argv, "", options, NULL)) != -1;) {
+		if (c == 'm')
+			rules = true;
+		else if (c == 'd')
+			schedule_has_sbd = true;
+		else if (c == 'w')
+			without = optarg;
+		else if (c == 'b')
+			previous = previous_open();
+		else if (c == 'f')
+			valid = number_read(optarg, UINT32_MAX, &first);
+		else
+			valid = c != '?' && number_read(optarg, UINT32_MAX,
+							c == 'r'   ? &runs
+							: c == 's' ? &seed
+								   : &story);
+	}
+	faulty = previous != NULL ? previous : &release_today;
+	if (without != NULL && !faulty->switch_off(without))
+		valid = false;
+	if (previous != NULL && (rules || story != NEVER))
+		valid = false;
+	if (!valid || optind != argc) {
+		(void)fprintf(stderr,
+			      "usage: pairsim [--without RULE] [--runs N] [--first-seed N]\n"
+			      "               [--rules | --beside]\n"
+			      "       pairsim [--without RULE] [--story N | --beside] --seed N\n");
+		return 2;
+	}
+	return seed != 0 ? show_one(story, seed) : check_all(first, runs, rules);
+}
