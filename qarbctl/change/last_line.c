@@ -13,9 +13,9 @@ static const char *lost_nodes(const struct change *change)
 
 	for (uint32_t n = 0; n < change->node_count; n++)
 		if (change->node[n].lost)
-			names = status_text("%s%s%s", names, count++ > 0 ? ", " : "",
-					    change->node[n].name);
-	return status_text("%s %s dropped out", names, count == 1 ? "has" : "have");
+			names = text_make("%s%s%s", names, count++ > 0 ? ", " : "",
+					  change->node[n].name);
+	return text_make("%s %s dropped out", names, count == 1 ? "has" : "have");
 }
 
 /* A node can drop out although it is up.  returns: the condition for going on. */
@@ -115,7 +115,7 @@ int last_line_unfinished(const struct change *change, enum run_steps_end end)
 				      "back: run the change's command again");
 	if (end == COURSE_STEP_FAILED || end == COURSE_UNDO_FAILED) {
 		if (!team_is_complete(change))
-			cause = status_text("%s, and %s", cause, lost_nodes(change));
+			cause = text_make("%s, and %s", cause, lost_nodes(change));
 	} else if (!team_is_complete(change)) {
 		cause = lost_nodes(change);
 		when = when_back(change);

@@ -58,7 +58,7 @@ void convert_note(const char *format, ...)
 
 static const char *check_key(const struct check_config *k, const char *word)
 {
-	return status_text(QARB "heuristics.%s.%s", k->name, word);
+	return text_make(QARB "heuristics.%s.%s", k->name, word);
 }
 
 static void write_check(struct conf *f, const struct check_config *k)

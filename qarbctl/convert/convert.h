@@ -11,7 +11,7 @@
 	"heuristic %s: by default corosync-qdevice does not search for a program, so this check "  \
 	"may always have failed. qarbd searches for it."
 
-enum { CONVERT_NOTE_SIZE = STATUS_TEXT_SIZE };
+enum { CONVERT_NOTE_SIZE = TEXT_SENTENCE_SIZE };
 
 /* A note on the choice of the algorithm begins like this. */
 #define CONVERT_ALGORITHM_NOTE "algorithm: "

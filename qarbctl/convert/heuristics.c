@@ -106,7 +106,7 @@ struct check_config *convert_shell_check(struct convert *c, const char *program)
 	/* On RHEL, /bin/sh is bash. In another sh, `ping HOST &>/dev/null` always passes. */
 	static const char *const of_bash[] = { "&>", ">&/",  ">& ",	"|&",	     "<<<",
 					       "[[", " == ", "source ", "/dev/tcp/", "/dev/udp/" };
-	char *text = status_text("%s", program + strspn(program, " \t\r\n"));
+	char *text = text_make("%s", program + strspn(program, " \t\r\n"));
 	char line[CONVERT_NOTE_SIZE] = "bash -c";
 
 	/* Replace line ends from XML and editors, and drop those at the end. */
@@ -128,7 +128,7 @@ struct check_config *convert_exec_check(struct convert *c, const char *name, con
 
 	if (!argwords_from_qdevice(command, line, sizeof(line)))
 		convert_note(CONVERT_SEARCH_NOTE, name);
-	return add_check(c, status_text(CHECK_EXEC_PREFIX "%s", name), line, false);
+	return add_check(c, text_make(CHECK_EXEC_PREFIX "%s", name), line, false);
 }
 
 /* Find "-c3" or "-c 3".  returns: the number, or fallback if the option is not given. */

@@ -56,7 +56,7 @@ static void take_host(const struct config_items *items, struct convert *c)
 		host = "witness.invalid";
 	}
 	conf_set(c->file, QARB "witness",
-		 strchr(host, ':') != NULL ? status_text("[%s]", host) : host);
+		 strchr(host, ':') != NULL ? text_make("[%s]", host) : host);
 	convert_note(
 		"host: %s: install qarb-witness on that machine, see qarb-witness(8): it replaces "
 		"corosync-qnetd, and both can run there. `disk: LABEL` uses a shared disk instead.",

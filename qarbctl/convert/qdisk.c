@@ -29,7 +29,7 @@ static xmlNode *xml_find(xmlNode *n, const char *name)
 	return found;
 }
 
-/* returns: the value as status_text(), or fallback if the attribute is missing. */
+/* returns: the value as text_make(), or fallback if the attribute is missing. */
 static const char *xml_text(xmlNode *n, const char *name, const char *fallback)
 {
 	for (const xmlAttr *a = n->properties; a != NULL; a = a->next) {
@@ -39,7 +39,7 @@ static const char *xml_text(xmlNode *n, const char *name, const char *fallback)
 		if (strcasecmp((const char *)a->name, name) != 0)
 			continue;
 		value = xmlNodeListGetString(n->doc, a->children, 1);
-		text = status_text("%s", value != NULL ? (const char *)value : "");
+		text = text_make("%s", value != NULL ? (const char *)value : "");
 		xmlFree(value);
 		return text;
 	}

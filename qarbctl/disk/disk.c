@@ -179,7 +179,7 @@ static const struct config *disk_read_arbiters(const char *config)
 int disk_refuse_address(const char *word, const struct address *a)
 {
 	if (a->is_secret)
-		word = status_text("the address of the %s", kind_of_word(word)->name);
+		word = text_make("the address of the %s", kind_of_word(word)->name);
 	return command_refuse(COMMAND_USAGE, "%s: %s", word, a->why);
 }
 
@@ -227,9 +227,9 @@ enum rc disk_locate(const struct config *c, uint32_t arbiter, char path[BLKDEV_P
 
 const char *disk_target_advice(const char *target)
 {
-	return status_text("If they are not this cluster's nodes, another cluster may have the "
-			   "same name: %s",
-			   address_ops_of(kind_of_word(target))->namesake_advice);
+	return text_make("If they are not this cluster's nodes, another cluster may have the "
+			 "same name: %s",
+			 address_ops_of(kind_of_word(target))->namesake_advice);
 }
 
 int disk_load(struct disk_device *dev, const char *word)

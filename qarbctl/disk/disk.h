@@ -115,7 +115,7 @@ void disk_require_unused(struct disk_device *dev);
 _Noreturn void disk_exit(struct disk_device *dev, int exit_code);
 /* The message is printed after the device's path. */
 #define disk_fail(dev, exit_code, ...)                                                             \
-	disk_exit(dev, command_refuse(exit_code, "%s: %s", (dev)->path, status_text(__VA_ARGS__)))
+	disk_exit(dev, command_refuse(exit_code, "%s: %s", (dev)->path, text_make(__VA_ARGS__)))
 
 /* Read and decode a quorum disk. The device is closed again.
  * in: word, a DEVICE argument.  returns: the exit code; the reason was printed. */

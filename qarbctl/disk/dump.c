@@ -29,14 +29,14 @@ static bool is_shown(const struct disk_seen *seen, uint32_t i)
 
 static const char *ballot_text(const struct ballot *b)
 {
-	return ballot_none(b) ? "none" : status_text("%" PRIu64 ".%u", b->counter, b->node_id);
+	return ballot_none(b) ? "none" : text_make("%" PRIu64 ".%u", b->counter, b->node_id);
 }
 
 static const char *proposal_text(const struct proposal_id *n)
 {
 	const char *ballot = ballot_text(&n->ballot);
 
-	return number_none(n) ? ballot : status_text("%s/%" PRIu64, ballot, n->k);
+	return number_none(n) ? ballot : text_make("%s/%" PRIu64, ballot, n->k);
 }
 
 /* Each of these functions prints `before`, and then its value or "none". */
@@ -95,7 +95,7 @@ static void put_slot(uint32_t index, const struct disk_slot *both)
 	(void)printf(" (written by %016" PRIx64 ")\n", s->view.incarnation);
 	(void)printf("  device %sregistered, %sfit (score %u of %u), weight %u, watchdog %s\n",
 		     s->registered ? "" : "not ", s->fit ? "" : "not ", s->score, s->score_max,
-		     s->weight, s->watchdog_armed ? status_text("%u ms", s->watchdog_ms) : "off");
+		     s->weight, s->watchdog_armed ? text_make("%u ms", s->watchdog_ms) : "off");
 	(void)printf("  mbal %s, leading %s, bal %s, seen %s\n  grant %s", ballot_text(&s->mbal),
 		     ballot_text(&s->leading), proposal_text(&s->bal), proposal_text(&s->seen),
 		     proposal_text(&v->grant.number));

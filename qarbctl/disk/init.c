@@ -469,7 +469,7 @@ int disk_accept_main(int argc, char **argv)
 	if (kind->is_remote)
 		return command_refuse(COMMAND_USAGE,
 				      "%sa %s is found by its address, not by its label",
-				      kind->has_credentials ? "" : status_text("%s: ", argv[0]),
+				      kind->has_credentials ? "" : text_make("%s: ", argv[0]),
 				      kind->name);
 	if (geteuid() != 0)
 		return command_refuse(COMMAND_NOT_PERMITTED, "not permitted: this needs root");
@@ -509,9 +509,9 @@ const char *disk_shell_word(const char *word)
 	if (word[strspn(word, LETTERS_AND_DIGITS "/._-:,+@%=")] == 0)
 		return word;
 	for (; word[0] != 0; word++)
-		escaped = status_text("%s%s%c", escaped, strchr("\"$`\\", word[0]) ? "\\" : "",
-				      word[0]);
-	return status_text("\"%s\"", escaped);
+		escaped = text_make("%s%s%c", escaped, strchr("\"$`\\", word[0]) ? "\\" : "",
+				    word[0]);
+	return text_make("\"%s\"", escaped);
 }
 
 static const char *label_or_default(const char *name)
@@ -521,8 +521,8 @@ static const char *label_or_default(const char *name)
 
 const char *disk_init_command(const char *name, const char *device, bool lab)
 {
-	return status_text("qarbctl disk init --force%s --label %s %s", lab ? " --lab" : "",
-			   label_or_default(name), disk_shell_word(device));
+	return text_make("qarbctl disk init --force%s --label %s %s", lab ? " --lab" : "",
+			 label_or_default(name), disk_shell_word(device));
 }
 
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)
@@ -558,7 +558,7 @@ void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose pu
 		i.own = i.own || qarbd_uses(&present) ||
 			blkdev_was_used(c->cluster_name, present.facts.uuid);
 	}
-	i.hint = status_text(" ('%s' overwrites it)", disk_init_command(i.label, dev->path, i.lab));
+	i.hint = text_make(" ('%s' overwrites it)", disk_init_command(i.label, dev->path, i.lab));
 	inspect(dev, &i);
 	i.force = disk_is_remote(dev); /* lets the arbiter replace its disk */
 	if (writes)

@@ -81,14 +81,14 @@ const char *disk_probe_advise(uint64_t beat_us)
 	uint64_t advised = times_advised_dead_ms(beat_us);
 
 	if (least > DEAD_MS_MAX)
-		return status_text("the device is too slow for any dead_ms: the maximum is %d",
-				   DEAD_MS_MAX);
+		return text_make("the device is too slow for any dead_ms: the maximum is %d",
+				 DEAD_MS_MAX);
 	if (advised > DEAD_MS_MAX)
-		return status_text("minimum dead_ms: %" PRIu64
-				   "; advised: none, because it would exceed the maximum of %d",
-				   least, DEAD_MS_MAX);
-	return status_text("minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
-			   advised);
+		return text_make("minimum dead_ms: %" PRIu64
+				 "; advised: none, because it would exceed the maximum of %d",
+				 least, DEAD_MS_MAX);
+	return text_make("minimum dead_ms: %" PRIu64 "; advised: %" PRIu64 " or more", least,
+			 advised);
 }
 
 /* A heartbeat writes and reads in one round trip. If it changes a promise it waits for a flush, and

@@ -12,7 +12,7 @@
  * this corosync has itself joined a membership. */
 static enum rc ask_node(cmap_handle_t handle, uint32_t node_id, struct disk_ring *ring)
 {
-	const char *key = status_text("runtime.members.%u.status", node_id);
+	const char *key = text_make("runtime.members.%u.status", node_id);
 	char *status = NULL;
 	cs_error_t error;
 

@@ -27,9 +27,8 @@ static bool block_corosync(uint32_t seconds)
 	ctl_read(NULL, &items);
 	for (uint32_t i = 0; i < items.count; i++)
 		if (strstr(items.item[i].key, ".mcastport") != NULL)
-			ports = status_text("%s, %lu", ports,
-					    strtoul(items.item[i].value, NULL, 10));
-	rules = status_text(
+			ports = text_make("%s, %lu", ports, strtoul(items.item[i].value, NULL, 10));
+	rules = text_make(
 		"add " TABLE "; delete " TABLE "; " TABLE " {"
 		" set ports { type inet_service; timeout %us; elements = { %s }; };"
 		" chain cut { meta l4proto { udp, sctp } th dport @ports drop; };"
@@ -92,7 +91,7 @@ static bool pause_in_qarbd(const char *prefix)
 	long supervisor = 0;
 
 	if (peer_find("qarb", &service) == RC_OK)
-		supervisor = parent_of(status_text("/proc/%d/stat", service), "qarbd");
+		supervisor = parent_of(text_make("/proc/%d/stat", service), "qarbd");
 	return pause_children(supervisor, prefix);
 }
 

@@ -54,7 +54,7 @@ static struct members parse_nodes(const struct config *c, const char *option, co
 
 	for (char *rest = text != NULL ? strdupa(text) : NULL; rest != NULL;) {
 		const char *word = strsep(&rest, ",");
-		uint32_t i = ctl_find_node(c, word, status_text("%s: ", option), "");
+		uint32_t i = ctl_find_node(c, word, text_make("%s: ", option), "");
 
 		if (i == c->nodes.count)
 			COMMAND_FAIL(COMMAND_USAGE, "%s: '%s' is not in the node list", option,
@@ -77,7 +77,7 @@ static void parse_weights(const struct explain_options *o, uint32_t weight[NODES
 		uint64_t n;
 
 		if (value != NULL)
-			i = ctl_find_node(o->c, status_text("%.*s", (int)(value - text), text),
+			i = ctl_find_node(o->c, text_make("%.*s", (int)(value - text), text),
 					  "--weight: ", "");
 		if (i == o->c->nodes.count || !number_read(value + 1, UINT32_MAX, &n))
 			COMMAND_FAIL(COMMAND_USAGE,
@@ -147,7 +147,7 @@ static const char *parts_text(const struct members *part, uint32_t count)
 		for (uint32_t i = 0; i < part[k].count; i++)
 			at += (size_t)snprintf(text + at, sizeof(text) - at, "%c%u",
 					       i == 0 ? '/' : ',', part[k].node_id[i]);
-	return status_text("%s", text + 1);
+	return text_make("%s", text + 1);
 }
 
 /* The file does not show whether Pacemaker fences first. That only matters after a cold start. */
@@ -248,8 +248,8 @@ static void explain_one(struct explain_options *o, struct predict_split *s)
 		if (k == winner)
 			continue;
 		only_fit(o, s, k);
-		(void)explain_case(
-			o, status_text("  if only %s is fit", parts_text(&s->part[k], 1)), s);
+		(void)explain_case(o, text_make("  if only %s is fit", parts_text(&s->part[k], 1)),
+				   s);
 	}
 	only_fit(o, s, s->count);
 	o->unfit_other += explain_case(o, NULL, s) != winner;

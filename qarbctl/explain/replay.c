@@ -113,8 +113,8 @@ static bool replay_restart(struct replay *r)
  * their state, so the checksum must be right. */
 static bool replay_snapshot(struct replay *r, const char *line, size_t length)
 {
-	const char *head = status_text("snapshot version=%s size=%zu ", QARB_VERSION,
-				       sizeof(r->protocol));
+	const char *head = text_make("snapshot version=%s size=%zu ", QARB_VERSION,
+				     sizeof(r->protocol));
 	uint32_t sum;
 	const char *data = strstr(line, " data=");
 

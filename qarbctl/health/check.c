@@ -131,7 +131,7 @@ static enum check_place check_ask_corosync(const char *path)
 	char *text = NULL;
 	/* corosync reads its key and opens its log, which only root may do. */
 	int code = geteuid() == 0 ? child_run(argv, &o, &text) : CHILD_NOT_RUN;
-	const char *why = status_text("%s", check_complaint(text));
+	const char *why = text_make("%s", check_complaint(text));
 
 	free(text);
 	if (code == 0)

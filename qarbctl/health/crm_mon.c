@@ -57,7 +57,7 @@ const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path)
 {
 	xmlXPathObject *found = xmlXPathNodeEval(from, (const xmlChar *)path, x);
 	xmlChar *value = xmlXPathCastToString(found);
-	const char *text = status_text("%s", value != NULL ? (const char *)value : "");
+	const char *text = text_make("%s", value != NULL ? (const char *)value : "");
 
 	xmlFree(value);
 	xmlXPathFreeObject(found);
@@ -66,13 +66,13 @@ const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path)
 
 bool crm_mon_holds(xmlXPathContext *x, xmlNode *from, const char *condition)
 {
-	return strcmp(crm_mon_text(x, from, status_text("boolean(%s)", condition)), "true") == 0;
+	return strcmp(crm_mon_text(x, from, text_make("boolean(%s)", condition)), "true") == 0;
 }
 
 /* crm_mon gives the local time. What follows the seconds differs between its releases. */
 long long crm_mon_end_s(xmlXPathContext *x, xmlNode *from, const char *path)
 {
-	const char *text = crm_mon_text(x, from, status_text("%s/@completed", path));
+	const char *text = crm_mon_text(x, from, text_make("%s/@completed", path));
 	struct tm end = { .tm_isdst = -1 };
 
 	return strptime(text, "%F %T", &end) != NULL ? mktime(&end) : 0;

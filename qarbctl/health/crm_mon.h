@@ -16,7 +16,7 @@
 xmlXPathContext *crm_mon_open(struct health *h);
 /* Set a variable for later expressions. Unlike a literal, it can hold any name. */
 void crm_mon_set(xmlXPathContext *x, const char *variable, const char *text);
-/* returns: the value of an expression, as status_text(). */
+/* returns: the value of an expression, as text_make(). */
 const char *crm_mon_text(xmlXPathContext *x, xmlNode *from, const char *path);
 bool crm_mon_holds(xmlXPathContext *x, xmlNode *from, const char *condition);
 /* in: path, of a fencing.  returns: when it ended, in seconds since 1970; or 0. */

@@ -30,7 +30,7 @@ const char *inquiry_next_line(const char **at, const char *words)
 		const char *rest = cibvalue_after(++*at, words);
 
 		if (rest != NULL)
-			return status_text("%.*s", (int)strcspn(rest, "\n"), rest);
+			return text_make("%.*s", (int)strcspn(rest, "\n"), rest);
 	}
 	return NULL;
 }
@@ -57,7 +57,7 @@ static void send_question(const struct health *h)
 
 	(void)snprintf(question.tag, sizeof(question.tag), "%u.%d.%u", h->s->arb.node_id,
 		       (int)getpid(), ++count);
-	text = status_text("ask %s", question.tag);
+	text = text_make("ask %s", question.tag);
 	question.pending = true;
 	question.deadline_ms = clock_now_ms() + INQUIRY_WAIT_MS;
 	question.fd = connect_to_bridge();
@@ -111,10 +111,10 @@ static void take_message(const struct health *h, const char *text)
 {
 	FOR_EACH_SLOT (i, inquiry.asked) {
 		uint32_t id = h->node[i].node_id;
-		const char *head = status_text("answer %s %u\n", question.tag, id);
+		const char *head = text_make("answer %s %u\n", question.tag, id);
 
 		if (cibvalue_after(text, "members ") != NULL &&
-		    strstr(text, status_text(" %u ", id)) == NULL)
+		    strstr(text, text_make(" %u ", id)) == NULL)
 			inquiry.bridges &= ~slot_bit(i);
 		if (cibvalue_after(text, head) != NULL && inquiry.answer[i] == NULL)
 			inquiry.answer[i] = strdup(text);

@@ -18,7 +18,7 @@ void inquiry_ask(struct health *h);
 const struct inquiry *inquiry_known(void);
 const struct inquiry *inquiry_await(const struct health *h);
 /* Find the next line that begins with these words.  in and out: at, an answer or NULL.
- * returns: the rest of the line, as status_text(); or NULL. */
+ * returns: the rest of the line, as text_make(); or NULL. */
 const char *inquiry_next_line(const char **at, const char *words);
 
 #endif

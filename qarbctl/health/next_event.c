@@ -51,11 +51,11 @@ static const char *foresee_fencing(const struct health *h, const struct health_n
 	if (in_ms == NO_FENCING || is_only_slow(h, n))
 		return "";
 	if (in_ms != 0)
-		return status_text("%s will be fenced in %s%s%s", n->name, status_time(in_ms),
-				   condition_of(h, n),
-				   n->peer->watchdog_armed ? "" : STATUS_STOP_COUNTDOWN);
-	return status_text("%s is due to be fenced%s: see 'qarbctl status' on a node with the vote",
-			   n->name, condition_of(h, n));
+		return text_make("%s will be fenced in %s%s%s", n->name, text_time(in_ms),
+				 condition_of(h, n),
+				 n->peer->watchdog_armed ? "" : STATUS_STOP_COUNTDOWN);
+	return text_make("%s is due to be fenced%s: see 'qarbctl status' on a node with the vote",
+			 n->name, condition_of(h, n));
 }
 
 static const char *foresee_hang(const struct health *h)
@@ -64,8 +64,8 @@ static const char *foresee_hang(const struct health *h)
 
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (t->hangs && health_has(h, PROBLEM_CONTROLLER_HANGS))
-			return status_text("%s %s", status_node_called(h->s, t->node_id),
-					   status_hang_text(h->s, t));
+			return text_make("%s %s", status_node_called(h->s, t->node_id),
+					 status_hang_text(h->s, t));
 	return "";
 }
 
@@ -83,11 +83,11 @@ static const char *foresee_sparing(const struct health *h)
 
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
-			return status_text("%s is not fenced while no other node %s",
-					   status_node_called(h->s, t->node_id),
-					   lacks_successor(h, t->node_id)
-						   ? "may take over its services"
-						   : "can run resources");
+			return text_make("%s is not fenced while no other node %s",
+					 status_node_called(h->s, t->node_id),
+					 lacks_successor(h, t->node_id)
+						 ? "may take over its services"
+						 : "can run resources");
 	return "";
 }
 
@@ -103,9 +103,9 @@ static const char *foresee_blocked_eviction(const struct health *h)
 
 	for (const struct evict_item *t = e->item; t < e->item + e->count; t++)
 		if (!t->ordered && lasts[t->gate])
-			return status_text("this node does not evict %s: %s",
-					   status_node_called(h->s, t->node_id),
-					   evict_gate_text(t->gate));
+			return text_make("this node does not evict %s: %s",
+					 status_node_called(h->s, t->node_id),
+					 evict_gate_text(t->gate));
 	return "";
 }
 
@@ -130,10 +130,9 @@ static const char *foresee_decision(const struct health *h)
 		const struct problem *p = h->problems[i];
 
 		if (p->id == PROBLEM_WAIT_HOLDERS)
-			return status_text("the vote will be granted in %s",
-					   status_time(p->left_ms));
+			return text_make("the vote will be granted in %s", text_time(p->left_ms));
 		if (p->left_ms != 0 && p->arbiters == 0)
-			return status_text("qarbd will go on in %s", status_time(p->left_ms));
+			return text_make("qarbd will go on in %s", text_time(p->left_ms));
 	}
 	return "";
 }
@@ -180,18 +179,18 @@ const char *next_event_describe(const struct health *h)
 		return "'qarbctl alone' keeps the vote until it is no longer needed, or a member "
 		       "leaves or reboots";
 	if (votes_by_lease && lease_runs_out)
-		return status_text("this node will lose the vote%s in %s",
-				   loses_quorum ? " and quorum" : "",
-				   status_time(status_left(h->s, a->publication.until_ms)));
+		return text_make("this node will lose the vote%s in %s",
+				 loses_quorum ? " and quorum" : "",
+				 text_time(status_left(h->s, a->publication.until_ms)));
 	if (corosync_waits && !status_current(h->s))
-		return status_text("corosync and Pacemaker wait for the arbiter, and without it "
-				   "this node will lose the vote%s in %s",
-				   loses_quorum ? " and quorum" : "",
-				   status_time(status_left(h->s, a->publication.until_ms)));
+		return text_make("corosync and Pacemaker wait for the arbiter, and without it "
+				 "this node will lose the vote%s in %s",
+				 loses_quorum ? " and quorum" : "",
+				 text_time(status_left(h->s, a->publication.until_ms)));
 	if (health_unfenced(h) != 0 && !health_has(h, PROBLEM_FENCING_FAILS))
-		return status_text("Pacemaker will fence %s, and only then recover the services%s",
-				   health_names(h, health_unfenced(h), false, "and"),
-				   condition_of_recovery(h));
+		return text_make("Pacemaker will fence %s, and only then recover the services%s",
+				 health_names(h, health_unfenced(h), false, "and"),
+				 condition_of_recovery(h));
 	next = foresee_decision(h);
 	for (uint64_t rest = h->members & ~h->voters; rest != 0 && next[0] == 0; rest &= rest - 1)
 		next = foresee_fencing(h, &h->node[slot_first(rest)]);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/health/scheduler.h"
 
-#include "qarbctl/shared/text.h"
+#include "cli/text.h"
 #include "sys/clock.h"
 
 enum { SCHEDULER_RETRY_MS = 60000 }; /* after a simulation has failed */
@@ -15,30 +15,30 @@ const char *scheduler_obstacle_text(const struct cibobstacle *o)
 {
 	switch (o->kind) {
 	case OBSTACLE_FAILURE:
-		return status_text("%s has failed on %s", o->name, o->owner);
+		return text_make("%s has failed on %s", o->name, o->owner);
 	case OBSTACLE_MISSING:
-		return status_text("%s is not installed on %s", o->name, o->owner);
+		return text_make("%s is not installed on %s", o->name, o->owner);
 	case OBSTACLE_MASKED:
-		return status_text("the unit of %s is masked on %s", o->name, o->owner);
+		return text_make("the unit of %s is masked on %s", o->name, o->owner);
 	case OBSTACLE_UNREADY:
-		return status_text("the unit or a parameter of %s is invalid on %s", o->name,
-				   o->owner);
+		return text_make("the unit or a parameter of %s is invalid on %s", o->name,
+				 o->owner);
 	case OBSTACLE_PROBE:
-		return status_text("the probe of %s has failed on %s (%s)", o->name, o->owner,
-				   o->result);
+		return text_make("the probe of %s has failed on %s (%s)", o->name, o->owner,
+				 o->result);
 	case OBSTACLE_SETTING:
 		if (o->owner[0] == 0)
-			return status_text("the cause is the setting %s", o->name);
-		return status_text("the cause is the attribute %s of %s", o->name, o->owner);
+			return text_make("the cause is the setting %s", o->name);
+		return text_make("the cause is the attribute %s of %s", o->name, o->owner);
 	case OBSTACLE_CONSTRAINT:
-		return status_text("the cause is the constraint %s", o->name);
+		return text_make("the cause is the constraint %s", o->name);
 	case OBSTACLE_CAPACITY:
 		return "no node has enough capacity";
 	case OBSTACLE_DRBD:
 	case OBSTACLE_SCORE:
-		return status_text("no copy of %s has a score that allows its promotion", o->name);
+		return text_make("no copy of %s has a score that allows its promotion", o->name);
 	case OBSTACLE_BAN:
-		return status_text("the cause is a move or ban of %s", o->name);
+		return text_make("the cause is a move or ban of %s", o->name);
 	case OBSTACLE_UNKNOWN:
 		break;
 	}

@@ -24,7 +24,7 @@ static const char *services_state(const xmlNode *resource)
 		return "promoted";
 	if (cibvalue_is(role, "Slave"))
 		return "unpromoted";
-	word = status_text("%s", role != NULL ? role : "started");
+	word = text_make("%s", role != NULL ? role : "started");
 	word[0] = (char)tolower((unsigned char)word[0]);
 	return word;
 }
@@ -33,7 +33,7 @@ static const char *services_state(const xmlNode *resource)
 static const struct health_node *services_member(const struct health *h, const char *id)
 {
 	FOR_EACH_SLOT (i, h->members)
-		if (cibvalue_is(id, status_text("%u", h->node[i].node_id)))
+		if (cibvalue_is(id, text_make("%u", h->node[i].node_id)))
 			return &h->node[i];
 	return NULL;
 }
@@ -57,7 +57,7 @@ void services_list(struct health *h, xmlXPathContext *x)
 
 		if (n != NULL && name != NULL)
 			list[h->running_count++] = (struct health_service){
-				.name = status_text("%s", name),
+				.name = text_make("%s", name),
 				.state = services_state(place->parent),
 				.node = n,
 			};
@@ -87,12 +87,12 @@ const char *services_text(const struct health *h, const struct health_node *n)
 			if (strlen(text) >= SERVICES_WIDTH)
 				more++;
 			else
-				text = status_text("%s%s%s%s", text, text[0] != 0 ? ", " : "",
-						   s->name,
-						   plain ? "" : status_text(" (%s)", s->state));
+				text = text_make("%s%s%s%s", text, text[0] != 0 ? ", " : "",
+						 s->name,
+						 plain ? "" : text_make(" (%s)", s->state));
 		}
 	}
 	if (more != 0)
-		return status_text("%s and %u more", text, more);
+		return text_make("%s and %u more", text, more);
 	return text[0] != 0 ? text : "-";
 }

@@ -7,7 +7,7 @@
 
 /* Set h->running, which is valid until the next call. */
 void services_list(struct health *h, xmlXPathContext *x);
-/* returns: the services of a node for the table, as status_text(). */
+/* returns: the services of a node for the table, as text_make(). */
 const char *services_text(const struct health *h, const struct health_node *n);
 
 #endif

@@ -23,10 +23,10 @@ const char *health_names(const struct health *h, uint64_t set, bool arbiters, co
 		int left = __builtin_popcountll(set);
 
 		if (text[0] != 0 && left == 1)
-			return status_text("%s %s %s", text, last, name);
+			return text_make("%s %s %s", text, last, name);
 		if (strlen(text) > NAMES_WIDTH)
-			return status_text("%s %s %d more", text, last, left);
-		text = text[0] != 0 ? status_text("%s, %s", text, name) : name;
+			return text_make("%s %s %d more", text, last, left);
+		text = text[0] != 0 ? text_make("%s, %s", text, name) : name;
 	}
 	return text;
 }
@@ -41,7 +41,7 @@ static void print_cell(enum colour colour, size_t width, const char *text)
 	padding = width != 0 ? (int)(width - strlen(text)) + 2 : 0;
 	if (colour != PLAIN && isatty(STDOUT_FILENO) && (off == NULL || off[0] == 0) &&
 	    terminal != NULL && strcmp(terminal, "dumb") != 0)
-		text = status_text("\033[1;%dm%s\033[m", colour, text);
+		text = text_make("\033[1;%dm%s\033[m", colour, text);
 	(void)fputs(text, stdout);
 }
 
@@ -73,14 +73,14 @@ static void print_row(const struct health *h, uint32_t i, size_t width, size_t r
 		else if (elsewhere)
 			text = "OTHER";
 		else if (lost)
-			text = ms != UINT64_MAX ? status_text("LOST %s", status_time(ms)) : "LOST";
+			text = ms != UINT64_MAX ? text_make("LOST %s", text_time(ms)) : "LOST";
 		else if (no_storage)
 			text = "NO STORAGE";
 		print_cell(lost || no_storage ? RED : PLAIN, arbiter_width(h, k), text);
 	}
 	if (h->running != NULL)
 		print_cell(PLAIN, runs_width, services_text(h, n));
-	print_cell(PLAIN, 0, status_text("%s\n", n->note));
+	print_cell(PLAIN, 0, text_make("%s\n", n->note));
 }
 
 void health_print_table(const struct health *h, uint32_t rows)
@@ -145,7 +145,7 @@ static const char *split_text(const struct health *h)
 {
 	const struct health_node *winner = health_winner(h);
 
-	return winner != NULL ? status_text("a network split (%s wins)", winner->name)
+	return winner != NULL ? text_make("a network split (%s wins)", winner->name)
 			      : "a network split";
 }
 
@@ -236,7 +236,7 @@ void health_print(const struct health *h, uint32_t rows)
 	}
 	if (h->s->arb.rest == REST_RESTING)
 		(void)printf("resting: the arbiters were last asked %s ago\n",
-			     status_time(h->s->arb.round_age_ms));
+			     text_time(h->s->arb.round_age_ms));
 	(void)printf("\n");
 	if (h->verdict != HEALTH_NO_QUORUM && count != 0) {
 		print_failures(

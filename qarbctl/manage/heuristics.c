@@ -27,9 +27,9 @@ static const char *outcome_text(const struct check_outcome *o)
 	const char *result = check_result_text(o->result);
 
 	if (o->result == CHECK_FAILED || o->result == CHECK_SIGNALLED)
-		return status_text("%s (%d)", result, o->code);
+		return text_make("%s (%d)", result, o->code);
 	if (o->result == CHECK_NOT_STARTED)
-		return status_text("%s: %s", result, strerror(o->code));
+		return text_make("%s: %s", result, strerror(o->code));
 	return result;
 }
 

@@ -38,7 +38,7 @@ static uint32_t resize_find(const struct config *cluster, const char *name)
 
 static const char *resize_link_key(const struct conf *f, uint32_t node_id, uint32_t link)
 {
-	return conf_node_key(f, node_id, status_text("ring%u_addr", link));
+	return conf_node_key(f, node_id, text_make("ring%u_addr", link));
 }
 
 static bool resize_has_address(const struct conf *f, uint32_t node_id, const char *address)

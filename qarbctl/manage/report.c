@@ -114,11 +114,11 @@ static void report_run(struct report *r, const char *name, int (*run)(int argc, 
 	const struct child_options o = { .function = run,
 					 .output_max = MEMBER_SIZE,
 					 .timeout_ms = RUN_MS,
-					 .slow_note = status_text("note: waiting for %s", name) };
+					 .slow_note = text_make("note: waiting for %s", name) };
 	char *output;
 	const char *text = child_run(words, &o, &output) != CHILD_NOT_RUN
 				   ? output
-				   : status_text("%s: %s\n", words[0], strerror(errno));
+				   : text_make("%s: %s\n", words[0], strerror(errno));
 
 	report_add(r, name, text, strlen(text));
 	free(output);
@@ -278,8 +278,8 @@ static void report_collect(struct report *r, bool given)
 	tracefile_visit(report_file, r);
 	report_file(r, "/etc/os-release");
 	(void)uname(&u);
-	version = status_text("qarbctl %s\n%s %s %s %s\n", QARB_VERSION, u.sysname, u.release,
-			      u.version, u.machine);
+	version = text_make("qarbctl %s\n%s %s %s %s\n", QARB_VERSION, u.sysname, u.release,
+			    u.version, u.machine);
 	report_add(r, "version.txt", version, strlen(version));
 }
 
@@ -302,7 +302,7 @@ int report_main(int argc, char **argv)
 		(void)snprintf(r.node, sizeof(r.node), "node");
 	if (localtime_r(&r.now, &tm) != NULL)
 		(void)strftime(when, sizeof(when), "%Y%m%d-%H%M%S", &tm);
-	path = argc != 0 ? argv[0] : status_text("qarb-report-%s-%s.tar", r.node, when);
+	path = argc != 0 ? argv[0] : text_make("qarb-report-%s-%s.tar", r.node, when);
 
 	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	r.archive = fd >= 0 ? fdopen(fd, "w") : NULL;

@@ -63,7 +63,7 @@ static void set_one(struct conf *f, const char *word)
 {
 	const char *value = strchr(word, '=') + 1;
 	int key_length = (int)(value - 1 - word);
-	const char *key = status_text(QARB "%.*s", key_length, word);
+	const char *key = text_make(QARB "%.*s", key_length, word);
 	uint32_t keys_before = f->items.count;
 	enum algorithm algorithm = ALGORITHM_LMS;
 

@@ -43,7 +43,7 @@ static const char *settings_default(enum config_key_id id, const struct config *
 		return "";
 	if (k->words != NULL)
 		return config_key_word(id, config_key_get(k, c));
-	return status_text("%u", config_key_get(k, c));
+	return text_make("%u", config_key_get(k, c));
 }
 
 /* in: daemon, with the policy in force, or NULL. A time cannot be derived from the keys in

@@ -169,9 +169,9 @@ static void note_primary(struct boot_wait *w, const struct ipc_status *s)
 	if (primary_id == 0)
 		return;
 	if (primary_id != w->primary_id && policy_has_slots(&s->arb.policy))
-		(void)local_write(BOOT_WAIT_PRIMARY, status_text("%u\n", primary_id), 0644);
+		(void)local_write(BOOT_WAIT_PRIMARY, text_make("%u\n", primary_id), 0644);
 	if (primary_id != w->primary_id || w->primary_name == NULL)
-		w->primary_name = status_text("%s", status_node_called(s, primary_id));
+		w->primary_name = text_make("%s", status_node_called(s, primary_id));
 	w->primary_id = primary_id;
 	group_join(w);
 }
@@ -224,7 +224,7 @@ static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited aw
 		       "database needs";
 	if (localtime_r(&end, &local) != NULL)
 		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
-	return status_text(
+	return text_make(
 		"Pacemaker waits until %s for the former primary, which may have newer data: %s",
 		until, w->primary_name != NULL ? w->primary_name : "a missing node");
 }
@@ -238,7 +238,7 @@ static bool boot_wait_holds(void)
 static bool boot_wait_hold(struct boot_wait *w, enum awaited awaited)
 {
 	w->held_for = awaited;
-	return local_write(BOOT_WAIT_REASON, status_text("%s\n", boot_wait_sentence(w, awaited)),
+	return local_write(BOOT_WAIT_REASON, text_make("%s\n", boot_wait_sentence(w, awaited)),
 			   0644);
 }
 

@@ -92,11 +92,11 @@ static void conf_insert(struct conf *f, const struct conf_place *p, const char *
 {
 	const char *eol = conf_line_end(f), *word = key + p->known;
 	const char *lead = p->at != f->text && p->at[-1] != '\n' ? eol : "";
-	const char *indent = status_text("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
-					 p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
-	const char *rest = strchr(word, '.') == NULL ? ": " : status_text(" {%s%s}", eol, indent);
-	const char *lines = status_text("%s%s%.*s%s%s", lead, indent, (int)strcspn(word, "."), word,
-					rest, eol);
+	const char *indent = text_make("%.*s%.*s", (int)strspn(p->line, " \t"), p->line,
+				       p->deeper ? (int)strspn(p->step, " \t") : 0, p->step);
+	const char *rest = strchr(word, '.') == NULL ? ": " : text_make(" {%s%s}", eol, indent);
+	const char *lines = text_make("%s%s%.*s%s%s", lead, indent, (int)strcspn(word, "."), word,
+				      rest, eol);
 
 	conf_join(f, (size_t)(p->at - f->text), lines, p->at);
 }
@@ -118,12 +118,12 @@ void conf_set(struct conf *f, const char *key, const char *value)
 
 void conf_set_number(struct conf *f, const char *key, uint32_t value)
 {
-	conf_set(f, key, status_text("%u", value));
+	conf_set(f, key, text_make("%u", value));
 }
 
 static const char *conf_indent_of(const char *line)
 {
-	return status_text("%.*s", (int)strspn(line, " \t"), line);
+	return text_make("%.*s", (int)strspn(line, " \t"), line);
 }
 
 void conf_add_node(struct conf *f, uint32_t node_id)
@@ -143,8 +143,8 @@ void conf_add_node(struct conf *f, uint32_t node_id)
 		}
 	}
 	conf_join(f, (size_t)(at - f->text),
-		  status_text("%snode {%s%snodeid: %u%s%s}%s", outer, eol, inner, node_id, eol,
-			      outer, eol),
+		  text_make("%snode {%s%snodeid: %u%s%s}%s", outer, eol, inner, node_id, eol, outer,
+			    eol),
 		  at);
 }
 
@@ -187,7 +187,7 @@ bool conf_has_key_in(const struct conf *f, const char *section)
 
 void conf_unset(struct conf *f, const char *path)
 {
-	char *section = status_text("%s", path);
+	char *section = text_make("%s", path);
 
 	conf_remove(f, path);
 	while (strncmp(section, QARB, strlen(QARB)) == 0 &&
@@ -204,7 +204,7 @@ void conf_set_times(struct conf *f, const struct policy *p)
 
 	/* The longest interval, which a far bucket gets, suits only its own dead_ms. */
 	if (dead != NULL &&
-	    conf_has(f, QARB "interval_ms", status_text("%lu", strtoul(dead, NULL, 10) / 6)))
+	    conf_has(f, QARB "interval_ms", text_make("%lu", strtoul(dead, NULL, 10) / 6)))
 		conf_remove(f, QARB "interval_ms");
 	conf_set_number(f, DEVICE "timeout", p->timeout_ms);
 	conf_set_number(f, DEVICE "sync_timeout", p->sync_timeout_ms);
@@ -213,17 +213,17 @@ void conf_set_times(struct conf *f, const struct policy *p)
 
 static const char *conf_node_section(const struct conf *f, uint32_t node_id)
 {
-	const char *id = status_text("%u", node_id);
+	const char *id = text_make("%u", node_id);
 
 	for (uint32_t i = 0; i < NODES_MAX; i++)
-		if (conf_has(f, status_text("nodelist.node.%u.nodeid", i), id))
-			return status_text("nodelist.node.%u", i);
+		if (conf_has(f, text_make("nodelist.node.%u.nodeid", i), id))
+			return text_make("nodelist.node.%u", i);
 	COMMAND_FAIL(COMMAND_FAILED, "corosync.conf has no node with nodeid %s", id);
 }
 
 const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word)
 {
-	return status_text("%s.%s", conf_node_section(f, node_id), word);
+	return text_make("%s.%s", conf_node_section(f, node_id), word);
 }
 
 void conf_remove_node(struct conf *f, uint32_t node_id)

@@ -46,7 +46,7 @@ bool conf_has_section(const struct conf *f, const char *section);
 bool conf_has_slots(const struct conf *f);
 /* Set timeout, sync_timeout and dead_ms. */
 void conf_set_times(struct conf *f, const struct policy *p);
-/* returns: the path of `word` in the section of this node, as status_text(). */
+/* returns: the path of `word` in the section of this node, as text_make(). */
 const char *conf_node_key(const struct conf *f, uint32_t node_id, const char *word);
 void conf_remove_node(struct conf *f, uint32_t node_id);
 

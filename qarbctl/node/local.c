@@ -62,12 +62,12 @@ void local_catch_signals(void)
 
 static const char *output_as_one_line(void)
 {
-	char *rest = status_text("%s", local_output);
+	char *rest = text_make("%s", local_output);
 	const char *text = "";
 
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
 		if (line[0] != 0)
-			text = status_text("%s%s%s", text, text[0] != 0 ? "; " : "", line);
+			text = text_make("%s%s%s", text, text[0] != 0 ? "; " : "", line);
 	return text;
 }
 

@@ -191,11 +191,10 @@ const char *node_address(const struct conf *f, uint32_t id)
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
 		uint64_t found;
 
-		if (number_read(node_value(f, status_text("nodelist.node.%u.nodeid", i)),
-				UINT32_MAX, &found) &&
+		if (number_read(node_value(f, text_make("nodelist.node.%u.nodeid", i)), UINT32_MAX,
+				&found) &&
 		    found == id)
-			return config_find(&f->items,
-					   status_text("nodelist.node.%u.ring0_addr", i));
+			return config_find(&f->items, text_make("nodelist.node.%u.ring0_addr", i));
 	}
 	return NULL;
 }
@@ -205,7 +204,7 @@ const char *node_name(const struct node_file *f, uint32_t id)
 	const struct config *c = &f->cluster;
 	uint32_t n = nodelist_find(&c->nodes, id);
 
-	return n < c->nodes.count ? c->node_name[n] : status_text("node %u", id);
+	return n < c->nodes.count ? c->node_name[n] : text_make("node %u", id);
 }
 
 bool node_has_arbiter(const struct config *c, const struct arbiter_config *a)

@@ -11,7 +11,7 @@ const char *outdated_format(const struct members *nodes)
 	const char *text = "";
 
 	for (uint32_t i = 0; i < nodes->count; i++)
-		text = status_text("%s%u\n", text, nodes->node_id[i]);
+		text = text_make("%s%u\n", text, nodes->node_id[i]);
 	return text;
 }
 
@@ -22,7 +22,7 @@ void outdated_parse(const char *text, struct members *nodes)
 		size_t length = strcspn(text, "\n");
 		uint64_t id;
 
-		if (number_read(status_text("%.*s", (int)length, text), UINT32_MAX, &id) && id != 0)
+		if (number_read(text_make("%.*s", (int)length, text), UINT32_MAX, &id) && id != 0)
 			(void)members_add(nodes, (uint32_t)id);
 		text += length + strspn(text + length, "\n");
 	}

@@ -22,7 +22,7 @@ struct members outdated_also_in(const struct members *nodes, const char *path);
 /* returns: the list without this node. */
 struct members outdated_without(const struct members *nodes, uint32_t node_id);
 
-/* The list as a text, which lasts as that of status_text(), and back. */
+/* The list as a text, which lasts as that of text_make(), and back. */
 const char *outdated_format(const struct members *nodes);
 void outdated_parse(const char *text, struct members *nodes);
 

@@ -29,7 +29,7 @@ static bool system_is(const char *state)
 static bool has_job(const char *unit, const char *type)
 {
 	return LOCAL_ASK("systemctl", "list-jobs", "--no-legend", unit) &&
-	       strstr(local_output, status_text("%s ", type)) != NULL;
+	       strstr(local_output, text_make("%s ", type)) != NULL;
 }
 
 static const struct config_items *unit_hook_read(void)

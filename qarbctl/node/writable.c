@@ -17,13 +17,13 @@ enum { WRITABLE_BYTES = 64 * 1024 };
 
 static const char *writable_failure(const char *path)
 {
-	return status_text("%s cannot be written: %s%s", path, strerror(errno),
-			   errno == EPERM ? " (see lsattr)" : "");
+	return text_make("%s cannot be written: %s%s", path, strerror(errno),
+			 errno == EPERM ? " (see lsattr)" : "");
 }
 
 static const char *writable_try_directory(const char *directory)
 {
-	char *path = status_text("%s/.qarbctl-XXXXXX", directory);
+	char *path = text_make("%s/.qarbctl-XXXXXX", directory);
 	int fd = mkostemp(path, O_CLOEXEC);
 	const char *why = NULL;
 
@@ -37,7 +37,7 @@ static const char *writable_try_directory(const char *directory)
 
 const char *writable_why_not(const char *path)
 {
-	char *nearest = status_text("%s", path);
+	char *nearest = text_make("%s", path);
 	char target[PATH_MAX];
 	struct stat st;
 	int fd;

@@ -66,7 +66,7 @@ char *ctl_memory_file(const char *text)
 
 	if (dprintf(fd, "%s", text) < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	return status_text("/proc/%d/fd/%d", getpid(), fd);
+	return text_make("/proc/%d/fd/%d", getpid(), fd);
 }
 
 void ctl_validate(const struct config_items *items, struct config *c)
@@ -117,7 +117,7 @@ const char *ctl_local_time(time_t at)
 
 	if (localtime_r(&at, &tm) == NULL || strftime(text, sizeof(text), "%F %T", &tm) == 0)
 		return "";
-	return status_text("%s", text);
+	return text_make("%s", text);
 }
 
 enum command_form ctl_parse_form(const char *name, const char *help, const char *forms, int argc,
@@ -142,8 +142,8 @@ uint32_t ctl_find_node_id(const struct ipc_status *s, const char *word)
 	for (i = 0; i < s->node_count; i++) {
 		c.nodes.node_id[i] = s->node[i].node_id;
 		memcpy(c.node_name[i], s->node[i].name, NAME_SIZE);
-		known = status_text("%s%s%u (%s)", known, i == 0 ? "" : ", ", s->node[i].node_id,
-				    c.node_name[i][0] != 0 ? c.node_name[i] : "no name");
+		known = text_make("%s%s%u (%s)", known, i == 0 ? "" : ", ", s->node[i].node_id,
+				  c.node_name[i][0] != 0 ? c.node_name[i] : "no name");
 	}
 	i = ctl_find_node(&c, word, "", ": nothing was ordered");
 	if (i == c.nodes.count)

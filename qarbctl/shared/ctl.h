@@ -9,8 +9,8 @@
 #include <time.h>
 
 #include "cli/field.h"
+#include "cli/text.h"
 #include "config/config.h"
-#include "qarbctl/shared/text.h"
 #include "wire/ipcwire.h"
 
 #define CTL_CONFIG "/etc/corosync/corosync.conf"
@@ -31,7 +31,7 @@ const char *ctl_load(const char *path, size_t *size);
 void ctl_scan(const char *name, const char *text, size_t size, struct config_items *items);
 /* Both of the above, for a configuration file.  in: path, or NULL for CTL_CONFIG. */
 const char *ctl_read(const char *path, struct config_items *items);
-/* returns: as status_text(), the path of a file with this text that ends with this process. */
+/* returns: as text_make(), the path of a file with this text that ends with this process. */
 char *ctl_memory_file(const char *text);
 /* Validate the keys, or those of a file. Every problem is printed. */
 void ctl_validate(const struct config_items *items, struct config *c);
@@ -43,7 +43,7 @@ void ctl_config(const char *path, struct config *c);
 uint32_t ctl_find_node(const struct config *c, const char *word, const char *before,
 		       const char *after);
 
-/* returns: YYYY-MM-DD HH:MM:SS, as status_text(). */
+/* returns: YYYY-MM-DD HH:MM:SS, as text_make(). */
 const char *ctl_local_time(time_t at);
 
 struct ctl_reply {

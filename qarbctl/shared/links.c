@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/text.h"
 #include "client/peer.h"
-#include "qarbctl/shared/text.h"
 #include "sys/child.h"
 
 enum { LINKS_WAIT_MS = 1000 };
@@ -18,7 +18,7 @@ enum { LINK_UP = '+', LINK_DOWN = '-', LINK_NONE = '.' };
 static bool links_print_node(cmap_handle_t stats, const char *node_id)
 {
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {
-		const char *key = status_text("stats.knet.node%s.link%u.connected", node_id, link);
+		const char *key = text_make("stats.knet.node%s.link%u.connected", node_id, link);
 		uint8_t connected = 0;
 		cs_error_t error = cmap_get_uint8(stats, key, &connected);
 
@@ -71,7 +71,7 @@ bool links_ask(const struct members *nodes, struct links links[NODES_MAX])
 	bool answered;
 
 	for (uint32_t i = 0; i < nodes->count; i++)
-		argv[i + 1] = status_text("%u", nodes->node_id[i]);
+		argv[i + 1] = text_make("%u", nodes->node_id[i]);
 	answered = child_run(argv, &options, &output) == EXIT_SUCCESS &&
 		   strlen(output) == (size_t)nodes->count * LINKS_MAX;
 	for (size_t i = 0; answered && i < nodes->count; i++)

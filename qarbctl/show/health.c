@@ -126,7 +126,7 @@ int health_main(int argc, char **argv)
 	};
 	const struct command_line line = { "health", health_help, options, 0, 0, NULL };
 	struct ctl_reply reply;
-	size_t mark = status_text_mark();
+	size_t mark = text_mark();
 	const struct health *h;
 	enum problem_id reported = PROBLEM_NONE;
 	int exit_code;
@@ -145,7 +145,7 @@ int health_main(int argc, char **argv)
 	while (h != NULL && h->verdict != HEALTH_HEALTHY && clock_now_ms() < end_ms) {
 		if (clock_now_ms() >= quiet_until_ms)
 			report_wait(h, &reported);
-		status_text_release(mark);
+		text_release(mark);
 		clock_sleep_ms(WAIT_POLL_MS);
 		h = look(&reply);
 	}
@@ -168,7 +168,7 @@ int monitor_main(int argc, char **argv)
 		return command_refuse(COMMAND_USAGE,
 				      "standard output is not a terminal: use --once");
 	for (; ferror(stdout) == 0; (void)sleep(1)) {
-		size_t mark = status_text_mark();
+		size_t mark = text_mark();
 		struct winsize w = { 0 };
 
 		(void)printf("%s%s\n", once ? "" : "\033[H\033[2J", ctl_local_time(time(NULL)));
@@ -178,7 +178,7 @@ int monitor_main(int argc, char **argv)
 		/* More rows would push the verdict out of sight. */
 		(void)ioctl(STDOUT_FILENO, TIOCGWINSZ, &w);
 		(void)show_frame(max_u32(w.ws_row, LEAST_ROWS) - OTHER_ROWS);
-		status_text_release(mark);
+		text_release(mark);
 	}
 	return COMMAND_FAILED;
 }

@@ -103,7 +103,7 @@ static void print_latencies(const struct ipc_status *s, const char *name, bool i
 			(void)printf(",op=\"%s\",quantile=\"%s\"} %" PRIu64 "%s\n",
 				     l == &d->read ? "read" : "write", quantile[q],
 				     in_seconds ? us[q] / 1000000 : us[q],
-				     in_seconds ? status_text(".%06" PRIu64, us[q] % 1000000) : "");
+				     in_seconds ? text_make(".%06" PRIu64, us[q] % 1000000) : "");
 		}
 	}
 }

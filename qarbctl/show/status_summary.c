@@ -23,11 +23,11 @@ static const char *summary_source(const struct ipc_status *s)
 	if (a->alone && !status_is_granted(s))
 		return "this node has it by 'qarbctl alone'";
 	if (!status_current(s))
-		return status_text("this node keeps it for at most %s more without the arbiter",
-				   status_time(status_left(s, a->publication.until_ms)));
+		return text_make("this node keeps it for at most %s more without the arbiter",
+				 text_time(status_left(s, a->publication.until_ms)));
 	if (a->arbiter_count == 1)
 		return "this node has the arbiter's vote";
-	return status_text("this node has it from %u of %u arbiters", a->grants, a->arbiter_count);
+	return text_make("this node has it from %u of %u arbiters", a->grants, a->arbiter_count);
 }
 
 static const char *summary_obstacle(const struct ipc_status *s)
@@ -52,10 +52,10 @@ static const char *summary_vote(const struct ipc_status *s)
 	if (!s->arb.registered)
 		return "none, the quorum device is not registered with corosync";
 	if (status_has_vote(s))
-		return status_text("YES, %s", summary_source(s));
+		return text_make("YES, %s", summary_source(s));
 	if (s->arb.publication.answer == ANSWER_SILENT)
 		return "awaits decision";
-	return status_text("NO, %s", summary_obstacle(s));
+	return text_make("NO, %s", summary_obstacle(s));
 }
 
 static const char *summary_quorum(const struct health *h)
@@ -66,8 +66,8 @@ static const char *summary_quorum(const struct health *h)
 	if (!status_has_corosync(h->s))
 		return NULL;
 	if (others[0] == 0)
-		return status_text("%s, as the only member", answer);
-	return status_text("%s, together with %s", answer, others);
+		return text_make("%s, as the only member", answer);
+	return text_make("%s, together with %s", answer, others);
 }
 
 static const char *summary_arbiter(const struct health *h, uint32_t k)
@@ -77,17 +77,16 @@ static const char *summary_arbiter(const struct health *h, uint32_t k)
 	uint64_t lost_ms = h->this_node != NULL ? h->this_node->lost_ms[k] : UINT64_MAX;
 
 	if (status_usable(h->s, k) && d->read.count != 0)
-		return status_text("the %s answers in %.1f ms", name,
-				   (double)d->read.p50_us / 1000);
+		return text_make("the %s answers in %.1f ms", name, (double)d->read.p50_us / 1000);
 	if (status_usable(h->s, k) || h->s->arb.disk[k].idle)
-		return status_text("the %s answers", name);
+		return text_make("the %s answers", name);
 	if (!status_has_corosync(h->s))
-		return status_text("the %s is not in use while corosync is down", name);
+		return text_make("the %s is not in use while corosync is down", name);
 	if (status_failure(h->s, k) == FAILURE_NONE)
-		return status_text("the %s is not in use yet", name);
+		return text_make("the %s is not in use yet", name);
 	if (lost_ms == 0 || lost_ms == UINT64_MAX)
-		return status_text("the %s is UNAVAILABLE", name);
-	return status_text("the %s has been UNAVAILABLE for %s", name, status_time(lost_ms));
+		return text_make("the %s is UNAVAILABLE", name);
+	return text_make("the %s has been UNAVAILABLE for %s", name, text_time(lost_ms));
 }
 
 static bool summary_wins_by_services(const struct health *h, const struct health_node *winner)
@@ -108,10 +107,10 @@ static const char *summary_split(const struct health *h)
 	if (members > 2)
 		return "depends on the sides (see 'qarbctl explain')";
 	if (winner != NULL && summary_wins_by_services(h, winner))
-		return status_text("%s would win, because of the services that it runs",
-				   winner->name);
+		return text_make("%s would win, because of the services that it runs",
+				 winner->name);
 	if (winner != NULL)
-		return status_text("%s would win", winner->name);
+		return text_make("%s would win", winner->name);
 	if (h->reached == 0 && h->voters == 0)
 		return "no node would keep quorum, nor would the survivor of a node failure";
 	return "the winner is not certain (see 'qarbctl health')";
@@ -128,20 +127,18 @@ static const char *summary_decision(const struct health *h)
 		for (uint32_t i = 0; i < h->s->node_count; i++)
 			if (h->node[i].node_id == d->accepted.map.node_id[slot])
 				winners |= slot_bit(i);
-	return status_text("%s ago, for the partition of %s (see 'qarbctl why')",
-			   status_time(h->s->arb.now_ms - d->decision.at_ms),
-			   winners != 0 ? health_names(h, winners, false, "and")
-					: "no listed node");
+	return text_make("%s ago, for the partition of %s (see 'qarbctl why')",
+			 text_time(h->s->arb.now_ms - d->decision.at_ms),
+			 winners != 0 ? health_names(h, winners, false, "and") : "no listed node");
 }
 
 static const char *summary_health(const struct health *h)
 {
 	if (h->verdict != HEALTH_HEALTHY)
-		return status_text("%s (see 'qarbctl health')", health_titles[h->verdict]);
+		return text_make("%s (see 'qarbctl health')", health_titles[h->verdict]);
 	for (uint32_t i = 0; i < h->problem_count; i++)
 		if (problem_is_gap(h->problems[i]->id))
-			return status_text("%s, as far as it was checked",
-					   health_titles[h->verdict]);
+			return text_make("%s, as far as it was checked", health_titles[h->verdict]);
 	return health_titles[h->verdict];
 }
 

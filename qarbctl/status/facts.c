@@ -61,12 +61,12 @@ static const char *list_nodes(const struct ipc_status *s, const struct members *
 	const char *text = "";
 
 	for (uint32_t i = 0; i < nodes->count; i++) {
-		const char *more = status_text("%s%s%u (%s)", text, i == 0 ? "" : ", ",
-					       nodes->node_id[i],
-					       status_node_name(s, nodes->node_id[i]));
+		const char *more = text_make("%s%s%u (%s)", text, i == 0 ? "" : ", ",
+					     nodes->node_id[i],
+					     status_node_name(s, nodes->node_id[i]));
 
 		if (strlen(more) > LIST_WIDTH)
-			return status_text("%s and %u more", text, nodes->count - i);
+			return text_make("%s and %u more", text, nodes->count - i);
 		text = more;
 	}
 	return text;
@@ -194,7 +194,7 @@ static void check_peers(const struct scope *w)
 		if (unfit) /* a node without heuristics has no score */
 			ADD(w, PEER_NOT_FIT, p->node_id, p->node_id, name,
 			    p->score_max != 0
-				    ? status_text(": score %u of %u", p->score, p->score_max)
+				    ? text_make(": score %u of %u", p->score, p->score_max)
 				    : "");
 		if (status_has_other_settings(w->s, p))
 			ADD(w, CONFIG_DIFFERS, p->node_id, p->node_id, name);
@@ -247,7 +247,7 @@ static void check_arbiter(const struct scope *w)
 	uint32_t hold_ms = w->s->arb.policy.hold_ms;
 	const char *failure = w->device->failure;
 	/* The daemon sends no reason while its request is still running. */
-	const char *hint = failure[0] != 0			    ? status_text(": %s", failure)
+	const char *hint = failure[0] != 0			    ? text_make(": %s", failure)
 			   : kind_of(w->device->device)->logs_waits ? "; see the log"
 								    : "";
 
@@ -424,5 +424,5 @@ const struct facts *facts_collect(const struct ipc_status *s)
 
 const char *facts_line(const struct fact *f)
 {
-	return f->arbiter[0] != 0 ? status_text("%s: %s", f->arbiter, f->text) : f->text;
+	return f->arbiter[0] != 0 ? text_make("%s: %s", f->arbiter, f->text) : f->text;
 }

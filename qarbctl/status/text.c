@@ -110,16 +110,16 @@ uint64_t status_evict_after_ms(const struct ipc_response *r)
 const char *status_eviction_times(const struct ipc_response *r)
 {
 	const struct policy *p = &r->status.arb.policy;
-	const char *silence = status_text("after %" PRIu64 " ms of silence",
-					  status_evict_after_ms(r));
-	const char *hang = status_text("when Pacemaker hangs for %u s", timing_hang_ms(p) / 1000);
+	const char *silence = text_make("after %" PRIu64 " ms of silence",
+					status_evict_after_ms(r));
+	const char *hang = text_make("when Pacemaker hangs for %u s", timing_hang_ms(p) / 1000);
 	const char *obstacle = r->status.hang_obstacle;
 
 	if (obstacle[0] != 0 && policy_has_slots(p))
-		return status_text("%s, but not when Pacemaker hangs: %s", silence, obstacle);
+		return text_make("%s, but not when Pacemaker hangs: %s", silence, obstacle);
 	if (obstacle[0] != 0)
-		return status_text("but not when Pacemaker hangs: %s", obstacle);
-	return policy_has_slots(p) ? status_text("%s, or %s", silence, hang) : hang;
+		return text_make("but not when Pacemaker hangs: %s", obstacle);
+	return policy_has_slots(p) ? text_make("%s, or %s", silence, hang) : hang;
 }
 
 const char *status_phase(const struct ipc_status *s, uint32_t index)
@@ -173,7 +173,7 @@ const char *status_node_name(const struct ipc_status *s, uint32_t node_id)
 
 const char *status_node_called(const struct ipc_status *s, uint32_t node_id)
 {
-	return name_or(s, node_id, status_text("node %u", node_id));
+	return name_or(s, node_id, text_make("node %u", node_id));
 }
 
 static const char *without_suffix(const char *text, const char *suffix)
@@ -182,7 +182,7 @@ static const char *without_suffix(const char *text, const char *suffix)
 
 	if (length <= cut || strcmp(text + length - cut, suffix) != 0)
 		return text;
-	return status_text("%.*s", (int)(length - cut), text);
+	return text_make("%.*s", (int)(length - cut), text);
 }
 
 const char *status_arbiter_called(const char *device, const char *label, const char *cluster)
@@ -192,10 +192,10 @@ const char *status_arbiter_called(const char *device, const char *label, const c
 
 	if (!kind->has_slots)
 		address = without_suffix(device + strlen(kind->schemes[0]),
-					 status_text(":%d", QNETD_PORT_DEFAULT));
+					 text_make(":%d", QNETD_PORT_DEFAULT));
 	else if (kind->key_omits_scheme)
-		address = without_suffix(kind_key_value(device), status_text("/%s", cluster));
-	return status_text("%s %s", kind->name, address);
+		address = without_suffix(kind_key_value(device), text_make("/%s", cluster));
+	return text_make("%s %s", kind->name, address);
 }
 
 bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p)
@@ -290,7 +290,7 @@ const char *status_nodes(const uint32_t *node_id, uint64_t set)
 	for (uint8_t i = slot_first(set); i < NODES_MAX; i = slot_next(set, i))
 		at += (size_t)snprintf(text + at, sizeof(text) - at, "%s%u", at == 0 ? "" : ", ",
 				       node_id[i]);
-	return set != 0 ? status_text("%s", text) : "nobody";
+	return set != 0 ? text_make("%s", text) : "nobody";
 }
 
 const char *status_unable(enum unable unable)
@@ -319,16 +319,16 @@ void status_print_release(const struct ipc_response *r)
 const char *status_hang_text(const struct ipc_status *s, const struct evict_item *t)
 {
 	if (t->until_ms != 0)
-		return status_text(
+		return text_make(
 			"will be fenced in %s, unless its Pacemaker answers" STATUS_STOP_COUNTDOWN,
-			status_time(status_left(s, t->until_ms)));
+			text_time(status_left(s, t->until_ms)));
 	if (!t->ordered && t->gate == EVICT_GATE_LAST_ABLE)
 		return "is not evicted: one of its services could not run on another node";
 	if (!t->ordered)
-		return status_text("is not evicted by this node: %s", evict_gate_text(t->gate));
+		return text_make("is not evicted by this node: %s", evict_gate_text(t->gate));
 	if (t->progress == EVICT_DONE)
 		return "STILL RUNS, although its fencing was reported as done: switch it off now";
 	if (t->text[0] != 0)
-		return status_text("could not be fenced yet: %s", t->text);
+		return text_make("could not be fenced yet: %s", t->text);
 	return "is being fenced";
 }

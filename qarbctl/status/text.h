@@ -4,11 +4,11 @@
 #define QARBCTL_STATUS_TEXT_H
 
 #include "cli/field.h"
-#include "qarbctl/shared/text.h"
+#include "cli/text.h"
 #include "wire/ipcwire.h"
 
 const char *status_reason(enum vote_reason reason);
-/* returns: why this node has the vote or lacks it, as status_text(). */
+/* returns: why this node has the vote or lacks it, as text_make(). */
 const char *status_vote_reason(const struct ipc_status *s);
 /* Whether the arbiter answered within hold_ms. The phase alone does not show a lost arbiter. */
 bool status_usable(const struct ipc_status *s, uint32_t index);
@@ -45,7 +45,7 @@ const char *status_node_called(const struct ipc_status *s, uint32_t node_id);
  * or export.  in: device, empty for a disk that is found by its label. */
 const char *status_arbiter_called(const char *device, const char *label, const char *cluster);
 
-/* returns: the nodes in a set of slots, or "nobody", as status_text(). node_id is by slot. */
+/* returns: the nodes in a set of slots, or "nobody", as text_make(). node_id is by slot. */
 const char *status_nodes(const uint32_t *node_id, uint64_t set);
 /* Print a line if qarbd is from an earlier release. */
 void status_print_release(const struct ipc_response *r);
@@ -102,7 +102,7 @@ extern const char *const fact_level_words[FACT_ERROR + 1];
 
 /* The result is valid until the next call. */
 const struct facts *facts_collect(const struct ipc_status *s);
-/* returns: the text with the name of its arbiter, as status_text(). */
+/* returns: the text with the name of its arbiter, as text_make(). */
 const char *facts_line(const struct fact *f);
 
 /* returns: why a node cannot run resources, or "" if it can. */

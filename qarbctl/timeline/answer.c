@@ -22,7 +22,7 @@ static const char *answer_value(const struct timeline *t, const struct timeline_
 	if (placeholder == 'r')
 		return e->resource;
 	if (placeholder == 'm')
-		return status_seconds(e->span_ms);
+		return text_seconds(e->span_ms);
 	return node_names_one(t, c->node_id);
 }
 
@@ -31,9 +31,9 @@ const char *answer_fill(const struct timeline *t, const struct timeline_cause *c
 	const char *done = "";
 
 	for (const char *mark; (mark = strchr(text, '%')) != NULL; text = mark + 2)
-		done = status_text("%s%.*s%s", done, (int)(mark - text), text,
-				   answer_value(t, c, mark[1]));
-	return status_text("%s%s", done, text);
+		done = text_make("%s%.*s%s", done, (int)(mark - text), text,
+				 answer_value(t, c, mark[1]));
+	return text_make("%s%s", done, text);
 }
 
 const struct timeline_entry *answer_onset(const struct timeline_incident *i)
@@ -52,7 +52,7 @@ const char *answer_zone(uint64_t at_ms)
 	time_t at = (time_t)(at_ms / 1000);
 	struct tm tm;
 
-	return status_text("%s", localtime_r(&at, &tm) != NULL ? tm.tm_zone : "UTC");
+	return text_make("%s", localtime_r(&at, &tm) != NULL ? tm.tm_zone : "UTC");
 }
 
 bool answer_has_unasked(const struct timeline *t)
@@ -76,13 +76,13 @@ const char *answer_advice(const struct timeline *t, const struct timeline_cause 
 
 	if (!c->group->symptom)
 		return "";
-	return status_text("%sread the journal of %s%s: journalctl --since=@%" PRIu64
-			   " --until=@%" PRIu64,
-			   answer_has_unasked(t) ? "run 'qarbctl timeline --all-nodes', or " : "",
-			   node_names_list(t, c->others | node_names_bit(t, c->node_id)),
-			   dc_decided ? ", and of the node that was the DC" : "",
-			   timeline_earlier(onset->at_ms, TIMELINE_PAUSE_MS) / 1000,
-			   (onset->at_ms + TIMELINE_PAUSE_MS) / 1000);
+	return text_make("%sread the journal of %s%s: journalctl --since=@%" PRIu64
+			 " --until=@%" PRIu64,
+			 answer_has_unasked(t) ? "run 'qarbctl timeline --all-nodes', or " : "",
+			 node_names_list(t, c->others | node_names_bit(t, c->node_id)),
+			 dc_decided ? ", and of the node that was the DC" : "",
+			 timeline_earlier(onset->at_ms, TIMELINE_PAUSE_MS) / 1000,
+			 (onset->at_ms + TIMELINE_PAUSE_MS) / 1000);
 }
 
 void answer_print_gaps(const struct timeline *t)

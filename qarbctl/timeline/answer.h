@@ -5,7 +5,7 @@
 
 #include "qarbctl/timeline/timeline.h"
 
-/* All texts are as those of status_text(). */
+/* All texts are as those of text_make(). */
 
 /* returns: the name of the node or host that recorded the entry. */
 const char *answer_source(const struct timeline *t, const struct timeline_entry *e);

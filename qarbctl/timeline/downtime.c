@@ -27,7 +27,7 @@ struct away_service {
 		const struct timeline_entry *stopped;
 		const struct timeline_entry *begin;
 		bool provoked; /* the stop, or else the plan, is a reaction to an incident */
-		bool tried; /* a start has begun, and may have failed */
+		bool tried;    /* a start has begun, and may have failed */
 		const struct timeline_entry *done;
 	} outage;
 };
@@ -172,14 +172,14 @@ static const char *away_describe(const struct away_service *s)
 
 	if (o->begin == NULL || o->done->fact != FACT_DONE ||
 	    o->done->at_ms < o->begin->at_ms + 100)
-		return status_text("%s %s", verb, s->name);
-	return status_text("%s %s (%s in its agent)", verb, s->name,
-			   status_seconds(o->done->at_ms - o->begin->at_ms));
+		return text_make("%s %s", verb, s->name);
+	return text_make("%s %s (%s in its agent)", verb, s->name,
+			 text_seconds(o->done->at_ms - o->begin->at_ms));
 }
 
 static const char *away_append(const char *list, const char *item)
 {
-	return list != NULL ? status_text("%s, %s", list, item) : item;
+	return list != NULL ? text_make("%s, %s", list, item) : item;
 }
 
 static void away_charge(struct away *a, const struct away_service *s)
@@ -245,11 +245,11 @@ static void away_add_ring(const struct timeline *t, struct timeline_away *away,
 	uint64_t silence_ms = cause_silence_ms(ring), token_ms = ring->token->span_ms;
 
 	if (silence_ms >= away_covered_ms(away, ring->token->at_ms) + TIMELINE_SKEW_MS)
-		away_add_part(away, silence_ms, status_text("until %s falls silent", node));
+		away_add_part(away, silence_ms, text_make("until %s falls silent", node));
 	away_add_part(away, ring->at_ms,
-		      token_ms != 0 ? status_text("Corosync waits for %s (token %" PRIu64 ")", node,
-						  token_ms)
-				    : status_text("Corosync waits for %s", node));
+		      token_ms != 0 ? text_make("Corosync waits for %s (token %" PRIu64 ")", node,
+						token_ms)
+				    : text_make("Corosync waits for %s", node));
 	if (vote != NULL)
 		away_add_part(away, max_u64(vote->at_ms, ring->at_ms), "the vote");
 }
@@ -265,18 +265,18 @@ static void away_divide(const struct timeline *t, struct timeline_incident *i,
 	if (i->loss != NULL && i->loss->token != NULL)
 		away_add_ring(t, away, i->loss, node);
 	if (!incidents_is_fenced(i))
-		away_add_part(away, timeline_time(i->back), status_text("until %s is back", node));
+		away_add_part(away, timeline_time(i->back), text_make("until %s is back", node));
 	else if (i->failures == 0)
 		away_add_part(away, i->result->at_ms, "fencing");
 	else
 		away_add_part(away, i->result->at_ms,
-			      status_text("fencing, with %u failed attempt%s", i->failures,
-					  i->failures == 1 ? "" : "s"));
+			      text_make("fencing, with %u failed attempt%s", i->failures,
+					i->failures == 1 ? "" : "s"));
 	if (sum->plan != NULL && sum->plan->at_ms >= away_covered_ms(away, UINT64_MAX) + 100)
 		away_add_part(away, sum->plan->at_ms, "until Pacemaker schedules the start");
 	away->part[away->part_count++] = (struct timeline_part){
-		away->to_ms, status_text("Pacemaker %s%s", sum->steps,
-					 sum->count > AWAY_NAMES_MAX ? ", and the others" : "")
+		away->to_ms, text_make("Pacemaker %s%s", sum->steps,
+				       sum->count > AWAY_NAMES_MAX ? ", and the others" : "")
 	};
 }
 
@@ -322,8 +322,8 @@ static void away_conclude(const struct timeline *t, struct timeline_incident *i,
 		return;
 	}
 	if (sum->count > AWAY_NAMES_MAX)
-		i->away.services = status_text("%s and %zu more", i->away.services,
-					       sum->count - AWAY_NAMES_MAX);
+		i->away.services = text_make("%s and %zu more", i->away.services,
+					     sum->count - AWAY_NAMES_MAX);
 	i->away.at_least = sum->stop == NULL && away_began_earlier(t, i);
 	i->away.to_ms = max_u64(i->away.to_ms, i->away.from_ms);
 	if (i->away.state == AWAY_BACK)
@@ -345,9 +345,9 @@ static struct away_service *away_find(struct away *a, const struct timeline_entr
 	if (a->service == NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 	s = &a->service[a->count++];
-	*s = (struct away_service){ .name = status_text("%.*s", (int)length, e->resource) };
+	*s = (struct away_service){ .name = text_make("%.*s", (int)length, e->resource) };
 	if (a->t->fence_devices != NULL &&
-	    strstr(a->t->fence_devices, status_text(" %s ", s->name)) != NULL)
+	    strstr(a->t->fence_devices, text_make(" %s ", s->name)) != NULL)
 		s->kind = AWAY_DEVICE;
 	return s;
 }

@@ -84,10 +84,10 @@ static void merge_describe_view(const struct timeline *t, struct timeline_entry 
 		e->lost = before->members & ~e->members;
 		e->joined = e->members & ~before->members;
 	}
-	e->text = status_text("ring %x.%llx: %s%s%s%s%s", e->ring.node_id,
-			      (unsigned long long)e->ring.seq, node_names_list(t, e->members),
-			      e->lost != 0 ? "; without " : "", node_names_list(t, e->lost),
-			      e->joined != 0 ? "; new: " : "", node_names_list(t, e->joined));
+	e->text = text_make("ring %x.%llx: %s%s%s%s%s", e->ring.node_id,
+			    (unsigned long long)e->ring.seq, node_names_list(t, e->members),
+			    e->lost != 0 ? "; without " : "", node_names_list(t, e->lost),
+			    e->joined != 0 ? "; new: " : "", node_names_list(t, e->joined));
 }
 
 /* A trace repeats its ring, its quorum and its vote. */
@@ -171,12 +171,11 @@ static void merge_drop_repetitions(struct timeline *t)
 		if (nodes[i].volatile_boot_ms != 0)
 			events_add_gap(
 				t, node_names_one(t, t->node[i].id),
-				status_text(
-					"its lines before the boot at %s: it is not persistent; "
-					"give that node's /var/log/pacemaker/pacemaker.log as a "
-					"file",
-					ctl_local_time(
-						(time_t)(nodes[i].volatile_boot_ms / 1000))));
+				text_make("its lines before the boot at %s: it is not persistent; "
+					  "give that node's /var/log/pacemaker/pacemaker.log as a "
+					  "file",
+					  ctl_local_time(
+						  (time_t)(nodes[i].volatile_boot_ms / 1000))));
 }
 
 /* ---- traces and logs ---- */

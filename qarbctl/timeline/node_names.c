@@ -46,7 +46,7 @@ const char *node_names_one(const struct timeline *t, uint32_t node_id)
 	char name[SENTENCE_SIZE] = "";
 
 	sentence_add_node(name, &t->names, node_id);
-	return status_text("%s", name);
+	return text_make("%s", name);
 }
 
 const char *node_names_list(const struct timeline *t, uint64_t nodes)
@@ -55,7 +55,7 @@ const char *node_names_list(const struct timeline *t, uint64_t nodes)
 	char names[SENTENCE_SIZE] = "";
 
 	sentence_add_nodes(names, &t->names, "", &m);
-	return status_text("%s", names);
+	return text_make("%s", names);
 }
 
 static void nodes_take_addresses(struct timeline *t, const struct config_items *items)
@@ -64,13 +64,13 @@ static void nodes_take_addresses(struct timeline *t, const struct config_items *
 
 	for (uint32_t at = 0;
 	     config_next_name(items, "nodelist.node.", &at, section, sizeof(section));) {
-		const char *prefix = status_text("nodelist.node.%s.", section);
-		const char *id = config_find(items, status_text("%snodeid", prefix));
+		const char *prefix = text_make("nodelist.node.%s.", section);
+		const char *id = config_find(items, text_make("%snodeid", prefix));
 		uint32_t i = node_names_index(t, (uint32_t)cibvalue_number(id, 0));
 
 		for (uint32_t link = 0; link < TIMELINE_ADDRESSES_MAX && i < NODES_MAX; link++)
-			t->node[i].address[link] = config_find(items, status_text("%sring%u_addr",
-										  prefix, link));
+			t->node[i].address[link] = config_find(items, text_make("%sring%u_addr",
+										prefix, link));
 	}
 }
 
@@ -99,7 +99,7 @@ void node_names_read_cib(struct timeline *t, const char *path)
 	t->fence_devices = " ";
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n))
 		if (cibxml_id(n) != NULL && cibxml_has(cibxml_agent(ids, n), "class", "stonith"))
-			t->fence_devices = status_text("%s%s ", t->fence_devices, cibxml_id(n));
+			t->fence_devices = text_make("%s%s ", t->fence_devices, cibxml_id(n));
 	xmlHashFree(ids, NULL);
 	cibxml_free(cib);
 }
@@ -180,7 +180,7 @@ static const char *nodes_resolve(const struct timeline_node *node)
 		for (const struct addrinfo *a = list; a != NULL; a = a->ai_next)
 			if (getnameinfo(a->ai_addr, a->ai_addrlen, number, sizeof(number), NULL, 0,
 					NI_NUMERICHOST) == 0)
-				all = status_text("%s%s ", all, number);
+				all = text_make("%s%s ", all, number);
 		freeaddrinfo(list);
 	}
 	return all;

@@ -14,8 +14,8 @@ struct history_row {
 static const char *history_away(const struct timeline_away *away)
 {
 	if (away->state == AWAY_BACK)
-		return status_text("%s%s", away->at_least ? "more than " : "",
-				   status_seconds(away->to_ms - away->from_ms));
+		return text_make("%s%s", away->at_least ? "more than " : "",
+				 text_seconds(away->to_ms - away->from_ms));
 	if (away->state == AWAY_NOT_BACK)
 		return "not back yet";
 	return away->state == AWAY_NONE ? "no service moved" : "not known";
@@ -30,13 +30,13 @@ static struct history_row history_row(const struct timeline *t, const struct tim
 	bool failed = i->result != NULL && !i->result->yes;
 
 	return (struct history_row){ {
-		status_text("%zu", (size_t)(i - t->incident) + 1),
-		status_text("%s%s%s%s", i->before ? "before " : "",
-			    ctl_local_time((time_t)(i->begin_ms / 1000)), other_zone ? " " : "",
-			    other_zone ? own_zone : ""),
+		text_make("%zu", (size_t)(i - t->incident) + 1),
+		text_make("%s%s%s%s", i->before ? "before " : "",
+			  ctl_local_time((time_t)(i->begin_ms / 1000)), other_zone ? " " : "",
+			  other_zone ? own_zone : ""),
 		i->cause.others != 0 ? "unclear" : node_names_one(t, i->node_id),
-		status_text("%s%s", answer_fill(t, &i->cause, i->cause.group->brief),
-			    failed ? "; fencing failed" : ""),
+		text_make("%s%s", answer_fill(t, &i->cause, i->cause.group->brief),
+			  failed ? "; fencing failed" : ""),
 		history_away(&i->away),
 	} };
 }
@@ -52,7 +52,7 @@ static void history_print_table(const struct timeline *t, const struct timeline_
 				size_t count)
 {
 	const char *zone = answer_zone(first->begin_ms);
-	const struct history_row head = { { "#", status_text("WHEN (%s)", zone), "NODE", "CAUSE",
+	const struct history_row head = { { "#", text_make("WHEN (%s)", zone), "NODE", "CAUSE",
 					    "SERVICE AWAY" } };
 	size_t width[COLUMN_COUNT] = { 0 };
 

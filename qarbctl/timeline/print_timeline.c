@@ -131,10 +131,10 @@ static void text_choose(const struct timeline *t, const struct timeline_question
 
 /* ---- text ---- */
 
-static const char *text_time(uint64_t at_ms)
+static const char *time_of_day(uint64_t at_ms)
 {
-	return status_text("%s.%03u", ctl_local_time((time_t)(at_ms / 1000)),
-			   (unsigned int)(at_ms % 1000));
+	return text_make("%s.%03u", ctl_local_time((time_t)(at_ms / 1000)),
+			 (unsigned int)(at_ms % 1000));
 }
 
 /* Of a line of qarbd that has a sentence, only the sentence is shown. */
@@ -157,7 +157,7 @@ static const char *text_of_event(const struct timeline_entry *e, char text[SENTE
 static void text_print_quote(const struct timeline *t, const struct timeline_entry *e)
 {
 	if (e != NULL)
-		(void)printf("log:  %s %s %s: %s\n", text_time(e->at_ms), answer_source(t, e),
+		(void)printf("log:  %s %s %s: %s\n", time_of_day(e->at_ms), answer_source(t, e),
 			     e->phrase->program, e->text);
 }
 
@@ -182,10 +182,10 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 
 	if (i->before) {
 		(void)printf("when: between %s, the last event of %s, and %s\n",
-			     text_time(i->last_line->at_ms), name, text_time(i->begin_ms));
+			     time_of_day(i->last_line->at_ms), name, time_of_day(i->begin_ms));
 		return;
 	}
-	(void)printf("when: %s: ", text_time(onset->at_ms));
+	(void)printf("when: %s: ", time_of_day(onset->at_ms));
 	if (fencing)
 		(void)printf("the fencing of %s %s", name, onset == i->result ? end : "began");
 	else if (i->cause.others != 0)
@@ -195,14 +195,14 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 		(void)printf("%s left the ring", name);
 	if (i->result != NULL && onset != i->result)
 		(void)printf("; %s %s %s later", fencing ? "it" : "its fencing", end,
-			     status_seconds(timeline_earlier(i->result->at_ms, onset->at_ms)));
+			     text_seconds(timeline_earlier(i->result->at_ms, onset->at_ms)));
 	(void)printf("\n");
 }
 
 static void text_print_age(const struct timeline *t, const struct timeline_incident *i)
 {
 	(void)printf("age:  %s ago; times are in %s; this is incident %zu of 'qarbctl history'\n",
-		     status_time(timeline_earlier((uint64_t)time(NULL) * 1000U, i->begin_ms)),
+		     text_time(timeline_earlier((uint64_t)time(NULL) * 1000U, i->begin_ms)),
 		     answer_zone(i->begin_ms), (size_t)(i - t->incident) + 1);
 }
 
@@ -215,15 +215,15 @@ static void text_print_away(const struct timeline_away *away)
 		(void)puts("away: no service moved");
 	else if (away->state == AWAY_NOT_BACK)
 		(void)printf("away: %s, since %s; no line shows that all run again\n",
-			     away->services, text_time(away->from_ms));
+			     away->services, time_of_day(away->from_ms));
 	else if (away->state == AWAY_BACK)
 		(void)printf("away: %s, %s %s\n", away->services,
 			     away->at_least ? "more than" : "about",
-			     status_seconds(away->to_ms - away->from_ms));
+			     text_seconds(away->to_ms - away->from_ms));
 	for (const struct timeline_part *p = away->part; p < away->part + away->part_count; p++) {
 		uint64_t end_ms = (p->to_ms - away->from_ms) / 100 * 100;
 
-		(void)printf("%11s  %s\n", status_seconds(end_ms - before_ms), p->text);
+		(void)printf("%11s  %s\n", text_seconds(end_ms - before_ms), p->text);
 		before_ms = end_ms;
 	}
 }
@@ -238,7 +238,7 @@ static void text_print_answer(const struct timeline *t, const struct text_view *
 		text_print_when(t, i);
 		text_print_why(t, &i->cause, i);
 		if (i->back != NULL)
-			(void)printf("back: %s\n", text_time(i->back->at_ms));
+			(void)printf("back: %s\n", time_of_day(i->back->at_ms));
 	}
 	/* Nodes that were lost together share one account, unless each had services. */
 	for (size_t k = 0; k < v->count; k++) {
@@ -263,7 +263,7 @@ static void text_print_events(const struct timeline *t, const struct text_view *
 {
 	char text[SENTENCE_SIZE];
 
-	(void)printf("0 ms: %s%s\n", text_time(v->zero_ms),
+	(void)printf("0 ms: %s%s\n", time_of_day(v->zero_ms),
 		     v->seen ? ", the last sign of life" : "");
 	if (v->ring_ms != 0)
 		(void)printf("new ring: %" PRIu64 " ms\n", v->ring_ms - v->zero_ms);

@@ -74,13 +74,13 @@ static char *journal_command(uint64_t from_ms)
 		if (p->program == NULL || strncmp(p->program, "systemd", strlen("systemd")) == 0 ||
 		    strcmp(p->program, "kernel") == 0)
 			continue;
-		match = status_text("SYSLOG_IDENTIFIER=%s ", p->program);
+		match = text_make("SYSLOG_IDENTIFIER=%s ", p->program);
 		if (strstr(programs, match) == NULL)
-			programs = status_text("%s%s", programs, match);
+			programs = text_make("%s%s", programs, match);
 	}
-	return status_text("journalctl --quiet --all --no-pager --reverse --output=short-unix "
-			   "--since=@%" PRIu64 " %s_UID=0 + %s%s + %s",
-			   from_ms / 1000, programs, programs, journal_units, journal_system);
+	return text_make("journalctl --quiet --all --no-pager --reverse --output=short-unix "
+			 "--since=@%" PRIu64 " %s_UID=0 + %s%s + %s",
+			 from_ms / 1000, programs, programs, journal_units, journal_system);
 }
 
 static enum journal_result journal_run(const char *const argv[], uint64_t end_ms, FILE *output)
@@ -196,10 +196,10 @@ static void journal_read_earlier(struct timeline *t, struct journal_reader *r, u
 	uint64_t oldest_ms;
 
 	journal_start(t, r,
-		      status_text("journalctl --quiet --all --no-pager --reverse --lines=1 "
-				  "--output=short-unix --until=@%" PRIu64
-				  " _PID=1 UNIT=corosync.service UNIT=sysinit.target",
-				  from_ms / 1000),
+		      text_make("journalctl --quiet --all --no-pager --reverse --lines=1 "
+				"--output=short-unix --until=@%" PRIu64
+				" _PID=1 UNIT=corosync.service UNIT=sysinit.target",
+				from_ms / 1000),
 		      end_ms);
 	(void)journal_take(t, r, &oldest_ms);
 	if (t->count != first + 1 || t->entry[first].kind != TIMELINE_RING)
@@ -223,9 +223,9 @@ static void journal_finish(struct timeline *t, struct journal_reader *r, uint64_
 		events_add_gap(t, name, journal_reasons[result]);
 	else if (result != JOURNAL_READ)
 		events_add_gap(t, name,
-			       status_text("its lines before %s: %s",
-					   ctl_local_time((time_t)(oldest_ms / 1000)),
-					   journal_reasons[result]));
+			       text_make("its lines before %s: %s",
+					 ctl_local_time((time_t)(oldest_ms / 1000)),
+					 journal_reasons[result]));
 }
 
 void read_journal(struct timeline *t, uint64_t from_ms, uint64_t end_ms)

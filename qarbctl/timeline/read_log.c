@@ -259,7 +259,7 @@ static uint32_t log_subject(struct timeline *t, const struct phrase_values *valu
 
 static const char *log_keep(const char *text)
 {
-	char *copy = status_text("%s", text);
+	char *copy = text_make("%s", text);
 
 	utf8_make_printable(copy);
 	return copy;
@@ -320,7 +320,7 @@ static void log_name_strangers(const struct log_source *s, const char *path)
 		if (e->node_id != 0 || e->fact == FACT_BOOT || e->fact == FACT_JOURNAL ||
 		    memmem(named, strlen(named), e->host, strlen(e->host)) != NULL)
 			continue;
-		named = status_text("%s%s ", named, e->host);
+		named = text_make("%s%s ", named, e->host);
 		command_warn(
 			"%s: the host %s is no node of corosync.conf: give the right file with "
 			"--config, or replace the host's name by that of its node",
@@ -371,9 +371,9 @@ const char *read_log(struct timeline *t, FILE *f, const char *path)
 	if (good == 0 && bad == 0)
 		return "has no lines of a log";
 	if (good == 0)
-		return status_text("line %zu: must begin with a time, such as \"Jan 05 10:16:18\", "
-				   "2027-01-05T10:16:18+01:00 or 1799144178.5",
-				   first_bad);
+		return text_make("line %zu: must begin with a time, such as \"Jan 05 10:16:18\", "
+				 "2027-01-05T10:16:18+01:00 or 1799144178.5",
+				 first_bad);
 	if (hostless > good / 2)
 		return "its lines name no host: run journalctl without --no-hostname";
 	if (bad != 0)

@@ -46,7 +46,7 @@ static void trace_log_event(struct trace_source *s, const struct action *a)
 	s->record.arbiter_index = a->arbiter_index;
 	s->record.log = *n;
 	sentence_of_event(text, &s->record, &s->t->names);
-	e->text = status_text("%s", text);
+	e->text = text_make("%s", text);
 	if (n->id == LOG_PEER_DEAD) {
 		e->fact = FACT_DEAD;
 		e->about = (uint32_t)n->a;
@@ -65,7 +65,7 @@ static void trace_action(struct trace_source *s)
 	} else if (a->type == ACTION_SELF) {
 		struct timeline_entry *e = trace_add(s, TIMELINE_FENCING, FACT_NONE, s->now_ms);
 
-		e->text = status_text("this node must fence itself: %s", self_act_text(a->u.self));
+		e->text = text_make("this node must fence itself: %s", self_act_text(a->u.self));
 	}
 }
 
@@ -88,8 +88,8 @@ static void trace_fenced(struct trace_source *s, const struct fencing_seen *f)
 	e->about = f->node_id;
 	/* Pacemaker's history can have fencings from before the boot. They have no time. */
 	e->yes = f->result == FENCING_DONE && f->action != FENCE_ON && f->at_ms != 0;
-	e->text = status_text("fencing of %s (%s): %s", node_names_one(s->t, f->node_id),
-			      fence_action_words[f->action], tracename_fencing[f->result]);
+	e->text = text_make("fencing of %s (%s): %s", node_names_one(s->t, f->node_id),
+			    fence_action_words[f->action], tracename_fencing[f->result]);
 	(void)node_names_add(s->t, f->node_id);
 }
 
@@ -178,8 +178,8 @@ static void trace_line(struct trace_source *s, const char *line, size_t length)
 		return;
 	if (traceline_read(&s->reader, line, length, &s->item, &column) != RC_OK) {
 		s->damaged = true;
-		trace_report(s, status_text(", column %u: must be a line of qarb's flight recorder",
-					    column));
+		trace_report(s, text_make(", column %u: must be a line of qarb's flight recorder",
+					  column));
 	} else if (!s->dated) {
 		trace_report(s, ": the trace has no time of day");
 	} else if (s->item.kind == TRACE_EVENT) {

@@ -154,20 +154,19 @@ static const char *timing_advice(const struct timing_view *v, const struct polic
 	if (p->heartbeat_ms != 0 && !a->in_time)
 		return "remove totem.heartbeat_failures_allowed";
 	if (a->raise_ms != 0)
-		raise = status_text("raise totem.%s by %" PRIu64 " ms",
-				    a->by_token ? "token" : "consensus", a->raise_ms);
+		raise = text_make("raise totem.%s by %" PRIu64 " ms",
+				  a->by_token ? "token" : "consensus", a->raise_ms);
 	if (v->suggested.missing_ms >= a->missing_ms)
 		return raise;
 	/* Only timeout and sync_timeout are too long, for example because they are not given. */
 	if (p->dead_ms == s->dead_ms && more_ms == 0)
-		return status_text("set timeout: %u and sync_timeout: %u", s->timeout_ms,
-				   s->sync_timeout_ms);
-	return status_text("%s%sif the storage is fast enough, %sset dead_ms: %u, timeout: %u and "
-			   "sync_timeout: %u",
-			   raise, raise[0] != 0 ? ", or, " : "",
-			   more_ms != 0 ? status_text("raise it by %" PRIu64 " ms and ", more_ms)
-					: "",
-			   s->dead_ms, s->timeout_ms, s->sync_timeout_ms);
+		return text_make("set timeout: %u and sync_timeout: %u", s->timeout_ms,
+				 s->sync_timeout_ms);
+	return text_make("%s%sif the storage is fast enough, %sset dead_ms: %u, timeout: %u and "
+			 "sync_timeout: %u",
+			 raise, raise[0] != 0 ? ", or, " : "",
+			 more_ms != 0 ? text_make("raise it by %" PRIu64 " ms and ", more_ms) : "",
+			 s->dead_ms, s->timeout_ms, s->sync_timeout_ms);
 }
 
 static void print_advance(const struct times_advance *a)
@@ -354,7 +353,7 @@ static void print_suggestion(const struct timing_view *v)
 			     "a consensus above the token\n");
 	if (v->token_ms != 0 && p->token_ms == v->policy.token_ms)
 		(void)printf("totem {\n  token: %" PRIu64 "\n%s}\n", v->token_ms,
-			     p->end_consensus ? status_text("  consensus: %u\n", p->consensus_ms)
+			     p->end_consensus ? text_make("  consensus: %u\n", p->consensus_ms)
 					      : "");
 	if (!policy_has_slots(p) && v->suggestion.bound == TIMES_BY_LINE)
 		(void)printf("run: qarbctl set dead_ms=%u\n", p->dead_ms);

@@ -81,7 +81,7 @@ static inline int mock_list(const char *directory, char **output)
 		const char *path = mock->node[mock_here].file[i].path;
 
 		if (strncmp(path, directory, strlen(directory)) == 0)
-			names = status_text("%s%s\n", names, path + strlen(directory) + 1);
+			names = text_make("%s%s\n", names, path + strlen(directory) + 1);
 	}
 	return mock_answer(output, names, 0);
 }
@@ -95,9 +95,9 @@ static inline int mock_cmap(char **output)
 
 	while (corosync_conf_next(&in))
 		if (in.mark == ':')
-			lines = status_text("%s%s (str) = %s\n", lines, in.path,
-					    config_find(&items, in.path));
-	return mock_answer(output, status_text("%s%s", lines, mock->cmap != NULL ? mock->cmap : ""),
+			lines = text_make("%s%s (str) = %s\n", lines, in.path,
+					  config_find(&items, in.path));
+	return mock_answer(output, text_make("%s%s", lines, mock->cmap != NULL ? mock->cmap : ""),
 			   0);
 }
 
@@ -214,7 +214,7 @@ int __wrap_access(const char *path, int mode)
 
 const char *__wrap_writable_why_not(const char *path)
 {
-	return mock_is_frozen(path) ? status_text("%s cannot be written", path) : NULL;
+	return mock_is_frozen(path) ? text_make("%s cannot be written", path) : NULL;
 }
 
 #endif

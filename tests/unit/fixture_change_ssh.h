@@ -111,7 +111,7 @@ static inline int mock_ssh(const char *const argv[], const struct child_options 
 	const char *user = mock->ssh_config_user != NULL ? mock->ssh_config_user : "root";
 
 	if (strcmp(argv[1], "-G") == 0)
-		return mock_answer(output, status_text("host x\nuser %s\nport 22\n", user), 0);
+		return mock_answer(output, text_make("host x\nuser %s\nport 22\n", user), 0);
 	for (; strcmp(*argv, "--") != 0; argv++)
 		if (strcmp(*argv, "-l") == 0)
 			user = argv[1];

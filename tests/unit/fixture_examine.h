@@ -13,7 +13,8 @@
 		"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                       \
 		"<lrm_rsc_op id='" rsc "_last_failure_0' on_node='node" node                       \
 		"' operation='start' call-id='90' op-status='0' interval='0' "                     \
-		"rc-code='1' last-rc-change='1766000000' transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
+		"rc-code='1' last-rc-change='1766000000' "                                         \
+		"transition-key='1:1:0:00000000-0000-0000-0000-000000000000'/>"
 /* As Pacemaker records it for a device that stays stopped afterwards. */
 #define FAILED_MONITOR(node, rsc)                                                                  \
 	"//node_state[@id='" node "']//lrm_resource[@id='" rsc "']",                               \
@@ -75,8 +76,8 @@ char *__wrap_crmcheck_state(uint32_t timeout_ms)
 	if (fence_events != NULL) {
 		const char *end = strstr(state, "<status "), *whole;
 
-		whole = status_text("%.*s<fence_history>%s</fence_history>%s", (int)(end - state),
-				    state, fence_events, end);
+		whole = text_make("%.*s<fence_history>%s</fence_history>%s", (int)(end - state),
+				  state, fence_events, end);
 		free(state);
 		state = strdup(whole);
 	}

@@ -138,7 +138,8 @@ static inline void expect_schema(const char *form, const char *command)
 	char file[BLKDEV_PATH_SIZE];
 
 	fixture_path("out", file);
-	if (system(status_text("tests/tools/schema-validate %s %s %s 2>&1", form, command, file)) != 0)
+	if (system(text_make("tests/tools/schema-validate %s %s %s 2>&1", form, command, file)) !=
+	    0)
 		fail_msg("not what the schema says:\n%s", out);
 }
 

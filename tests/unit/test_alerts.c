@@ -79,7 +79,7 @@ static void publish(uint32_t n, const struct health *h, uint32_t from, uint32_t 
 				      "  - {series: '%.*s{instance=\"n%u\",%.*s}', values: "
 				      "'%s%s+0x%u'}\n",
 				      name, line, n, labels, line + name + 1,
-				      from != 0 ? status_text("_x%u", from) : "", value,
+				      from != 0 ? text_make("_x%u", from) : "", value,
 				      until - from);
 	}
 }
@@ -103,7 +103,7 @@ static const struct health *examine(struct lab *l, uint32_t n)
 static void publish_always(uint32_t n, const struct health *h)
 {
 	publish(n, h, 0, MINUTES);
-	write_file(n, status_text("0+60x%u", MINUTES));
+	write_file(n, text_make("0+60x%u", MINUTES));
 }
 
 static void publish_both(struct lab *l)

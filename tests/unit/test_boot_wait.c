@@ -123,7 +123,7 @@ bool __wrap_local_run(const char *const argv[], bool report)
 	} else {
 		answer = boot->pacemaker_ran ? "8123456" : "0";
 	}
-	local_output = status_text("%s", answer);
+	local_output = text_make("%s", answer);
 	return true;
 }
 

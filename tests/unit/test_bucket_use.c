@@ -43,7 +43,7 @@ static void the_trial_names_the_fault_of_a_store(void **state)
 		mock->header = cases[i].header;
 		assert_int_equal(call(disk_main, "disk", "test", "-o", "json", target, NULL),
 				 COMMAND_UNSAFE);
-		if (strstr(out, status_text("\"%s\": \"failed\"", cases[i].step)) == NULL ||
+		if (strstr(out, text_make("\"%s\": \"failed\"", cases[i].step)) == NULL ||
 		    strstr(err, cases[i].why) == NULL)
 			fail_msg("%s%s", out, err);
 		(void)end(state);
@@ -310,7 +310,7 @@ static void proxy_variables_are_ignored(void **state)
 	(void)state;
 	make_disk();
 	/* A request through a proxy would have the whole URL in its first line. */
-	assert_int_equal(setenv("http_proxy", status_text("http://127.0.0.1:%u", mock_port), 1), 0);
+	assert_int_equal(setenv("http_proxy", text_make("http://127.0.0.1:%u", mock_port), 1), 0);
 	assert_int_equal(call(disk_main, "disk", "dump", target, NULL), 0);
 	assert_int_equal(unsetenv("http_proxy"), 0);
 	assert_memory_equal(mock->last.head, "GET /votes/", 11);
@@ -328,8 +328,7 @@ static void a_store_out_of_reach_names_the_ignored_proxy(void **state)
 {
 	(void)state;
 	mock_stop();
-	assert_int_equal(setenv("https_proxy", status_text("http://127.0.0.1:%u", mock_port), 1),
-			 0);
+	assert_int_equal(setenv("https_proxy", text_make("http://127.0.0.1:%u", mock_port), 1), 0);
 	assert_int_equal(call(disk_main, "disk", "test", target, NULL), COMMAND_FAILED);
 	assert_non_null(strstr(err, "a proxy is set"));
 	world->no_names = true;

@@ -45,9 +45,9 @@ static void sbd_is_shown_that_two_node_has_ended(void **state)
 	demand(run(setup, "--yes", "witness:w1") == 0);
 	for (int n = 1; n <= 2; n++)
 		demand(strstr(mock->log,
-			      status_text("node%d: corosync-cfgtool -R \n"
-					  "node%d: corosync-cmapctl -s quorum.two_node u8 0 \n",
-					  n, n)));
+			      text_make("node%d: corosync-cfgtool -R \n"
+					"node%d: corosync-cmapctl -s quorum.two_node u8 0 \n",
+					n, n)));
 	mock->log[0] = 0;
 	demand(run(remove, "--yes") == 0 && strstr(mock->log, "cmapctl") == NULL);
 }
@@ -153,7 +153,7 @@ static void edit(const char *old, const char *new)
 	const char *text = mock_text(0, CTL_CONFIG), *at = strstr(text, old);
 
 	assert_non_null(at);
-	text = status_text("%.*s%s%s", (int)(at - text), text, new, at + strlen(old));
+	text = text_make("%.*s%s%s", (int)(at - text), text, new, at + strlen(old));
 	put_everywhere(CTL_CONFIG, text);
 	for (int n = 0; n < 2; n++)
 		(void)snprintf(mock->node[n].loaded, MOCK_TEXT_SIZE, "%s", text);

@@ -15,7 +15,7 @@ static const char *directory;
 static const char *read_stored(const char *name)
 {
 	static char text[MOCK_TEXT_SIZE];
-	FILE *f = fopen(status_text("%s/%s", directory, name), "re");
+	FILE *f = fopen(text_make("%s/%s", directory, name), "re");
 
 	assert_non_null(f);
 	text[fread(text, 1, sizeof(text) - 1, f)] = 0;
@@ -37,13 +37,13 @@ static void begin(const char *stored)
 	directory = stored;
 	mock_reset(read_stored("corosync.conf"));
 	put_everywhere(CREDENTIALS_DIR "/ar.psk", "key");
-	assert_int_equal(glob(status_text("%s/{change/*,history/*.*,history/*/*}", directory),
+	assert_int_equal(glob(text_make("%s/{change/*,history/*.*,history/*/*}", directory),
 			      GLOB_BRACE, NULL, &records),
 			 0);
 	for (size_t i = 0; i < records.gl_pathc; i++) {
 		const char *name = records.gl_pathv[i] + strlen(directory) + 1;
 
-		put_everywhere(status_text("/var/lib/qarb/%s", name), read_stored(name));
+		put_everywhere(text_make("/var/lib/qarb/%s", name), read_stored(name));
 	}
 	globfree(&records);
 }

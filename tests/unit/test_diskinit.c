@@ -378,8 +378,7 @@ static void setup_takes_only_a_disk_that_is_known_to_be_this_clusters(void **sta
 			 0);
 	refused(prepare(DISK_RESET_OWN), 4, "of another cluster, 'other'");
 	refused(prepare(DISK_RESET_OWN), 4,
-		status_text("('qarbctl disk init --force --lab --label x %s' overwrites it)",
-			    path));
+		text_make("('qarbctl disk init --force --lab --label x %s' overwrites it)", path));
 	assert_string_equal(disk_init_command("w", "witness:[::1]/$a?tls=off", false),
 			    "qarbctl disk init --force --label w \"witness:[::1]/\\$a?tls=off\"");
 }

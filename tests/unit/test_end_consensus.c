@@ -59,7 +59,7 @@ static void write_patient(const char *arbiters, const char *nodes)
 	if (!has_network)
 		skip_because("needs root, the program ip, and virtual cables");
 	write_sections("token: 1000\n consensus: 20000", "timeout: 750\n sync_timeout: 1500",
-		       status_text("dead_ms: 1500\n end_consensus: on\n%s", arbiters), nodes);
+		       text_make("dead_ms: 1500\n end_consensus: on\n%s", arbiters), nodes);
 }
 
 static void timing_prints(const char *form, const char *phrase)
@@ -151,7 +151,7 @@ static void a_heuristic_that_removes_a_node_limits_the_cut(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < ARRAY_SIZE(table); i++) {
-		write_patient(status_text("witness: 10.2.0.9\n %s", table[i].keys),
+		write_patient(text_make("witness: 10.2.0.9\n %s", table[i].keys),
 			      PAIR_ON("10.1.0."));
 		timing_prints("xml", table[i].cut);
 	}

@@ -286,7 +286,7 @@ static void cold_start_keeps_out_parts_only_after_a_full_stop(void **state)
 
 static void pair_with_qnetd(const char *net, const char *qarb)
 {
-	write_conf(status_text(
+	write_conf(text_make(
 		"totem {\n cluster_name: demo\n}\nquorum {\n provider: corosync_votequorum\n"
 		" device {\n  model: net\n  votes: 1\n  net {\n   host: third\n   %s\n  }\n"
 		"  qarb {\n   %s\n  }\n }\n}\nnodelist {\n"

@@ -58,7 +58,7 @@ static const struct health *examine(int code, const char *output)
 	crm.code = code;
 	crm.output = output;
 	crm.now_ms += 60000;
-	cluster_cib = status_text("<cib epoch='%u'><status/></cib>", (unsigned)crm.now_ms);
+	cluster_cib = text_make("<cib epoch='%u'><status/></cib>", (unsigned)crm.now_ms);
 	return health_examine(&shown);
 }
 
@@ -108,7 +108,7 @@ static void every_rule_that_can_find_an_error_is_run(void **state)
 		    strcmp(severity, "ERROR") != 0)
 			continue;
 		/* The scheduler finds the services that cannot fail over. */
-		assert_int_equal(strstr(crm.rules, status_text(" %s ", rule)) == NULL,
+		assert_int_equal(strstr(crm.rules, text_make(" %s ", rule)) == NULL,
 				 strcmp(rule, "infinity-preference") == 0);
 		count++;
 	}

@@ -53,8 +53,8 @@ cs_error_t __wrap_cmap_get_uint8(cmap_handle_t handle, const char *key, uint8_t 
 		const char *links = host.links[node] != NULL ? host.links[node] : "";
 
 		for (size_t i = 0; links[i] != 0; i++) {
-			const char *own = status_text("stats.knet.node%zu.link%zu.connected", node,
-						      i);
+			const char *own = text_make("stats.knet.node%zu.link%zu.connected", node,
+						    i);
 
 			*value = links[i] == '1';
 			if (links[i] != ' ' && strcmp(key, own) == 0)
@@ -90,7 +90,7 @@ static const struct health *assert_problems(struct lab *l, const char *codes)
 	shown.status.arb.evict.bridge = false; /* Pacemaker is not asked */
 	h = health_examine(&shown);
 	for (uint32_t i = 0; i < h->problem_count; i++)
-		found = status_text("%s%s ", found, problem_types[h->problems[i]->id].code);
+		found = text_make("%s%s ", found, problem_types[h->problems[i]->id].code);
 	assert_string_equal(found, codes);
 	return h;
 }

@@ -112,8 +112,8 @@ static void assert_only_node3_is_outdated(struct lab *l, const char *member)
 {
 	look(l, 0);
 	assert_printed(KEEP_OFF);
-	assert_printed(status_text(
-		"\nnode3  %-6s  ?     OTHER          has the old corosync.conf\n", member));
+	assert_printed(text_make("\nnode3  %-6s  ?     OTHER          has the old corosync.conf\n",
+				 member));
 	assert_not_printed("LOST");
 	assert_not_printed("does not run qarbd");
 	assert_not_printed("does not reach");

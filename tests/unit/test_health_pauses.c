@@ -38,7 +38,7 @@ cs_error_t __wrap_cmap_initialize_map(cmap_handle_t *handle, cmap_map_t map)
 static const struct pause *pause_of(const char *key, const char *field)
 {
 	for (int i = 0; i < KEPT && pauses[i].delay_ms > 0; i++)
-		if (strcmp(key, status_text("stats.schedmiss.%d.%s", i, field)) == 0)
+		if (strcmp(key, text_make("stats.schedmiss.%d.%s", i, field)) == 0)
 			return &pauses[i];
 	return NULL;
 }
@@ -83,7 +83,7 @@ static const char *problems_of(struct lab *l)
 	h = health_examine(&shown);
 	assert_int_equal(h->verdict, HEALTH_HEALTHY);
 	for (uint32_t i = 0; i < h->problem_count; i++)
-		texts = status_text("%s%s\n", texts, h->problems[i]->text);
+		texts = text_make("%s%s\n", texts, h->problems[i]->text);
 	return texts;
 }
 

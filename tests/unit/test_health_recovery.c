@@ -53,13 +53,13 @@ static void with_permanent_scores_a_former_primary_is_prepared_first(void **stat
 	cluster_bridge(l, 1, UNABLE_STOPPED);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
-	assert_first("pacemaker-stopped", status_text("%swait while Pacemaker starts", prepare));
+	assert_first("pacemaker-stopped", text_make("%swait while Pacemaker starts", prepare));
 	l->node[1].up = false;
 	lab_run(l, 7000);
 	cluster_ring(l, 1);
 	lab_run(l, 8000);
 	cluster_ask(l, 0, 0);
-	assert_first("node-down", status_text("%sboot node2 and start ", prepare));
+	assert_first("node-down", text_make("%sboot node2 and start ", prepare));
 	cib_keeps_scores = false;
 	assert_null(strstr(health_judge(&shown)->advice, "primary"));
 	free(l);

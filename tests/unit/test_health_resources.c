@@ -65,8 +65,8 @@ static const char *codes_of(const struct health *h)
 	const char *codes = "";
 
 	for (uint32_t i = 0; i < h->problem_count; i++)
-		codes = status_text("%s%s%s", codes, i != 0 ? " " : "",
-				    problem_types[h->problems[i]->id].code);
+		codes = text_make("%s%s%s", codes, i != 0 ? " " : "",
+				  problem_types[h->problems[i]->id].code);
 	return codes;
 }
 
@@ -304,9 +304,8 @@ static void a_primary_that_would_lose_a_split_is_a_risk(void **state)
 /* in: resources and events, the parts of crm_mon's output. */
 static const struct health *examine_with(const char *resources, const char *events)
 {
-	crm_mon = status_text("<result><nodes>" NODES
-			      "</nodes><resources>%s</resources>%s</result>",
-			      resources, events);
+	crm_mon = text_make("<result><nodes>" NODES "</nodes><resources>%s</resources>%s</result>",
+			    resources, events);
 	return health_examine(&shown);
 }
 
@@ -394,7 +393,7 @@ static void a_confirmation_by_hand_repairs_no_fence_device(void **state)
 	cluster_ask(l, 0, 0);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		const struct health *h = examine_with(
-			DB, status_text("<fence_history>%s</fence_history>", cases[i].events));
+			DB, text_make("<fence_history>%s</fence_history>", cases[i].events));
 
 		assert_string_equal(codes_of(h), cases[i].codes);
 		assert_int_equal(h->fatal_nodes, cases[i].codes[0] != 0 ? 1 : 0);
@@ -442,7 +441,7 @@ static void a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker(
 	cluster_ring(l, 1);
 	lab_run(l, 8000);
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		const char *event = status_text(
+		const char *event = text_make(
 			"<fence_event action='reboot' target=\"it's\" status='success' "
 			"completed='%s'/>",
 			ctl_local_time(time(NULL) - cases[i].ago_s));
@@ -489,9 +488,9 @@ static int show_examined(int argc, char **argv)
 
 static void assert_table(const char *resources, const char *table)
 {
-	crm_mon = status_text(STATE("", "%s"), resources);
+	crm_mon = text_make(STATE("", "%s"), resources);
 	assert_int_equal(call(show_examined, "health", NULL), 0);
-	assert_printed(status_text("NODE   MEMBER  VOTE  w1             RUNS\n%s", table));
+	assert_printed(text_make("NODE   MEMBER  VOTE  w1             RUNS\n%s", table));
 }
 
 static void the_table_shows_what_runs_on_each_member(void **state)
@@ -510,8 +509,8 @@ static void the_table_shows_what_runs_on_each_member(void **state)
 		     "node1  yes     yes   ok             web (failed)\n"
 		     "node2  yes     yes   ok             -\n");
 	for (int i = 0; i < 20; i++)
-		many = status_text("%s" IN_ROLE("service%d", "Started", "1"), many, i);
-	assert_table(status_text("%s" IN_ROLE("pg", "Promoted", "1"), many),
+		many = text_make("%s" IN_ROLE("service%d", "Started", "1"), many, i);
+	assert_table(text_make("%s" IN_ROLE("pg", "Promoted", "1"), many),
 		     "node1  yes     yes   ok             pg (promoted), service0, service1, "
 		     "service2 and 17 more\n");
 	/* Until a lost node is fenced, crm_mon shows what it ran. */
@@ -537,7 +536,8 @@ int main(void)
 		cmocka_unit_test(a_failed_action_withdraws_the_failovers_that_would_repeat_it),
 		cmocka_unit_test(a_member_that_is_being_fenced_counts_as_lost),
 		cmocka_unit_test(a_confirmation_by_hand_repairs_no_fence_device),
-		cmocka_unit_test(a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker),
+		cmocka_unit_test(
+			a_node_that_was_fenced_after_it_left_is_not_told_to_start_pacemaker),
 		cmocka_unit_test(an_unclean_node_outside_the_nodelist_blocks_every_failover),
 		cmocka_unit_test(no_fencing_is_foretold_for_a_node_that_crm_mon_shows_as_offline),
 		cmocka_unit_test(a_primary_that_would_lose_a_split_is_a_risk),

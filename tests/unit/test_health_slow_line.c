@@ -79,8 +79,8 @@ static void a_cluster_is_healthy_throughout_its_rest(void **state)
 		says("the loss of node1 or node2");
 		assert_int_equal(health_judge(&shown)->problem_count, 0);
 		status_says("rest: resting, with a heartbeat every 10000 ms");
-		says(status_text("last heartbeat %u ms ago",
-				 (uint32_t)shown.status.arb.round_age_ms));
+		says(text_make("last heartbeat %u ms ago",
+			       (uint32_t)shown.status.arb.round_age_ms));
 		oldest_ms = max_u64(oldest_ms, shown.status.arb.round_age_ms);
 	}
 	/* A round begins with the last hello before it is due. */

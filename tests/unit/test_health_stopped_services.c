@@ -135,7 +135,7 @@ static void an_outage_comes_first_while_a_node_is_away(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
 		cluster_cib = scheduler_text(scheduler_cib(2, cases[i].edit));
 		assert_int_equal(call(show_examined, "health", NULL), 0);
-		assert_printed(status_text("UNPROTECTED, but has quorum\n%s", cases[i].first));
+		assert_printed(text_make("UNPROTECTED, but has quorum\n%s", cases[i].first));
 		/* The remedy for the node is still shown. */
 		assert_printed("do:      boot node2");
 		assert_true(examine()->services_checked);

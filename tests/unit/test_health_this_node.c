@@ -39,7 +39,7 @@ int __wrap_child_run(const char *const argv[], const struct child_options *o, ch
 	unit_asked++;
 	*output = strdup(unit);
 	if (strcmp(argv[1], "is-enabled") == 0)
-		return strstr(enabled, status_text("%s ", argv[2])) != NULL ? 0 : 1;
+		return strstr(enabled, text_make("%s ", argv[2])) != NULL ? 0 : 1;
 	return unit[0] != 0 ? 0 : 1;
 }
 

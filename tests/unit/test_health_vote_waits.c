@@ -26,7 +26,7 @@ static uint32_t follow_waits(struct lab *l)
 			if (end_ms[p->id] == 0)
 				end_ms[p->id] = l->now_ms + p->left_ms;
 			assert_true(l->now_ms <= end_ms[p->id] + l->policy.interval_ms + 10);
-			assert_non_null(strstr(h->next, status_time(p->left_ms)));
+			assert_non_null(strstr(h->next, text_time(p->left_ms)));
 			seen |= 1U << (p->id - PROBLEM_WAIT_LATE_WRITE);
 			waits = true;
 		}

@@ -22,7 +22,7 @@ static void prints(const char *phrase)
 /* returns: the time in the line with this name. */
 static unsigned long shown(const char *name)
 {
-	const char *start = status_text("\n  %-14s", name), *line = strstr(out, start);
+	const char *start = text_make("\n  %-14s", name), *line = strstr(out, start);
 
 	prints(start);
 	return line != NULL ? strtoul(line + strlen(start), NULL, 10) : 0;
@@ -215,7 +215,7 @@ static void a_node_without_peer_and_arbiter_is_promised_only_what_it_gets(void *
 		assert_int_equal(shown("undecided"), rows[i].undecided);
 		prints("unless a node leaves meanwhile");
 		assert_int_equal(timing("-o", "xml"), 0);
-		prints(status_text(" undecided_ms=\"%lu\"", rows[i].undecided));
+		prints(text_make(" undecided_ms=\"%lu\"", rows[i].undecided));
 	}
 }
 

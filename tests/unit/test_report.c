@@ -200,7 +200,7 @@ static void what_an_agent_has_logged_stays_here(void **state)
 	(void)state;
 	fixture_path("disk", archive);
 	write_conf(conf_text);
-	assert_int_equal(setenv("PATH", status_text("%s:%s", fixture_folder, path), 1), 0);
+	assert_int_equal(setenv("PATH", text_make("%s:%s", fixture_folder, path), 1), 0);
 	for (size_t i = 0; i < ARRAY_SIZE(scripts); i++) {
 		assert_true(fixture_file("journalctl", 0, journalctl) &&
 			    fixture_put(journalctl, scripts[i], strlen(scripts[i]), 0));
@@ -210,7 +210,7 @@ static void what_an_agent_has_logged_stays_here(void **state)
 		tar("-xvO");
 		if (strstr(listing, "planted") != NULL || strstr(listing, "timeline.txt") != NULL)
 			fail_msg("a log is in:\n%s", listing);
-		assert_int_not_equal(unlink(status_text("%s.called", journalctl)), 0);
+		assert_int_not_equal(unlink(text_make("%s.called", journalctl)), 0);
 		assert_int_equal(unlink(archive) | unlink(journalctl), 0);
 	}
 	assert_int_equal(setenv("PATH", path, 1), 0);

@@ -22,7 +22,8 @@ static void assert_all_refused(const char *form, const char *const (*table)[2], 
 	fixture_path("*.bad", file);
 	assert_int_equal(setenv("BAD", file, 1), 0);
 	(void)snprintf(command, sizeof(command),
-		       "tests/tools/schema-validate %s status $BAD 2>&1; e=$?; rm $BAD; exit $e", form);
+		       "tests/tools/schema-validate %s status $BAD 2>&1; e=$?; rm $BAD; exit $e",
+		       form);
 	f = popen(command, "re");
 	assert_non_null(f);
 	err[fread(err, 1, sizeof(err) - 1, f)] = 0;
@@ -60,10 +61,11 @@ static void a_schema_refuses_what_it_does_not_know(void **state)
 static void no_two_fields_have_the_same_shell_variable(void **state)
 {
 	(void)state;
-	assert_int_equal(system("tests/tools/schema-validate fields status | cut -d' ' -f1 | sort -u | "
-				"sed 's/?//g; s/\\[]/.0/g' | tr . _ | sort | uniq -c | "
-				"awk '$1 != 1 { exit 1 } END { if (NR < 100) exit 1 }'"),
-			 0);
+	assert_int_equal(
+		system("tests/tools/schema-validate fields status | cut -d' ' -f1 | sort -u | "
+		       "sed 's/?//g; s/\\[]/.0/g' | tr . _ | sort | uniq -c | "
+		       "awk '$1 != 1 { exit 1 } END { if (NR < 100) exit 1 }'"),
+		0);
 }
 
 static void each_arbiter_has_its_own_type(void **state)
@@ -84,9 +86,9 @@ static void each_arbiter_has_its_own_type(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
 		(void)snprintf(shown.status.disk[0].device, DEVICE_SIZE, "%s", rows[i][0]);
 		save_for_validation("json");
-		assert_printed(status_text("\"type\": \"%s\"", rows[i][1]));
+		assert_printed(text_make("\"type\": \"%s\"", rows[i][1]));
 		save_for_validation("xml");
-		assert_printed(status_text(" type=\"%s\"", rows[i][1]));
+		assert_printed(text_make(" type=\"%s\"", rows[i][1]));
 	}
 	free(l);
 }

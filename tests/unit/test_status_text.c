@@ -14,12 +14,12 @@
 static void a_text_outlasts_any_number_of_later_ones(void **state)
 {
 	const uint32_t node_id[NODES_MAX] = { 4, 7 };
-	const char *first = status_text("first %d", 1), *nodes = status_nodes(node_id, 3);
+	const char *first = text_make("first %d", 1), *nodes = status_nodes(node_id, 3);
 	const char *early = ctl_local_time(0);
 
 	(void)state;
 	for (int i = 0; i < 10000; i++)
-		(void)status_text("later %d", i);
+		(void)text_make("later %d", i);
 	assert_string_equal(status_nodes(node_id, 2), "7");
 	assert_string_not_equal(ctl_local_time(86400), early);
 	assert_string_equal(first, "first 1");
@@ -29,20 +29,20 @@ static void a_text_outlasts_any_number_of_later_ones(void **state)
 static void a_long_text_is_not_cut(void **state)
 {
 	(void)state;
-	assert_int_equal(strlen(status_text("%5000s", "")), 5000);
+	assert_int_equal(strlen(text_make("%5000s", "")), 5000);
 }
 
 static void a_release_frees_only_the_texts_after_its_mark(void **state)
 {
-	const char *kept = status_text("kept");
-	size_t mark = status_text_mark();
+	const char *kept = text_make("kept");
+	size_t mark = text_mark();
 
 	(void)state;
-	(void)status_text("one round");
-	assert_true(status_text_mark() > mark);
-	status_text_release(mark);
-	assert_int_equal(status_text_mark(), mark);
-	(void)status_text("next");
+	(void)text_make("one round");
+	assert_true(text_mark() > mark);
+	text_release(mark);
+	assert_int_equal(text_mark(), mark);
+	(void)text_make("next");
 	assert_string_equal(kept, "kept");
 }
 

@@ -10,8 +10,8 @@ static void have_ssh(const char *commands)
 	char path[BLKDEV_PATH_SIZE];
 
 	put("ssh",
-	    status_text("#!/bin/sh\n[ \"$1\" != -G ] || exit 0\necho \"$*\" >>'%s/calls'\n%s\n",
-			dir, commands),
+	    text_make("#!/bin/sh\n[ \"$1\" != -G ] || exit 0\necho \"$*\" >>'%s/calls'\n%s\n", dir,
+		      commands),
 	    path);
 	assert_int_equal(chmod(path, 0700), 0);
 }
@@ -19,7 +19,7 @@ static void have_ssh(const char *commands)
 static const char *ssh_calls(void)
 {
 	static char calls[4096];
-	FILE *f = fopen(status_text("%s/calls", dir), "re");
+	FILE *f = fopen(text_make("%s/calls", dir), "re");
 
 	assert_non_null(f);
 	calls[fread(calls, 1, sizeof(calls) - 1, f)] = 0;
@@ -48,7 +48,7 @@ static void all_nodes_finds_the_cause_in_the_journal_of_the_lost_node(void **sta
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, NULL), COMMAND_DONE);
 	expect("The line does not say whether");
 	expect("\ndo:   run 'qarbctl timeline --all-nodes', or read the journal of two: ");
-	assert_int_equal(access(status_text("%s/calls", dir), F_OK), -1);
+	assert_int_equal(access(text_make("%s/calls", dir), F_OK), -1);
 
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
 			 COMMAND_DONE);
@@ -64,7 +64,7 @@ static void all_nodes_tries_the_address_and_uses_sudo(void **state)
 {
 	(void)state;
 	have_journal(lost_token);
-	have_ssh(status_text("case $* in *'-- two '*) exit 255 ;; esac\n%s", crash));
+	have_ssh(text_make("case $* in *'-- two '*) exit 255 ;; esac\n%s", crash));
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes",
 			      "--ssh-user=admin", NULL),
 			 COMMAND_DONE);
@@ -88,10 +88,10 @@ static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
 	(void)state;
 	have_journal(lost_token);
 	for (size_t i = 0; i < ARRAY_SIZE(failures); i++) {
-		have_ssh(status_text("%s\n%s", crash, failures[i].end));
+		have_ssh(text_make("%s\n%s", crash, failures[i].end));
 		assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL),
 				 COMMAND_DONE);
-		expect(status_text("\nnot read: the journal of two: %s", failures[i].reason));
+		expect(text_make("\nnot read: the journal of two: %s", failures[i].reason));
 		expect("\ndo:   read the journal of two: ");
 		expect_not("crashed");
 	}
@@ -100,7 +100,7 @@ static void a_journal_that_cannot_be_read_is_named_and_not_used(void **state)
 /* Read as the command does by default, without --config. */
 static void read_journals(struct timeline *t, uint64_t limit_ms)
 {
-	const char *path = status_text("%s", getenv("PATH"));
+	const char *path = text_make("%s", getenv("PATH"));
 
 	free(t->entry);
 	*t = (struct timeline){ .all_nodes = true, .own_id = 1 };
@@ -117,9 +117,9 @@ static void of_a_journal_that_takes_too_long_the_newest_lines_count(void **state
 
 	(void)state;
 	have_journal("");
-	have_ssh(status_text("%s; printf '1766000019.0 two corosync[7]: Killed by node 1'; "
-			     "exec /bin/sleep 600",
-			     crash));
+	have_ssh(text_make("%s; printf '1766000019.0 two corosync[7]: Killed by node 1'; "
+			   "exec /bin/sleep 600",
+			   crash));
 	read_journals(&t, 3000);
 	assert_non_null(strstr(ssh_calls(), " --reverse "));
 	assert_int_equal(t.count, 1);
@@ -150,7 +150,7 @@ static void each_match_of_the_journal_has_a_trusted_field(void **state)
 	have_journal("");
 	have_ssh("");
 	read_journals(&t, TIMELINE_JOURNALS_MS);
-	matches = status_text("%s", strstr(ssh_calls(), "--since="));
+	matches = text_make("%s", strstr(ssh_calls(), "--since="));
 	for (const char *match; (match = strsep(&matches, "+")) != NULL;)
 		assert_non_null(strstr(match, " _"));
 }
@@ -172,10 +172,10 @@ static void a_node_that_was_silent_all_week_has_a_row_only_if_corosync_ran(void 
 	(void)state;
 	have_journal("");
 	for (size_t i = 0; i < ARRAY_SIZE(cases); i++) {
-		have_ssh(status_text("case $* in *--until=*) echo '1763000000.0 two systemd[1]: %s';;"
-				     "*) echo '1766100000.0 two systemd[1]: Reached target "
-				     "sysinit.target - System Initialization.';; esac",
-				     cases[i].last_line));
+		have_ssh(text_make("case $* in *--until=*) echo '1763000000.0 two systemd[1]: %s';;"
+				   "*) echo '1766100000.0 two systemd[1]: Reached target "
+				   "sysinit.target - System Initialization.';; esac",
+				   cases[i].last_line));
 		assert_int_equal(call(history_main, "history", "-c", conf, "--all-nodes", NULL), 0);
 		expect_not("2025-11-");
 		if (cases[i].listed)
@@ -196,9 +196,9 @@ static void a_journal_that_is_not_persistent_is_named(void **state)
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
 	expect("not read: the journal of two: its lines before the boot at 2025-12-17 19:34:50: it "
 	       "is not persistent; give that node's /var/log/pacemaker/pacemaker.log");
-	have_ssh(status_text("%s; echo '1766000091.0 two systemd-journald[9]: System Journal "
-			     "(/var/log/journal/c6) is 8.0M'",
-			     runtime));
+	have_ssh(text_make("%s; echo '1766000091.0 two systemd-journald[9]: System Journal "
+			   "(/var/log/journal/c6) is 8.0M'",
+			   runtime));
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, "--all-nodes", NULL), 0);
 	expect_not("persistent");
 }
@@ -264,10 +264,10 @@ static void without_a_vote_no_side_of_a_split_is_called_lost(void **state)
 	put("trace-0.txt",
 	    "# day_ms=1766000000000\nbegin format=1 node=1 incarnation=0x1f start=5000\n", path);
 	put("other",
-	    status_text("%s1766000021.300 two corosync[7]: [TOTEM ] A new membership (2.d) was "
-			"formed. Members left: 1\n1766000021.301 two corosync[7]: [TOTEM ] Failed "
-			"to receive the leave message. failed: 1\n",
-			lost_token),
+	    text_make("%s1766000021.300 two corosync[7]: [TOTEM ] A new membership (2.d) was "
+		      "formed. Members left: 1\n1766000021.301 two corosync[7]: [TOTEM ] Failed "
+		      "to receive the leave message. failed: 1\n",
+		      lost_token),
 	    other);
 	assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), COMMAND_DONE);
 	expect("why:  one lost contact with two. The lines that were read do not say which side");

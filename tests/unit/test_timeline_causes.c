@@ -26,7 +26,7 @@ static int forget_cases(void **state)
 	return 0;
 }
 
-/* returns: the file, as status_text(). */
+/* returns: the file, as text_make(). */
 static char *load(const char *path)
 {
 	static char text[OUTPUT_SIZE];
@@ -37,7 +37,7 @@ static char *load(const char *path)
 	size = fread(text, 1, sizeof(text), f);
 	(void)fclose(f);
 	assert_true(size < sizeof(text));
-	return status_text("%.*s", (int)size, text);
+	return text_make("%.*s", (int)size, text);
 }
 
 static void begin(void)
@@ -54,8 +54,8 @@ static void begin(void)
 /* Read the lines of one host, or with "all" of all hosts. */
 static void read_lines(const char *text, const char *host)
 {
-	char *rest = status_text("%s", text);
-	const char *word = status_text(" %s ", host);
+	char *rest = text_make("%s", text);
+	const char *word = text_make(" %s ", host);
 	FILE *f = tmpfile();
 
 	assert_non_null(f);
@@ -80,13 +80,13 @@ static const char *answer(void)
 	     i++) {
 		if (!incidents_same_event(t.incident, i))
 			continue;
-		text = status_text("%s %s %s", text, node_names_one(&t, i->node_id),
-				   i->cause.group->code);
+		text = text_make("%s %s %s", text, node_names_one(&t, i->node_id),
+				 i->cause.group->code);
 		lost |= node_names_bit(&t, i->node_id);
 	}
 	obstacle = cause_find_obstacle(&t, lost);
 	if (obstacle.line != NULL && (lost == 0 || obstacle.line != t.incident->cause.line))
-		text = status_text("%s %s", text, obstacle.group->code);
+		text = text_make("%s %s", text, obstacle.group->code);
 	return text[0] != 0 ? text + 1 : "nothing";
 }
 
@@ -177,11 +177,11 @@ static void an_incident_just_before_does_not_change_the_answer(void **state)
 		if (!ends_whole(earlier))
 			continue;
 		for (size_t k = 0; k < found.gl_pathc; k++, pairs++) {
-			size_t mark = status_text_mark();
+			size_t mark = text_mark();
 
-			check_case(status_text("%s after %s", found.gl_pathv[k], found.gl_pathv[i]),
+			check_case(text_make("%s after %s", found.gl_pathv[k], found.gl_pathv[i]),
 				   load(found.gl_pathv[k]), earlier);
-			status_text_release(mark);
+			text_release(mark);
 		}
 	}
 	globfree(&found);
@@ -198,14 +198,14 @@ static void each_cause_has_a_case_and_is_in_the_manual(void **state)
 		char *rest = load(cases.gl_pathv[i]);
 
 		while (strncmp(rest, "-- ", 3) == 0)
-			answers = status_text("%s%s ", answers, strsep(&rest, "\n"));
+			answers = text_make("%s%s ", answers, strsep(&rest, "\n"));
 	}
 	for (const struct phrase *p = phrases; p < phrases + phrase_count; p++) {
 		if (p->code == NULL)
 			continue;
-		if (strstr(answers, status_text(" %s ", p->code)) == NULL)
+		if (strstr(answers, text_make(" %s ", p->code)) == NULL)
 			fail_msg("no case in " GOLDEN " has the answer %s", p->code);
-		if (strstr(manual, status_text("Cm %s", p->code)) == NULL)
+		if (strstr(manual, text_make("Cm %s", p->code)) == NULL)
 			fail_msg("qarbctl(8) does not list %s", p->code);
 	}
 }

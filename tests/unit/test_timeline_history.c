@@ -35,7 +35,7 @@ static int make_machine(void **state)
 static void make_other(const char *command)
 {
 	fixture_path("other", other);
-	assert_int_equal(system(status_text("(%s) >'%s'", command, other)), 0);
+	assert_int_equal(system(text_make("(%s) >'%s'", command, other)), 0);
 }
 
 static void each_series_gives_its_history(void **state)
@@ -45,15 +45,15 @@ static void each_series_gives_its_history(void **state)
 	(void)state;
 	fixture_path("out", file);
 	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
-		const char *path = status_text(SERIES "%s.journal", s->name);
+		const char *path = text_make(SERIES "%s.journal", s->name);
 
 		assert_int_equal(call(history_main, "history", "-c", s->config, path, NULL), 0);
-		assert_int_equal(system(status_text("diff " SERIES "%s.history %s", s->name, file)),
+		assert_int_equal(system(text_make("diff " SERIES "%s.history %s", s->name, file)),
 				 0);
 		/* The same lines from two sources count once. */
 		assert_int_equal(call(history_main, "history", "-c", s->config, path, path, NULL),
 				 0);
-		assert_int_equal(system(status_text("diff " SERIES "%s.history %s", s->name, file)),
+		assert_int_equal(system(text_make("diff " SERIES "%s.history %s", s->name, file)),
 				 0);
 	}
 }
@@ -66,7 +66,7 @@ static void find_incidents(struct timeline *t, const struct series *s, const cha
 	free(t->incident);
 	*t = (struct timeline){ .count = 0 };
 	node_names_read(t, s->config);
-	make_other(status_text("grep '^[^ ]* %s ' " SERIES "%s.journal", hosts, s->name));
+	make_other(text_make("grep '^[^ ]* %s ' " SERIES "%s.journal", hosts, s->name));
 	f = fopen(other, "re");
 	assert_non_null(f);
 	assert_null(read_log(t, f, other));
@@ -105,7 +105,7 @@ static void one_journal_of_three_gives_no_time_away(void **state)
 
 	(void)state;
 	for (unsigned int n = 1; n <= three.nodes; n++) {
-		find_incidents(&t, &three, status_text("node%u", n));
+		find_incidents(&t, &three, text_make("node%u", n));
 		assert_int_not_equal(t.incident_count, 0);
 		for (size_t i = 0; i < t.incident_count; i++)
 			assert_int_equal(t.incident[i].away.state, AWAY_UNKNOWN);
@@ -120,7 +120,7 @@ static void no_single_journal_gives_a_false_answer(void **state)
 	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
 		find_incidents(&whole, s, "node.");
 		for (unsigned int n = 1; n <= s->nodes; n++) {
-			find_incidents(&part, s, status_text("node%u", n));
+			find_incidents(&part, s, text_make("node%u", n));
 			assert_true(part.incident_count >= whole.incident_count / 2);
 			for (size_t i = 0; i < part.incident_count; i++) {
 				bool found = false;
@@ -180,7 +180,7 @@ static void an_unclear_split_blames_no_node_for_the_time(void **state)
 {
 	(void)state;
 	for (unsigned int n = 1; n <= 2; n++) {
-		make_other(status_text(
+		make_other(text_make(
 			"awk '$2 == \"node%u\" { $1 = sprintf(\"%%.6f\", $1 - 0.002) } 1' " SERIES
 			"maintenance.journal",
 			n));
@@ -240,9 +240,9 @@ static void an_incident_is_chosen_by_its_number_or_by_a_time(void **state)
 /* returns: how many lines the command prints on a terminal. They must fit into its buffer. */
 static unsigned int lines_on_terminal(int (*run)(int argc, char **argv))
 {
-	char *argv[] = { status_text("x"), status_text("--config=" SERIES "../corosync.conf"),
-			 status_text(SERIES "three.journal"), NULL };
-	const char *path = status_text("%s", getenv("PATH"));
+	char *argv[] = { text_make("x"), text_make("--config=" SERIES "../corosync.conf"),
+			 text_make(SERIES "three.journal"), NULL };
+	const char *path = text_make("%s", getenv("PATH"));
 	int saved = dup(STDOUT_FILENO), master, slave;
 	unsigned int lines = 0;
 
@@ -303,7 +303,7 @@ static void each_usual_form_of_a_log_gives_the_same_answer(void **state)
 	for (size_t i = 0; i < ARRAY_SIZE(forms); i++) {
 		put("other", forms[i].text, other);
 		assert_int_equal(call(timeline_main, "timeline", "-c", conf, other, NULL), 0);
-		expect(status_text("%sthe fencing of two", forms[i].time));
+		expect(text_make("%sthe fencing of two", forms[i].time));
 		expect("why:  Pacemaker had two fenced because a resource failed there.\n");
 		assert_string_equal(err, "");
 	}
@@ -323,7 +323,7 @@ static void a_reversed_journal_gives_the_same_history(void **state)
 	fixture_path("out", file);
 	make_other("tac " SERIES "pair.journal");
 	assert_int_equal(call(history_main, "history", "-c", PAIR, other, NULL), 0);
-	assert_int_equal(system(status_text("diff " SERIES "pair.history %s", file)), 0);
+	assert_int_equal(system(text_make("diff " SERIES "pair.history %s", file)), 0);
 }
 
 static void hosts_that_are_no_nodes_and_wrapped_lines_are_named(void **state)

@@ -33,19 +33,19 @@ bool __wrap_local_run(const char *const argv[], bool report)
 
 	(void)report;
 	if (strcmp(argv[1], "is-system-running") == 0) {
-		local_output = status_text("%s", machine->state);
+		local_output = text_make("%s", machine->state);
 		return strcmp(machine->state, "running") == 0;
 	}
 	job = strcmp(argv[3], "corosync.service") == 0 ? machine->corosync_job : machine->qarbd_job;
-	local_output = job != NULL ? status_text("412 %s %s waiting", argv[3], job)
-				   : status_text("%s", "");
+	local_output = job != NULL ? text_make("412 %s %s waiting", argv[3], job)
+				   : text_make("%s", "");
 	return true;
 }
 
 bool __wrap_node_mark(const char *path, bool present)
 {
 	assert_true(present);
-	marks = status_text("%s%s", marks, strrchr(path, '/'));
+	marks = text_make("%s%s", marks, strrchr(path, '/'));
 	return true;
 }
 
@@ -62,7 +62,7 @@ void __wrap_clock_sleep_ms(uint64_t ms)
 
 static int run(const char *word)
 {
-	char *argv[] = { status_text("unit-hook"), status_text("%s", word), NULL };
+	char *argv[] = { text_make("unit-hook"), text_make("%s", word), NULL };
 
 	marks = "";
 	waited_ms = 0;

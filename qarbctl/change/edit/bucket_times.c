@@ -77,10 +77,10 @@ static bool needs_more(const struct policy *p, struct times_rounds rounds)
 static void raise_times(struct conf *f, const struct policy *now, const struct policy *p)
 {
 	conf_set_times(f, p);
-	config_problem(
-		&f->notes, "for this store, sync_timeout is %u instead of %u, and dead_ms is %u%s.",
-		p->sync_timeout_ms, now->sync_timeout_ms, p->dead_ms,
-		p->dead_ms != now->dead_ms ? status_text(" instead of %u", now->dead_ms) : "");
+	config_problem(&f->notes,
+		       "for this store, sync_timeout is %u instead of %u, and dead_ms is %u%s.",
+		       p->sync_timeout_ms, now->sync_timeout_ms, p->dead_ms,
+		       p->dead_ms != now->dead_ms ? text_make(" instead of %u", now->dead_ms) : "");
 }
 
 static void write_times(struct conf *f, const struct policy *now, struct times_rounds rounds)
@@ -91,7 +91,7 @@ static void write_times(struct conf *f, const struct policy *now, struct times_r
 		raise_times(f, now, &p);
 	/* With the administrator's hold_ms, the longest interval may be another one. */
 	if (p.interval_ms == p.hold_ms / 3 && config_find(&f->items, QARB "hold_ms") == NULL &&
-	    !conf_has(f, QARB "interval_ms", status_text("%u", p.interval_ms))) {
+	    !conf_has(f, QARB "interval_ms", text_make("%u", p.interval_ms))) {
 		conf_set_times(f, &p);
 		conf_set_number(f, QARB "interval_ms", p.interval_ms);
 		config_problem(&f->reasons,

@@ -118,11 +118,11 @@ static void conf_remove_arbiter(struct conf *f, const char *name)
 	const struct arbiter_kind *kind = kind_named(name);
 
 	if (kind != NULL && kind->has_slots) {
-		conf_remove(f, status_text(QARB "%s_key", name));
+		conf_remove(f, text_make(QARB "%s_key", name));
 		conf_remove(f, config_keys[kind->key].name);
 	}
-	conf_remove(f, status_text(QARB "arbiter_%s", name));
-	conf_remove(f, status_text(QARB "arbiter.%s", name));
+	conf_remove(f, text_make(QARB "arbiter_%s", name));
+	conf_remove(f, text_make(QARB "arbiter.%s", name));
 }
 
 /* Name the arbiter after its host or label. crm accepts only letters, digits and underscores. */

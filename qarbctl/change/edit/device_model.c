@@ -23,7 +23,7 @@ static bool has_program(const char *name)
 						   "/usr/local/bin" };
 
 	for (size_t i = 0; i < ARRAY_SIZE(directories); i++)
-		if (access(status_text("%s/%s", directories[i], name), X_OK) == 0)
+		if (access(text_make("%s/%s", directories[i], name), X_OK) == 0)
 			return true;
 	return false;
 }
@@ -38,7 +38,7 @@ static bool pcs_knows(const char *host)
 {
 	const char *hosts = node_load(MODEL_PCS_HOSTS);
 
-	return hosts != NULL && strstr(hosts, status_text("\"%s\":", host)) != NULL;
+	return hosts != NULL && strstr(hosts, text_make("\"%s\":", host)) != NULL;
 }
 
 /* Both algorithms do the same for a pair. But with lms the device loses its vote when the tool

@@ -104,10 +104,10 @@ static struct diff diff_make(const char *old, const char *new)
 	return d;
 }
 
-/* returns: as status_text(), the line without its end and without what would control a terminal. */
+/* returns: as text_make(), the line without its end and without what would control a terminal. */
 static const char *diff_printable(const struct diff_line *line)
 {
-	char *text = status_text("%.*s", (int)line->length, line->text);
+	char *text = text_make("%.*s", (int)line->length, line->text);
 	size_t length = strlen(text);
 
 	while (length > 0 && strchr("\r\n", text[length - 1]) != NULL)
@@ -166,11 +166,11 @@ void diff_print(FILE *out, const char *old, const char *new)
 /* A message would show each tab as a question mark. */
 static const char *diff_for_message(const struct diff_line *line)
 {
-	char *rest = status_text("%s", diff_printable(line));
+	char *rest = text_make("%s", diff_printable(line));
 	const char *text = strsep(&rest, "\t");
 
 	while (rest != NULL)
-		text = status_text("%s\\t%s", text, strsep(&rest, "\t"));
+		text = text_make("%s\\t%s", text, strsep(&rest, "\t"));
 	return text;
 }
 
@@ -197,14 +197,14 @@ static const char *diff_describe_line(size_t number, const struct diff_line *lin
 	const struct diff_line *found = diff_successor(line, end);
 
 	if (line->kind == DIFF_ADDED)
-		return status_text("line %zu, '%s', is extra", number, diff_for_message(line));
+		return text_make("line %zu, '%s', is extra", number, diff_for_message(line));
 	if (found == NULL)
-		return status_text("line %zu should be '%s'", number, diff_for_message(line));
+		return text_make("line %zu should be '%s'", number, diff_for_message(line));
 	if (strcmp(diff_printable(found), diff_printable(line)) == 0)
-		return status_text("line %zu ends with %s instead of %s", number,
-				   diff_ending(found), diff_ending(line));
-	return status_text("line %zu is '%s' instead of '%s'", number, diff_for_message(found),
-			   diff_for_message(line));
+		return text_make("line %zu ends with %s instead of %s", number, diff_ending(found),
+				 diff_ending(line));
+	return text_make("line %zu is '%s' instead of '%s'", number, diff_for_message(found),
+			 diff_for_message(line));
 }
 
 const char *diff_describe(const char *text, const char *expected)

@@ -7,7 +7,7 @@
 
 /* Print the hunks of a unified diff, or nothing if the texts are the same. */
 void diff_print(FILE *out, const char *old, const char *new);
-/* returns: as status_text(), the first line in which a text is not as expected; "" if none. */
+/* returns: as text_make(), the first line in which a text is not as expected; "" if none. */
 const char *diff_describe(const char *text, const char *expected);
 /* Combine two edits of one text. A line goes if either edit removes it, and the added lines of both
  * are kept. So the caller must check that the result makes sense.

@@ -39,11 +39,11 @@ static const char *revert_present_key(const struct revert *r, const char *key)
 	if (strncmp(key, NODE, strlen(NODE)) != 0)
 		return key;
 	word = strrchr(key, '.') + 1;
-	id = config_find(&r->after.items, status_text("%.*snodeid", (int)(word - key), key));
+	id = config_find(&r->after.items, text_make("%.*snodeid", (int)(word - key), key));
 	for (uint32_t i = 0; id != NULL && i < NODES_MAX; i++)
-		if (revert_is_equal(id, config_find(&r->result->items,
-						    status_text(NODE "%u.nodeid", i))))
-			return status_text(NODE "%u.%s", i, word);
+		if (revert_is_equal(id,
+				    config_find(&r->result->items, text_make(NODE "%u.nodeid", i))))
+			return text_make(NODE "%u.%s", i, word);
 	return NULL;
 }
 
@@ -142,7 +142,7 @@ void revert_change(struct conf *f, struct past_changes_change change)
 	free(merged);
 }
 
-/* returns: as status_text(), the text without the change, or NULL if one of its keys was edited. */
+/* returns: as text_make(), the text without the change, or NULL if one of its keys was edited. */
 static const char *revert_cleanly(const char *text, const char *before, const char *after)
 {
 	static struct conf f;
@@ -151,7 +151,7 @@ static const char *revert_cleanly(const char *text, const char *before, const ch
 	revert_change(&f, (struct past_changes_change){ .before = before, .after = after });
 	if (f.notes.count != 0)
 		return NULL;
-	return status_text("%s", revert_means_the_same(f.text, text) ? text : f.text);
+	return text_make("%s", revert_means_the_same(f.text, text) ? text : f.text);
 }
 
 bool revert_carry_edits(struct past_changes_change *change, const char *present)
@@ -166,14 +166,14 @@ bool revert_carry_edits(struct past_changes_change *change, const char *present)
 	return strcmp(old, present) == 0 || strcmp(new, present) == 0;
 }
 
-/* returns: as status_text(). */
+/* returns: as text_make(). */
 static const char *revert_without_device(const char *text)
 {
 	static struct conf f;
 
 	conf_begin(&f, text);
 	conf_remove(&f, "quorum.device");
-	return status_text("%s", f.text);
+	return text_make("%s", f.text);
 }
 
 /* Write the votes as pcs does for this node list and this device. */

@@ -105,7 +105,7 @@ static const char *side_tie_breaker(const struct side *s)
 		return "the lowest node ID";
 	if (strcmp(value, "highest") == 0)
 		return "the highest node ID";
-	return status_text("node %s", value);
+	return text_make("node %s", value);
 }
 
 static const char *side_tie_winner(const struct side *s)
@@ -149,8 +149,8 @@ static const char *side_failover(const struct side *s)
 	struct gains_and_costs_failover f = gains_and_costs_failover(s->file, &s->outlook);
 
 	if (f.least_ms == f.most_ms)
-		return status_seconds(f.most_ms);
-	return status_text("%.1f to %s", (double)f.least_ms / 1000, status_seconds(f.most_ms));
+		return text_seconds(f.most_ms);
+	return text_make("%.1f to %s", (double)f.least_ms / 1000, text_seconds(f.most_ms));
 }
 
 static struct times_tolerance side_tolerance(const struct side *s)
@@ -161,12 +161,12 @@ static struct times_tolerance side_tolerance(const struct side *s)
 
 static const char *side_pause(const struct side *s)
 {
-	return status_seconds(side_tolerance(s).node_pause_ms);
+	return text_seconds(side_tolerance(s).node_pause_ms);
 }
 
 static const char *side_cut(const struct side *s)
 {
-	return status_seconds(side_tolerance(s).link_cut_ms);
+	return text_seconds(side_tolerance(s).link_cut_ms);
 }
 
 /* The lease is for a node that has had the vote alone, not for one that loses its peer later. */
@@ -181,18 +181,18 @@ static const char *side_last_node(const struct side *s)
 		return "keeps quorum";
 	if (s->policy == NULL || s->policy->outage_ms == 0)
 		return waits ? "waits for all nodes" : "loses quorum";
-	lease = status_time(gains_and_costs_outage_ms(s->policy));
+	lease = text_time(gains_and_costs_outage_ms(s->policy));
 	if (waits)
-		return status_text("waits for all nodes after %s", lease);
-	return status_text("keeps quorum for %s, by a lease", lease);
+		return text_make("waits for all nodes after %s", lease);
+	return text_make("keeps quorum for %s, by a lease", lease);
 }
 
 static const char *side_hang(const struct side *s)
 {
 	if (s->policy == NULL || !s->policy->evict || !fences_first_evicts_hangs(&s->fence))
 		return "keeps its services";
-	return status_text("is fenced after %u to %u s", timing_hang_ms(s->policy) / 1000,
-			   timing_hang_latest_ms(s->policy) / 1000);
+	return text_make("is fenced after %u to %u s", timing_hang_ms(s->policy) / 1000,
+			 timing_hang_latest_ms(s->policy) / 1000);
 }
 
 static const char *side_old_data(const struct side *s)
@@ -277,7 +277,7 @@ static const char *before_after_default(const char *key)
 {
 	FOR_EACH_KEY (k)
 		if (k->type == KEY_NUMBER && k->fallback != 0 && strcmp(k->name, key) == 0)
-			return status_text("%u (default)", k->fallback);
+			return text_make("%u (default)", k->fallback);
 	return "not set";
 }
 

@@ -171,9 +171,9 @@ static void print_isolation(const struct policy *p)
 	double seconds = gains_and_costs_seconds(timing_detection_ms(p) + cutoff_wait_ms(p));
 
 	print_cost("isolated-waits",
-		   status_text("a node that is cut off serves until it is fenced, or begins "
-			       "to stop after %.0f s",
-			       seconds));
+		   text_make("a node that is cut off serves until it is fenced, or begins "
+			     "to stop after %.0f s",
+			     seconds));
 }
 
 static void print_eviction_cost(const struct fences_first *fence)
@@ -198,13 +198,13 @@ static void print_costs(const struct job *job, const struct fences_first *fence)
 			   "after an outage of the arbiter, an idle node waits some seconds");
 	if (is_faster(job) && !p->end_consensus)
 		print_cost("early-failover",
-			   status_text("a pause of over %.1f s counts as a death",
-				       gains_and_costs_seconds(timing_detection_ms(p))));
+			   text_make("a pause of over %.1f s counts as a death",
+				     gains_and_costs_seconds(timing_detection_ms(p))));
 	if (p->outage_ms != 0)
 		print_cost("holder-lease",
-			   status_text("if a node fails while it serves alone, another one "
-				       "waits %.0f s or more",
-				       gains_and_costs_seconds(gains_and_costs_lease_ms(p))));
+			   text_make("if a node fails while it serves alone, another one "
+				     "waits %.0f s or more",
+				     gains_and_costs_seconds(gains_and_costs_lease_ms(p))));
 	if (fence->fences_first || gains_and_costs_sbd_covers(p))
 		print_isolation(p);
 	if (p->evict)
@@ -301,9 +301,9 @@ void gains_and_costs_print_advice(const struct job *job)
 	fence = fences_first_decide(FENCES_FIRST_SAVED);
 	if (!fence.fences_first)
 		print_cost("without-fencing",
-			   status_text("in doubt a node stops or waits, because Pacemaker "
-				       "does not fence first: %s",
-				       fence.reason));
+			   text_make("in doubt a node stops or waits, because Pacemaker "
+				     "does not fence first: %s",
+				     fence.reason));
 	if (fence.leaves_running && !policy_has_slots(&new->policy))
 		print_qnetd_wait(&new->policy);
 }

@@ -14,8 +14,8 @@ static const char *way_ahead(const struct job *job, const char *accepted, const 
 {
 	if (job->before.device != NODE_QARB)
 		return "";
-	return status_text(". To go ahead, first run 'qarbctl set accept=%s'",
-			   accepted != NULL ? status_text("%s,%s", accepted, code) : code);
+	return text_make(". To go ahead, first run 'qarbctl set accept=%s'",
+			 accepted != NULL ? text_make("%s,%s", accepted, code) : code);
 }
 
 int harmful_settings_settings(const struct job *job, const struct config_items *items)
@@ -58,11 +58,10 @@ static const char *short_sbd(const struct policy *p)
 
 	if (!sbd_cover_is_lacking(&sbd, &cib, p, cure))
 		return NULL;
-	return status_text(
-		"with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
-		"and be reset: first %s; or take a witness with 'qarbctl setup "
-		"witness:HOST' (sbd.md)",
-		(uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
+	return text_make("with this sbd, a healthy node could wait %u s for the vote of the qnetd, "
+			 "and be reset: first %s; or take a witness with 'qarbctl setup "
+			 "witness:HOST' (sbd.md)",
+			 (uint32_t)(timing_qnetd_wait_ms(p) / 1000), cure);
 }
 
 static const char *waiting_last_node(const struct harm_facts *facts)
@@ -71,7 +70,7 @@ static const char *waiting_last_node(const struct harm_facts *facts)
 	struct harm harm;
 
 	if (harm_find(HARM_LAST_NODE_WAITS, facts, &harm))
-		return status_text("%s; %s", harm.text, harm.cure);
+		return text_make("%s; %s", harm.text, harm.cure);
 	if (facts->config->policy.algorithm != ALGORITHM_LMS)
 		return NULL;
 	state = quorumstate_ask();

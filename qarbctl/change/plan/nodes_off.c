@@ -73,8 +73,8 @@ static const char *nodes_off_names(const struct job *job)
 
 	for (uint32_t n = 0; n < c->nodes.count; n++)
 		if (members_contain(&job->absent, c->nodes.node_id[n]))
-			names = status_text("%s%s%s", names, names[0] != 0 ? ", " : "",
-					    c->node_name[n]);
+			names = text_make("%s%s%s", names, names[0] != 0 ? ", " : "",
+					  c->node_name[n]);
 	return names;
 }
 

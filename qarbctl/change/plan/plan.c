@@ -157,7 +157,7 @@ static void plan_print_file_warnings(const struct config *c, const struct conf *
 static void plan_print_findings(const struct change *change, const struct change_node *node,
 				const char *lines)
 {
-	char *rest = lines != NULL ? status_text("%s", lines) : NULL;
+	char *rest = lines != NULL ? text_make("%s", lines) : NULL;
 
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
 		if (strncmp(line, SURVEY_DETAIL, strlen(SURVEY_DETAIL)) == 0) {
@@ -217,8 +217,8 @@ static const char *plan_way_back(const struct job *job)
 	if (job->flags.one_way && !job_lowers_quorum(job))
 		return "There is no way back, because the old setup is broken.";
 	if (job_added(job).count != 0)
-		return status_text("Afterwards, 'qarbctl node remove %s' takes this back.",
-				   node_name(&job->after, job_added(job).node_id[0]));
+		return text_make("Afterwards, 'qarbctl node remove %s' takes this back.",
+				 node_name(&job->after, job_added(job).node_id[0]));
 	if (job_removed(job).count != 0)
 		return "To go back, use 'qarbctl node add'.";
 	if (job->flags.reverts)

@@ -12,8 +12,8 @@ static const char *quorum_needed_share(const struct node_file *f, uint32_t votes
 {
 	uint32_t total = config_total_votes(&f->cluster);
 
-	return status_text("%u of %u %s", votes, total,
-			   total == f->cluster.nodes.count ? "nodes" : "votes of nodes");
+	return text_make("%u of %u %s", votes, total,
+			 total == f->cluster.nodes.count ? "nodes" : "votes of nodes");
 }
 
 /* With ffsplit the device has one vote. */

@@ -63,8 +63,8 @@ static void add_link(struct config_items *items, const struct config_items *sect
 		number = "0";
 	for (uint32_t i = 0; i < section->count; i++)
 		conf_view_add(items,
-			      status_text(CONF_VIEW_LINK "%lu.%s", strtoul(number, NULL, 10),
-					  section->item[i].key),
+			      text_make(CONF_VIEW_LINK "%lu.%s", strtoul(number, NULL, 10),
+					section->item[i].key),
 			      section->item[i].value);
 }
 

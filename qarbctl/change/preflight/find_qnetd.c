@@ -45,9 +45,9 @@ const char *find_qnetd_why_unreachable(const char *host, const char *port)
 static struct qnetd_trial qnetd_trial_of(const struct qnetd *q)
 {
 	if (q->failure != FAILURE_NO_KEY)
-		return (struct qnetd_trial){ q->failure, status_text("%s", q->why) };
-	return (struct qnetd_trial){ q->failure, status_text("%s (options -S count only in %s)",
-							     q->why, envfile_of_qdevice()) };
+		return (struct qnetd_trial){ q->failure, text_make("%s", q->why) };
+	return (struct qnetd_trial){ q->failure, text_make("%s (options -S count only in %s)",
+							   q->why, envfile_of_qdevice()) };
 }
 
 /* The server checks the certificate and the heartbeat before it misses the algorithm, and it looks
@@ -68,9 +68,9 @@ static struct qnetd_trial qnetd_try_login(struct qnetd *q)
 	if (reply.error == QNET_ERROR_HEARTBEAT)
 		return (struct qnetd_trial){
 			FAILURE_REFUSED,
-			status_text("its heartbeat_interval_min and heartbeat_interval_max must "
-				    "allow %u ms",
-				    request.init.heartbeat_ms)
+			text_make("its heartbeat_interval_min and heartbeat_interval_max must "
+				  "allow %u ms",
+				  request.init.heartbeat_ms)
 		};
 	if (reply.type == QNET_INIT_REPLY && !reply.knows_keep_active_partition)
 		return (struct qnetd_trial){ FAILURE_OLD_SERVER,

@@ -64,7 +64,7 @@ void live_settings_votequorum(const struct job *job, struct config_problems *war
 void live_settings_line(const struct config *c, uint32_t arbiter, struct config_problems *warnings)
 {
 	const struct arbiter_config *a = &c->arbiter[arbiter];
-	const char *name = status_text("%s%s", a->device, a->label);
+	const char *name = text_make("%s%s", a->device, a->label);
 	struct disk_latency reads;
 	const char *found;
 
@@ -72,8 +72,8 @@ void live_settings_line(const struct config *c, uint32_t arbiter, struct config_
 		config_problem(warnings, "the line to %s could not be measured", name);
 		return;
 	}
-	found = status_text("%s answers in %.1f ms, at worst in %.1f ms", name,
-			    (double)reads.best_us / 1000, (double)reads.worst_us / 1000);
+	found = text_make("%s answers in %.1f ms, at worst in %.1f ms", name,
+			  (double)reads.best_us / 1000, (double)reads.worst_us / 1000);
 	if (times_advised_dead_ms(reads.worst_us) <= c->policy.dead_ms)
 		config_problem(warnings, SURVEY_DETAIL "%s.", found);
 	else if (reads.worst_us / 1000 < c->policy.slow_max_ms)

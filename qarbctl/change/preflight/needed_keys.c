@@ -44,9 +44,9 @@ static const char *needed_keys_pick(char *output, const char *host)
 
 	for (const char *line; (line = strsep(&output, "\r\n")) != NULL;) {
 		if (is_key(line))
-			keys = status_text("%s%s\n", keys, line);
+			keys = text_make("%s%s\n", keys, line);
 		else if (line[0] != 0 && !may_be_secret(line))
-			others = status_text("%s%s: %s: %s\n", others, command_program, host, line);
+			others = text_make("%s%s: %s: %s\n", others, command_program, host, line);
 	}
 	if (keys[0] != 0)
 		return keys;
@@ -62,8 +62,8 @@ static const char *needed_keys_fetch(const char *device, const struct access_key
 					 .timeout_ms = KEYS_WAIT_MS };
 	const char *host = source->host;
 	const char *path = source->path;
-	const char *by_hand = status_text("copy %s from there to %s on this node", path,
-					  key_files_path(NULL, device, ACCESS_KEY));
+	const char *by_hand = text_make("copy %s from there to %s on this node", path,
+					key_files_path(NULL, device, ACCESS_KEY));
 	struct ssh_login login = ssh_login_to(NULL, host, ssh_user);
 	const char *key;
 	char *output;

@@ -205,7 +205,7 @@ static bool in_copy(const char *unit, const struct job *job,
 {
 	int input_fd = job_write_texts(job);
 	char *text = unit_copy_run(
-		unit, status_text("rehearse %s %u", unit, job_pack_flags(&job->flags)), input_fd);
+		unit, text_make("rehearse %s %u", unit, job_pack_flags(&job->flags)), input_fd);
 
 	(void)close(input_fd);
 	memset(outcome, 0, CHECKS_MAX * sizeof(outcome[0]));
@@ -217,7 +217,7 @@ static bool in_copy(const char *unit, const struct job *job,
 void rehearsal_qarbd(const struct job *job, struct check_outcome outcome[CHECKS_MAX])
 {
 	const char *const words[] = { "rehearse", "qarbd",
-				      status_text("%u", job_pack_flags(&job->flags)), NULL };
+				      text_make("%u", job_pack_flags(&job->flags)), NULL };
 	struct child_options o = { .function = rehearse_main, .timeout_ms = PROBE_WAIT_MS };
 	char *text;
 

@@ -40,7 +40,7 @@ static bool is_of_device(const char *unit)
 /* returns: a foreign unit that is active, and that one of these properties names; or NULL. */
 static const char *find_active(const char *unit, const char *properties)
 {
-	char *rest = status_text("%s", unit_property(unit, properties));
+	char *rest = text_make("%s", unit_property(unit, properties));
 
 	for (const char *other; (other = strsep(&rest, " \n")) != NULL;) {
 		if (other[0] == 0 || is_of_device(other))
@@ -121,7 +121,7 @@ static bool sets_program(const char *path)
  * in: by_dropin, whether qarb's drop-in makes the stand-in. */
 static void refuse_other_program(bool by_dropin)
 {
-	char *rest = status_text("%s", unit_property(QDEVICE, "DropInPaths"));
+	char *rest = text_make("%s", unit_property(QDEVICE, "DropInPaths"));
 
 	for (const char *path; (path = strsep(&rest, " ")) != NULL;) {
 		int order = strcmp(basename(path), basename(UNIT_DROPIN));

@@ -50,8 +50,8 @@ static const char *unit_copy_filter(char *rest)
 		else if (unit_copy_begins(line, "[Unit]") || unit_copy_begins(line, "[Install]"))
 			section = line = UNIT_COPY_IGNORED;
 		else if (unit_copy_begins(line, "Condition") || unit_copy_begins(line, "Assert"))
-			line = status_text("[Unit]\n%s\n\n%s", line, section);
-		text = status_text("%s%s\n", text, line);
+			line = text_make("[Unit]\n%s\n\n%s", line, section);
+		text = text_make("%s%s\n", text, line);
 	}
 	return text;
 }
@@ -66,10 +66,10 @@ static void unit_copy_write(const char *unit, const char *arguments, int input_f
 		COMMAND_FAIL(COMMAND_FAILED, "/proc/self/exe: %s", strerror(errno));
 	if (!LOCAL_RUN("systemctl", "cat", unit))
 		command_exit(COMMAND_FAILED);
-	text = status_text("%s\n%sStandardInput=file:/proc/%d/fd/%d\nStandardOutput=file:%s\n"
-			   "ExecStart=\"%s\" %s\n",
-			   unit_copy_filter(local_output), unit_copy_reset, getpid(), input_fd,
-			   output, self, arguments);
+	text = text_make("%s\n%sStandardInput=file:/proc/%d/fd/%d\nStandardOutput=file:%s\n"
+			 "ExecStart=\"%s\" %s\n",
+			 unit_copy_filter(local_output), unit_copy_reset, getpid(), input_fd,
+			 output, self, arguments);
 	/* A drop-in may have a password among its variables. */
 	if (!local_write(UNIT_COPY_PATH, text, 0600))
 		command_exit(COMMAND_FAILED);
@@ -104,5 +104,5 @@ char *unit_copy_run(const char *unit, const char *arguments, int input_fd)
 			     "a program does not run with the settings of %s.service: see "
 			     "'journalctl -u " UNITCOPY "' and 'systemctl cat %s'",
 			     unit, unit);
-	return status_text("%s", printed);
+	return text_make("%s", printed);
 }

@@ -46,7 +46,7 @@ static bool unloaded_edits_differs(const struct config_items *a, const struct co
 
 static const char *unloaded_edits_node_id(const struct config_items *items, uint32_t place)
 {
-	return config_find(items, status_text("nodelist.node.%u.nodeid", place));
+	return config_find(items, text_make("nodelist.node.%u.nodeid", place));
 }
 
 /* returns: the address or host name of a node on a link, or NULL. */
@@ -57,7 +57,7 @@ static const char *unloaded_edits_host(const struct config_items *items, uint32_
 	for (uint32_t n = 0; (found = unloaded_edits_node_id(items, n)) != NULL; n++)
 		if (strtoul(found, NULL, 10) == id)
 			return config_find(items,
-					   status_text("nodelist.node.%u.ring%u_addr", n, link));
+					   text_make("nodelist.node.%u.ring%u_addr", n, link));
 	return NULL;
 }
 
@@ -94,14 +94,14 @@ static const char *address_in_use(const char *host, uint32_t id, uint32_t link)
 {
 	bool is_name = strchr(host, ':') == NULL && host[strspn(host, "0123456789.")] != 0;
 
-	if (link != 0 || !is_name || !LOCAL_ASK("corosync-cfgtool", "-a", status_text("%u", id)))
+	if (link != 0 || !is_name || !LOCAL_ASK("corosync-cfgtool", "-a", text_make("%u", id)))
 		return host;
-	return status_text("%.*s", (int)strcspn(local_output, " "), local_output);
+	return text_make("%.*s", (int)strcspn(local_output, " "), local_output);
 }
 
 static bool uses_sctp(const struct config_items *items, uint32_t link)
 {
-	const char *key = status_text(CONF_VIEW_LINK "%u.knet_transport", link);
+	const char *key = text_make(CONF_VIEW_LINK "%u.knet_transport", link);
 
 	return strcmp(unloaded_edits_value(items, key), "sctp") == 0;
 }

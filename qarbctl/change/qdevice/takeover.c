@@ -49,7 +49,7 @@ static const char *takeover_rehearse(const struct job *job)
 	static const char prefix[] = "qarbctl: ";
 	struct task_reply reply = task_run_here(
 		&(struct task_call){ .job = job, .task = TASK_REHEARSE });
-	char *text = status_text("%s", reply.text != NULL ? reply.text : "");
+	char *text = text_make("%s", reply.text != NULL ? reply.text : "");
 
 	free(reply.text);
 	if (reply.result == TASK_SUCCEEDED) {
@@ -127,8 +127,8 @@ static const char *takeover_why_no_vote(const struct ipc_status *s)
 	if (s == NULL)
 		return "qarbd is not running";
 	if (s->disk[0].failure_code != FAILURE_NONE)
-		return status_text("qarbd cannot use the qnetd: %s", s->disk[0].failure);
-	return status_text("no vote: %s", status_reason(s->arb.reason));
+		return text_make("qarbd cannot use the qnetd: %s", s->disk[0].failure);
+	return text_make("no vote: %s", status_reason(s->arb.reason));
 }
 
 /* How long to wait for the vote. Meanwhile the node would not survive the loss of its peer. */

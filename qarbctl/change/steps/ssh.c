@@ -62,7 +62,7 @@ static const char *ssh_configured_user(const char *host)
 	rest = text;
 	for (const char *line; (line = strsep(&rest, "\n")) != NULL;)
 		if (strncmp(line, key, strlen(key)) == 0)
-			user = status_text("%s", line + strlen(key));
+			user = text_make("%s", line + strlen(key));
 	free(text);
 	return user;
 }
@@ -109,11 +109,11 @@ void ssh_share(struct ssh_login *login)
 /* Proxmox VE keeps the host keys in its cluster filesystem. */
 static void ssh_add_host_keys(struct ssh_line *line, const char *node_name)
 {
-	const char *keys = status_text("/etc/pve/nodes/%s/ssh_known_hosts", node_name);
+	const char *keys = text_make("/etc/pve/nodes/%s/ssh_known_hosts", node_name);
 
 	if (access(keys, F_OK) == 0)
-		SSH_ADD(line, status_text("-oHostKeyAlias=%s", node_name),
-			status_text("-oUserKnownHostsFile=%s", keys));
+		SSH_ADD(line, text_make("-oHostKeyAlias=%s", node_name),
+			text_make("-oUserKnownHostsFile=%s", keys));
 }
 
 const char *const *ssh_command(const struct ssh_login *login, const char *const words[])

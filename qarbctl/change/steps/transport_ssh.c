@@ -62,7 +62,7 @@ static const char *ssh_name_of(const char *address)
 	freeaddrinfo(found);
 	if (error != 0 || name[strspn(name, LETTERS_AND_DIGITS "._-")] != 0)
 		return "";
-	return status_text("%s", name);
+	return text_make("%s", name);
 }
 
 /* If the file has no names, ssh may still know the node only by its name.

@@ -214,7 +214,7 @@ static bool has_new_times(const struct arb_status *s, const struct policy *p)
 static const char *why_not_granted(const struct job *job, const struct ipc_status *s,
 				   const char *otherwise)
 {
-	static char text[STATUS_TEXT_SIZE];
+	static char text[TEXT_SENTENCE_SIZE];
 
 	if (!job->flags.initialise || job->flags.back)
 		return otherwise;

@@ -73,7 +73,7 @@ void task_require_writes(const struct job *job)
  * returns: the path of the copy of an arbiter's earlier file. The copy is empty if it had none. */
 static const char *saved_path(const char *kind, uint32_t arbiter)
 {
-	return status_text(NODE_SAVED "/%s%u", kind, arbiter);
+	return text_make(NODE_SAVED "/%s%u", kind, arbiter);
 }
 
 static bool save_key(const char *path, const char *copy)

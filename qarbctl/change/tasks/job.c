@@ -135,7 +135,7 @@ int job_write_texts(const struct job *job)
 		job_write_text(fd, job->ca[i]);
 	}
 	job_write_text(fd, outdated_format(&job->absent));
-	job_write_text(fd, status_text("%u", job->sender_id));
+	job_write_text(fd, text_make("%u", job->sender_id));
 	(void)lseek(fd, 0, SEEK_SET);
 	return fd;
 }

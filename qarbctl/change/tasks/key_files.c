@@ -26,7 +26,7 @@ const char *key_files_path(const char *dir, const char *device, enum access_file
 		dir = ops->key_dir;
 	if (ops->key_dir == NULL || !ops->key_path(device, file, dir, path))
 		return "";
-	return status_text("%s", path);
+	return text_make("%s", path);
 }
 
 static void key_files_put(const char *device, enum access_file file, const char *text)
@@ -39,7 +39,7 @@ void key_files_borrow(const struct job *job, uint32_t arbiter)
 {
 	const struct arbiter_config *a = &job->after.config.arbiter[arbiter];
 
-	borrowed = mkdtemp(status_text("/run/qarbctl.XXXXXX"));
+	borrowed = mkdtemp(text_make("/run/qarbctl.XXXXXX"));
 	if (borrowed == NULL || atexit(key_files_return) != 0)
 		COMMAND_FAIL(COMMAND_FAILED, "no directory in /run: %s", strerror(errno));
 	key_files_put(a->device, ACCESS_KEY, job->key[arbiter]);

@@ -19,9 +19,9 @@ static const char *dated_path(const char *text)
 
 	if (gmtime_r(&now, &tm) != NULL)
 		(void)strftime(date, sizeof(date), "%Y-%m-%dT%H%M%SZ", &tm);
-	path = status_text(HISTORY "/" HISTORY_COPY "%s", date);
+	path = text_make(HISTORY "/" HISTORY_COPY "%s", date);
 	for (uint32_t n = 2; (other = node_load(path)) != NULL && strcmp(other, text) != 0; n++)
-		path = status_text(HISTORY "/" HISTORY_COPY "%s.%u", date, n);
+		path = text_make(HISTORY "/" HISTORY_COPY "%s.%u", date, n);
 	return path;
 }
 
@@ -32,7 +32,7 @@ static const char *past_changes_directory(enum past_changes_kind kind)
 
 static const char *past_changes_path(enum past_changes_kind kind, const char *name)
 {
-	return status_text("%s/%s", past_changes_directory(kind), name);
+	return text_make("%s/%s", past_changes_directory(kind), name);
 }
 
 struct past_changes_change past_changes_find(enum past_changes_kind kind)
@@ -58,7 +58,7 @@ struct past_changes_change past_changes_find(enum past_changes_kind kind)
 static bool copy_has_arbiter(const char *name, const char *word)
 {
 	static struct node_file copy;
-	char *text = node_load_conf(status_text(HISTORY "/%s", name));
+	char *text = node_load_conf(text_make(HISTORY "/%s", name));
 
 	if (text == NULL)
 		return false;

@@ -25,7 +25,7 @@ static const char *rehearse_describe(const struct check_outcome *o)
 	char text[CHECK_OUTPUT_SIZE];
 
 	checkrun_describe(o, text, sizeof(text));
-	return status_text("%s%s%s", text, o->output[0] != 0 ? ": " : "", o->output);
+	return text_make("%s%s%s", text, o->output[0] != 0 ? ": " : "", o->output);
 }
 
 /* Whether the node has this check already, and does not give it more time. */
@@ -49,20 +49,20 @@ static const char *rehearse_judge(const struct job *job, const struct rehearsal 
 	enum check_result now = r->qdevice[i].result, then = r->qarbd[i].result;
 
 	if (now != CHECK_NONE && (now == CHECK_PASSED) != (then == CHECK_PASSED))
-		return status_text("heuristic %s %s under corosync-qdevice, but not under qarbd "
-				   "(%s): set heuristics.sync_timeout, or give both units the same "
-				   "settings (see 'systemctl cat corosync-qdevice qarbd')",
-				   k->name, now == CHECK_PASSED ? "passes" : "fails",
-				   rehearse_describe(&r->qarbd[i]));
+		return text_make("heuristic %s %s under corosync-qdevice, but not under qarbd "
+				 "(%s): set heuristics.sync_timeout, or give both units the same "
+				 "settings (see 'systemctl cat corosync-qdevice qarbd')",
+				 k->name, now == CHECK_PASSED ? "passes" : "fails",
+				 rehearse_describe(&r->qarbd[i]));
 	if (rehearse_is_known(job, k))
 		return NULL;
 	if (then == CHECK_NOT_STARTED)
-		return status_text("check %s: %s: %s", k->name, k->program,
-				   rehearse_describe(&r->qarbd[i]));
+		return text_make("check %s: %s: %s", k->name, k->program,
+				 rehearse_describe(&r->qarbd[i]));
 	if (then == CHECK_LATE)
-		return status_text("check %s does not end within its %u ms: give it more time, or "
-				   "let it give up sooner",
-				   k->name, k->split_timeout_ms);
+		return text_make("check %s does not end within its %u ms: give it more time, or "
+				 "let it give up sooner",
+				 k->name, k->split_timeout_ms);
 	return NULL;
 }
 

@@ -89,8 +89,8 @@ static enum task_result task_result_of(int exit_code)
 
 static const char *task_last_line(const char *const words[], enum task_result result)
 {
-	return status_text(TASK_ENDS "%s %s %s", words[WORD_TASK], words[WORD_NODE_ID],
-			   result_words[result]);
+	return text_make(TASK_ENDS "%s %s %s", words[WORD_TASK], words[WORD_NODE_ID],
+			 result_words[result]);
 }
 
 int step_main(int argc, char **argv)
@@ -122,17 +122,17 @@ static void task_make_words(const struct task_call *call, const char *words[WORD
 	words[WORD_STEP] = "step";
 	words[WORD_RELEASE] = QARB_VERSION;
 	words[WORD_TASK] = tasks[call->task].word;
-	words[WORD_NODE_ID] = status_text("%u", call->node_id);
-	words[WORD_FLAGS] = status_text("%u", job_pack_flags(&call->job->flags));
+	words[WORD_NODE_ID] = text_make("%u", call->node_id);
+	words[WORD_FLAGS] = text_make("%u", job_pack_flags(&call->job->flags));
 	words[WORD_COUNT] = NULL;
 }
 
 /* The caller must close input_fd. */
 static struct child_options task_make_options(const struct task_call *call)
 {
-	const char *note = status_text("note: %s: waiting for %s",
-				       node_name(&call->job->after, call->node_id),
-				       tasks[call->task].awaited);
+	const char *note = text_make("note: %s: waiting for %s",
+				     node_name(&call->job->after, call->node_id),
+				     tasks[call->task].awaited);
 
 	return (struct child_options){ .input_fd = job_write_texts(call->job),
 				       .timeout_ms = TASK_WAIT_MS,
@@ -159,12 +159,12 @@ struct task_reply task_run_here(const struct task_call *call)
 static bool task_find_answer(const char *output, const char *const words[],
 			     struct task_reply *reply)
 {
-	char *rest = status_text("%s", output);
+	char *rest = text_make("%s", output);
 	const char *said = "";
 
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;) {
 		if (strncmp(line, TASK_SAYS, strlen(TASK_SAYS)) == 0)
-			said = status_text("%s%s\n", said, line + strlen(TASK_SAYS));
+			said = text_make("%s%s\n", said, line + strlen(TASK_SAYS));
 		for (enum task_result r = 0; r < ARRAY_SIZE(result_words); r++) {
 			if (strcmp(line, task_last_line(words, r)) == 0) {
 				*reply = (struct task_reply){ .result = r, .text = strdup(said) };
@@ -212,7 +212,7 @@ struct task_reply task_run_by_ssh(const struct task_call *call, const struct ssh
 	task_make_words(call, words);
 	code = child_run(ssh_command(login, command), &o, &output);
 	if (output == NULL)
-		output = strdup(status_text("ssh: %s", strerror(errno)));
+		output = strdup(text_make("ssh: %s", strerror(errno)));
 	(void)close(o.input_fd);
 	if (output == NULL)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");

@@ -135,10 +135,10 @@ static const char *return_of_the_key(const struct ipc_disk *d)
 
 	if (d->rejected_key[0] == 0 || !ops->key_source(d->device, &source))
 		return NULL;
-	return status_text("if the witness was installed again, run 'ssh root@%s %s --from=- <%s'; "
-			   "otherwise ",
-			   disk_shell_word(source.host), source.command,
-			   disk_shell_word(d->rejected_key));
+	return text_make("if the witness was installed again, run 'ssh root@%s %s --from=- <%s'; "
+			 "otherwise ",
+			 disk_shell_word(source.host), source.command,
+			 disk_shell_word(d->rejected_key));
 }
 
 /* returns: why arbiter k is lost, or PROBLEM_NONE if only the paths of some nodes are to blame. */
@@ -203,9 +203,9 @@ static void raise_cause(struct health *h, const struct health_node *n, uint32_t 
 		f.left_ms = health_late_write_ms(h, k);
 	if (id == PROBLEM_WITNESS_SLOW || id == PROBLEM_DISK_SLOW || id == PROBLEM_QNETD_SLOW ||
 	    id == PROBLEM_BUCKET_SLOW) {
-		f.detail = status_text("answers take %" PRIu64 " ms, and the times allow %u",
-				       d->answer_ms, status_answer_limit_ms(h->s));
-		f.value = status_text("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
+		f.detail = text_make("answers take %" PRIu64 " ms, and the times allow %u",
+				     d->answer_ms, status_answer_limit_ms(h->s));
+		f.value = text_make("%" PRIu64, min_u64(d->answer_ms, TIMES_ROUND_TRIP_MS_MAX));
 	}
 	if (id == PROBLEM_WITNESS_KEY && !is_reached(h, k))
 		f.value = return_of_the_key(d);

@@ -22,7 +22,7 @@ static bool corosync_runs(void)
 
 static bool is_too_large_for_qnetd(const struct config_items *items)
 {
-	return config_find(items, status_text("nodelist.node.%d.nodeid", QNETD_NODES_MAX)) != NULL;
+	return config_find(items, text_make("nodelist.node.%d.nodeid", QNETD_NODES_MAX)) != NULL;
 }
 
 /* With a qnetd, the file is the same for both programs. */
@@ -69,7 +69,7 @@ struct others {
 /* Does a member have more votes than entry i of this node's list gives it? */
 static bool has_taken_votes(const struct config_items *items, uint32_t i, uint32_t node_id)
 {
-	const char *listed = config_find(items, status_text("nodelist.node.%u.quorum_votes", i));
+	const char *listed = config_find(items, text_make("nodelist.node.%u.quorum_votes", i));
 
 	if (listed == NULL)
 		listed = config_find(items, "quorum.votes");
@@ -86,16 +86,16 @@ static struct others ask_about_others(void)
 	if (items == NULL)
 		return o;
 	for (uint32_t i = 0; i < NODES_MAX; i++) {
-		const char *text = config_find(items, status_text("nodelist.node.%u.nodeid", i));
-		const char *name = config_find(items, status_text("nodelist.node.%u.name", i));
+		const char *text = config_find(items, text_make("nodelist.node.%u.nodeid", i));
+		const char *name = config_find(items, text_make("nodelist.node.%u.name", i));
 		uint32_t id = text != NULL ? (uint32_t)strtoul(text, NULL, 10) : 0;
 		struct disk_ring ring;
 
 		if (id == 0 || disk_ring_ask(id, &ring) != RC_OK)
 			continue;
-		name = name != NULL ? status_text("%s", name) : status_text("node %u", id);
+		name = name != NULL ? text_make("%s", name) : text_make("node %u", id);
 		if (!ring.joined)
-			o.missing = o.missing[0] != 0 ? status_text("%s and %s", o.missing, name)
+			o.missing = o.missing[0] != 0 ? text_make("%s and %s", o.missing, name)
 						      : name;
 		else if (o.voter == NULL && quorumstate_of(id).device_votes)
 			o.voter = name;

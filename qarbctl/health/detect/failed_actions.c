@@ -33,8 +33,8 @@ static uint64_t member_named(const struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->members)
 		if (crm_mon_holds(x, crm_mon_root(x),
-				  status_text("/*/nodes/node[@id='%u'][@name=$node]",
-					      h->node[i].node_id)))
+				  text_make("/*/nodes/node[@id='%u'][@name=$node]",
+					    h->node[i].node_id)))
 			return slot_bit(i);
 	return 0;
 }
@@ -42,7 +42,7 @@ static uint64_t member_named(const struct health *h, xmlXPathContext *x)
 /* The instances of a unique clone end in ":N". */
 static bool is_down(const struct health *h, const char *resource)
 {
-	const char *primitive = status_text("%.*s", (int)strcspn(resource, ":"), resource);
+	const char *primitive = text_make("%.*s", (int)strcspn(resource, ":"), resource);
 
 	for (uint32_t i = 0; i < h->down_count; i++)
 		if (strcmp(h->down[i], primitive) == 0)
@@ -54,17 +54,17 @@ static void check_failure(struct health *h, xmlXPathContext *x, xmlNode *failure
 			  const struct takeover_action *a)
 {
 	const char *resource = crm_mon_text(
-		x, failure, status_text("substring-before(@op_key, '_%s_0')", a->name));
+		x, failure, text_make("substring-before(@op_key, '_%s_0')", a->name));
 	const char *node = crm_mon_text(x, failure, "@node");
 	struct problem_facts facts = { .what = resource,
-				       .value = status_text("%s on %s", a->name, node) };
+				       .value = text_make("%s on %s", a->name, node) };
 	uint64_t member;
 
 	crm_mon_set(x, "resource", resource);
 	crm_mon_set(x, "node", node);
 	/* No failover goes to a node that is away, and a later attempt may have succeeded. */
 	if (!crm_mon_holds(x, failure, "/*/nodes/node[@name=$node][@online='true']") ||
-	    crm_mon_holds(x, failure, status_text("%s[node/@name=$node]", a->done)))
+	    crm_mon_holds(x, failure, text_make("%s[node/@name=$node]", a->done)))
 		return;
 	member = member_named(h, x);
 	if (is_down(h, resource))
@@ -80,7 +80,7 @@ static void check_failures(struct health *h, xmlXPathContext *x, const struct ta
 {
 	int count;
 	xmlXPathObject *found = crm_mon_select(
-		x, status_text("/*/failures/failure[@task='%s']", a->name), &count);
+		x, text_make("/*/failures/failure[@task='%s']", a->name), &count);
 
 	for (int i = 0; i < count; i++)
 		check_failure(h, x, found->nodesetval->nodeTab[i], a);
@@ -101,7 +101,7 @@ static void check_fenced(struct health *h, xmlXPathContext *x, struct health_nod
 static void check_fencings(struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->members | h->missing) {
-		const char *path = status_text("/*/nodes/node[@id='%u']/@name", h->node[i].node_id);
+		const char *path = text_make("/*/nodes/node[@id='%u']/@name", h->node[i].node_id);
 
 		crm_mon_set(x, "node", crm_mon_text(x, crm_mon_root(x), path));
 		if (crm_mon_holds(x, crm_mon_root(x), FAILURE_CONFIRMED))
@@ -121,7 +121,7 @@ static void check_missing(struct health *h, xmlXPathContext *x)
 {
 	FOR_EACH_SLOT (i, h->missing)
 		if (crm_mon_holds(x, crm_mon_root(x),
-				  status_text(NODES_OFFLINE "[@id='%u']", h->node[i].node_id)))
+				  text_make(NODES_OFFLINE "[@id='%u']", h->node[i].node_id)))
 			verdict_count_offline(h, slot_bit(i));
 }
 
@@ -132,13 +132,13 @@ static void check_unlisted(struct health *h, xmlXPathContext *x)
 	const char *path = "/*/nodes/node[@type='member'][@unclean='true']", *name;
 
 	for (uint32_t i = 0; i < h->s->node_count; i++)
-		path = status_text("%s[@id!='%u']", path, h->node[i].node_id);
-	name = crm_mon_text(x, crm_mon_root(x), status_text("%s/@name", path));
+		path = text_make("%s[@id!='%u']", path, h->node[i].node_id);
+	name = crm_mon_text(x, crm_mon_root(x), text_make("%s/@name", path));
 	if (name[0] != 0)
 		PROBLEM_RAISE(h, UNLISTED_UNCLEAN, .what = name,
-			      .value = status_text("make sure that %s runs no service, and run "
-						   "'crm_node --remove %s --force'",
-						   name, name));
+			      .value = text_make("make sure that %s runs no service, and run "
+						 "'crm_node --remove %s --force'",
+						 name, name));
 }
 
 void detect_failed_actions(struct health *h)

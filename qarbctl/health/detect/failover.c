@@ -26,7 +26,7 @@ static uint64_t ban(const struct cibservices_cluster *c, enum cibobstacle_kind k
 {
 	if (c != NULL)
 		cibobstacle_add_reported(c, kind, id, node_id);
-	return cibsimulate_digest(status_text("%d %u %s", (int)kind, node_id, id));
+	return cibsimulate_digest(text_make("%d %u %s", (int)kind, node_id, id));
 }
 
 /* Ban each resource from the nodes that could not start it.  in: c, or NULL for only the result.

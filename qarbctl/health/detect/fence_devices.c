@@ -50,7 +50,7 @@ static const xmlNode *last_failure(const xmlNode *state, const xmlNode *device)
 							"lrm_resource", "id", cibxml_id(device));
 
 	return cibservices_child_with(history, "lrm_rsc_op", "id",
-				      status_text("%s_last_failure_0", cibxml_id(device)));
+				      text_make("%s_last_failure_0", cibxml_id(device)));
 }
 
 /* A failed monitor stays in the history after a restart that has cured it.
@@ -132,8 +132,7 @@ static void check_node(struct health *h, const struct cibservices_cluster *c, ui
 	const struct cibfencer_question q = {
 		.ids = c->ids,
 		.configuration = c->configuration,
-		.target = cibservices_child_with(nodes, "node", "id",
-						 status_text("%u", n->node_id)),
+		.target = cibservices_child_with(nodes, "node", "id", text_make("%u", n->node_id)),
 		.works = device_works,
 		.user = &s,
 	};
@@ -148,8 +147,8 @@ static void check_node(struct health *h, const struct cibservices_cluster *c, ui
 		if (s.failed != NULL)
 			PROBLEM_RAISE(h, FENCE_DEVICE_FAILED, .node = n,
 				      .what = cibxml_id(s.failed), .value = s.failure,
-				      .detail = status_text("%s has no working fence device",
-							    n->name));
+				      .detail = text_make("%s has no working fence device",
+							  n->name));
 	} else if (fenced != CIBDEVICE_YES) {
 		PROBLEM_RAISE(h, FENCING_UNCHECKED, .node = n, .detail = cibfencer_doubt(fenced));
 		verdict_count_unchecked(h, slot_bit(i));

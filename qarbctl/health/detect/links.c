@@ -21,7 +21,7 @@ static bool can_hide_dead_link(const struct health *h)
 		return true;
 	/* Corosync demands that all nodes have the same links. */
 	for (uint32_t link = 1; link < LINKS_MAX; link++)
-		if (config_find(items, status_text("nodelist.node.0.ring%u_addr", link)) != NULL)
+		if (config_find(items, text_make("nodelist.node.0.ring%u_addr", link)) != NULL)
 			return true;
 	return false;
 }
@@ -66,6 +66,6 @@ void detect_links(struct health *h)
 
 		if (nodes != 0)
 			PROBLEM_RAISE(h, DEAD_LINK, .node = h->this_node, .nodes = nodes,
-				      .value = status_text("%u", link));
+				      .value = text_make("%u", link));
 	}
 }

@@ -219,7 +219,7 @@ static bool uses_other_arbiters(const struct health *h, const struct health_node
 /* The check that the key `gateway` adds has that name. */
 static bool gateway_fails(const struct health *h)
 {
-	return strstr(status_text(", %s,", h->s->failing), ", gateway,") != NULL;
+	return strstr(text_make(", %s,", h->s->failing), ", gateway,") != NULL;
 }
 
 /* The fenced loser of a split boots into a cold start, although the cluster was not down. That
@@ -233,8 +233,8 @@ static void raise_cold_start(struct health *h)
 			return;
 	}
 	PROBLEM_RAISE(h, COLD_START, .nodes = h->missing,
-		      .what = status_text("this node has restarted, and cold_start waits for %s",
-					  health_names(h, h->missing, false, "and")));
+		      .what = text_make("this node has restarted, and cold_start waits for %s",
+					health_names(h, h->missing, false, "and")));
 }
 
 void detect_nodes(struct health *h)

@@ -108,11 +108,11 @@ const char *health_last_resort(const struct health *h)
 				 p->id == PROBLEM_BUCKET_OBJECT_LOST;
 
 		if (p->id == PROBLEM_WITNESS_AWAITS_NODES)
-			return status_text("run 'qarbctl arbiter replace --others-are-off %s %s'",
-					   disk_shell_word(h->s->disk[0].name),
-					   disk_shell_word(h->s->disk[0].device));
+			return text_make("run 'qarbctl arbiter replace --others-are-off %s %s'",
+					 disk_shell_word(h->s->disk[0].name),
+					 disk_shell_word(h->s->disk[0].device));
 		if (lost_data && !p->remedy.ready)
-			return status_text("%s with --others-are-off", p->remedy.text);
+			return text_make("%s with --others-are-off", p->remedy.text);
 	}
 	if (health_has(h, PROBLEM_COLD_START))
 		return "run 'qarbctl alone --others-are-off'";

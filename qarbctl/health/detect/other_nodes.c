@@ -40,7 +40,7 @@ static void raise_reported(struct health *h, const struct health_node *n, const 
 
 	while ((line = inquiry_next_line(&answer, "problem ")) != NULL) {
 		int length = (int)strcspn(line, " ");
-		const char *code = status_text("%.*s", length, line);
+		const char *code = text_make("%.*s", length, line);
 		enum problem_id id = problem_find(code);
 
 		if (id != PROBLEM_NONE && (health_has(h, id) || accept_covers(id)))

@@ -25,12 +25,12 @@ static struct pauses pauses_read(cmap_handle_t stats, double near_ms)
 	struct pauses p = { 0 };
 
 	for (int i = 0; i < PAUSES_KEPT; i++) {
-		const char *entry = status_text("stats.schedmiss.%d", i);
+		const char *entry = text_make("stats.schedmiss.%d", i);
 		uint64_t at_ms, age_ms;
 		float delay_ms;
 
-		if (cmap_get_uint64(stats, status_text("%s.timestamp", entry), &at_ms) != CS_OK ||
-		    cmap_get_float(stats, status_text("%s.delay", entry), &delay_ms) != CS_OK)
+		if (cmap_get_uint64(stats, text_make("%s.timestamp", entry), &at_ms) != CS_OK ||
+		    cmap_get_float(stats, text_make("%s.delay", entry), &delay_ms) != CS_OK)
 			break;
 		age_ms = now_ms - min_u64(at_ms, now_ms);
 		if (delay_ms < near_ms || age_ms > PAUSES_RECENT_MS)
@@ -56,20 +56,20 @@ static int pauses_print(int argc, char **argv)
 	p = pauses_read(stats, PAUSES_NEAR_TOKEN * strtod(argv[1], NULL));
 	(void)cmap_finalize(stats);
 	if (p.count == 1)
-		(void)printf("for %s, %s ago", status_seconds(p.longest_ms),
-			     status_time(p.last_age_ms));
+		(void)printf("for %s, %s ago", text_seconds(p.longest_ms),
+			     text_time(p.last_age_ms));
 	else if (p.count > 1)
 		(void)printf("%s%u times for up to %s, last %s ago",
 			     p.count == PAUSES_KEPT ? "at least " : "", p.count,
-			     status_seconds(p.longest_ms), status_time(p.last_age_ms));
+			     text_seconds(p.longest_ms), text_time(p.last_age_ms));
 	return EXIT_SUCCESS;
 }
 
 void health_raise_pauses(struct health *h, const struct health_node *n, const char *what)
 {
-	h->node[n - h->node].pauses = status_text("%s", what);
+	h->node[n - h->node].pauses = text_make("%s", what);
 	PROBLEM_RAISE(h, PAUSES, .node = n, .what = what,
-		      .value = status_seconds(h->s->arb.policy.token_ms));
+		      .value = text_seconds(h->s->arb.policy.token_ms));
 }
 
 void detect_pauses(struct health *h)
@@ -77,7 +77,7 @@ void detect_pauses(struct health *h)
 	const struct child_options options = { .function = pauses_print,
 					       .drop_stderr = true,
 					       .timeout_ms = PAUSES_WAIT_MS };
-	const char *argv[] = { "pauses", status_text("%u", h->s->arb.policy.token_ms), NULL };
+	const char *argv[] = { "pauses", text_make("%u", h->s->arb.policy.token_ms), NULL };
 	char *what = NULL;
 
 	/* In an emergency the answer must not wait for corosync. */

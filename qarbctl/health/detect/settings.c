@@ -33,7 +33,7 @@ static void check_qnetd_wait(struct health *h)
 	/* The cause may be on the other node, or there may be no sbd at all. */
 	if (cure[0] == 0)
 		cure = "let sbd cover both nodes (sbd.md)";
-	PROBLEM_RAISE(h, QNETD_WAIT, .value = status_text("%u s", wait_s), .what = cure);
+	PROBLEM_RAISE(h, QNETD_WAIT, .value = text_make("%u s", wait_s), .what = cure);
 }
 
 /* A weight cannot help a node that would have no quorum with the device. */
@@ -60,7 +60,7 @@ static void check_algorithm(struct health *h)
 
 	if (h->s->arb.policy.algorithm == ALGORITHM_FFSPLIT && h->s->node_count > 2 &&
 	    votes % 2 != 0)
-		PROBLEM_RAISE(h, ODD_FFSPLIT, .value = status_text("%u", votes));
+		PROBLEM_RAISE(h, ODD_FFSPLIT, .value = text_make("%u", votes));
 }
 
 void detect_settings(struct health *h)
@@ -72,7 +72,7 @@ void detect_settings(struct health *h)
 	check_votes_of_pair(h);
 	check_algorithm(h);
 	if (h->s->arb.policy.end_consensus && h->s->node_count > 2)
-		PROBLEM_RAISE(h, NO_PAIR, .value = status_text("%u", h->s->node_count));
+		PROBLEM_RAISE(h, NO_PAIR, .value = text_make("%u", h->s->node_count));
 	if (h->s->arb.policy.end_consensus && h->s->fences_first_reason[0] != 0)
 		PROBLEM_RAISE(h, PATIENT_UNFENCED, .what = h->s->fences_first_reason);
 	check_qnetd_wait(h);

@@ -32,7 +32,7 @@ void detect_slow_line(struct health *h)
 {
 	const struct policy *p = &h->s->arb.policy;
 	uint32_t beat_ms = status_slow_beat_ms(h->s);
-	struct problem_facts f = { .what = status_text("heartbeats take up to %u ms", beat_ms) };
+	struct problem_facts f = { .what = text_make("heartbeats take up to %u ms", beat_ms) };
 	enum problem_id id = PROBLEM_SLOW_LINE;
 	struct times_advance a;
 
@@ -44,8 +44,8 @@ void detect_slow_line(struct health *h)
 		return;
 	}
 	a = times_advance(p, slow_takeover_ms(h->s, beat_ms), beat_ms);
-	f.what = status_text("%s, so a failover takes about %s now", f.what,
-			     status_time(a.failover_ms));
+	f.what = text_make("%s, so a failover takes about %s now", f.what,
+			   text_time(a.failover_ms));
 	if (a.decided_ms > timing_quorum_kept_ms(p) && !survivors_need_no_vote(h))
 		id = p->stretch_max_ms == 0 && p->sync_timeout_ms < STRETCH_MS
 			     ? PROBLEM_SLOW_LINE_SBD
@@ -93,12 +93,12 @@ static bool detect_bucket_cost(struct health *h, const struct hindrance *found)
 	if (buckets == 0 || cure == NULL)
 		return false;
 	usd = buckets * times_month(s->node_count, s->arb.policy.interval_ms).usd;
-	PROBLEM_RAISE(
-		h, BUCKET_COST, .what = found->cause,
-		.detail = status_text("its requests cost about $%.0f a month at the prices of "
-				      "Amazon S3",
-				      usd),
-		.value = status_text("%s; to accept the cost, run 'qarbctl set rest_ms=0'", cure));
+	PROBLEM_RAISE(h, BUCKET_COST, .what = found->cause,
+		      .detail = text_make("its requests cost about $%.0f a month at the prices of "
+					  "Amazon S3",
+					  usd),
+		      .value = text_make("%s; to accept the cost, run 'qarbctl set rest_ms=0'",
+					 cure));
 	return true;
 }
 

@@ -123,10 +123,10 @@ static const char *others_text(size_t first)
 	for (size_t i = first + 1; i < down.count; i++)
 		if (down.resource[i].kind == down.resource[first].kind &&
 		    ++count <= OTHERS_NAMED_MAX)
-			names = status_text("%s%s%s", names, count > 1 ? ", " : "", down.names[i]);
+			names = text_make("%s%s%s", names, count > 1 ? ", " : "", down.names[i]);
 	if (count > OTHERS_NAMED_MAX)
-		names = status_text("%s and %u more", names, count - OTHERS_NAMED_MAX);
-	return count != 0 ? status_text(" (also down: %s)", names) : "";
+		names = text_make("%s and %u more", names, count - OTHERS_NAMED_MAX);
+	return count != 0 ? text_make(" (also down: %s)", names) : "";
 }
 
 static const char *cause_of_stop(const struct health *h, const struct cibstopped_resource *r)
@@ -139,7 +139,7 @@ static const char *cause_of_stop(const struct health *h, const struct cibstopped
 		return "Pacemaker does not manage it, and would miss a start by hand";
 	for (uint32_t i = 0; i < h->problem_count; i++)
 		if (h->problems[i]->id == PROBLEM_PACEMAKER_STOPPED)
-			return status_text(
+			return text_make(
 				"the cause is not known, but Pacemaker can hold back starts until "
 				"%s has joined, or has stopped its corosync",
 				h->problems[i]->node->name);

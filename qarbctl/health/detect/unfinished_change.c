@@ -16,8 +16,8 @@ static void raise_alone(struct health *h, const struct health_node *taker)
 	const char *detail = NULL;
 
 	if (is_member && h->missing != 0)
-		detail = status_text("keep %s off until the network to %s works",
-				     health_names(h, h->missing, false, "and"), taker->name);
+		detail = text_make("keep %s off until the network to %s works",
+				   health_names(h, h->missing, false, "and"), taker->name);
 	PROBLEM_RAISE(h, ALONE, .node = taker, .detail = detail);
 }
 

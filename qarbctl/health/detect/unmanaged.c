@@ -21,7 +21,7 @@ static uint64_t check_nodes(struct health *h, xmlXPathContext *x)
 		struct health_node *n = &h->node[i];
 
 		if (!crm_mon_holds(x, crm_mon_root(x),
-				   status_text(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
+				   text_make(NODES_IN_MAINTENANCE "[@id='%u']", n->node_id)))
 			continue;
 		found |= slot_bit(i);
 		/* Otherwise it runs no service, and detect_nodes() has named it. */
@@ -48,8 +48,8 @@ static void check_peer(struct health *h, xmlXPathContext *x)
 
 	FOR_EACH_SLOT (i, h->able & ~h->self) {
 		for (size_t k = 0; k < ARRAY_SIZE(states); k++) {
-			const char *path = status_text("/*/nodes/node[@id='%u'][%s]",
-						       h->node[i].node_id, states[k].condition);
+			const char *path = text_make("/*/nodes/node[@id='%u'][%s]",
+						     h->node[i].node_id, states[k].condition);
 
 			if (crm_mon_holds(x, crm_mon_root(x), path)) {
 				health_raise_unable(h, i, states[k].unable);
@@ -65,8 +65,8 @@ static void check_controllers(struct health *h, xmlXPathContext *x)
 
 	FOR_EACH_SLOT (i, h->members)
 		names[i] = crm_mon_text(x, crm_mon_root(x),
-					status_text(NODES_JOINED "[@id='%u']/@name",
-						    h->node[i].node_id));
+					text_make(NODES_JOINED "[@id='%u']/@name",
+						  h->node[i].node_id));
 	detect_hung_controllers(h, names);
 }
 
@@ -78,7 +78,7 @@ static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *servi
 	FOR_EACH_SLOT (i, h->members) {
 		const struct problem_facts facts = { .node = &h->node[i], .what = name };
 
-		if (!crm_mon_holds(x, service, status_text("node[@id='%u']", h->node[i].node_id)))
+		if (!crm_mon_holds(x, service, text_make("node[@id='%u']", h->node[i].node_id)))
 			continue;
 		verdict_depends_on(h, slot_bit(i));
 		if ((in_maintenance & slot_bit(i)) != 0)
@@ -93,7 +93,7 @@ static void check_unmanaged(struct health *h, xmlXPathContext *x, xmlNode *servi
 static bool runs_any(xmlXPathContext *x, const struct health_node *n, const char *services)
 {
 	return crm_mon_holds(x, crm_mon_root(x),
-			     status_text("%s[node/@id='%u']", services, n->node_id));
+			     text_make("%s[node/@id='%u']", services, n->node_id));
 }
 
 /* Beside corosync-qdevice no weight counts, and that of the peer is not even known. */

@@ -43,8 +43,8 @@ static void check_quorum(struct health *h, const struct quorumstate *state)
 	if (state->total_votes != all.nodes + (state->device_votes ? all.device : 0))
 		return;
 	if (is_too_high(h, state->quorum))
-		PROBLEM_RAISE(h, QUORUM_TOO_HIGH, .what = status_text("%u", state->quorum),
-			      .value = status_text("%u", all.nodes + all.device));
+		PROBLEM_RAISE(h, QUORUM_TOO_HIGH, .what = text_make("%u", state->quorum),
+			      .value = text_make("%u", all.nodes + all.device));
 }
 
 /* The question can take seconds while the membership changes. So it needs a healthy cluster, or a

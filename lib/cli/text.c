@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "qarbctl/shared/text.h"
+#include "cli/text.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -14,7 +14,7 @@ static struct {
 	size_t count, capacity;
 } made;
 
-static void status_text_keep(char *text)
+static void keep(char *text)
 {
 	if (made.count == made.capacity) {
 		size_t capacity = 2 * made.capacity + 64;
@@ -28,7 +28,7 @@ static void status_text_keep(char *text)
 	made.text[made.count++] = text;
 }
 
-char *status_text(const char *format, ...)
+char *text_make(const char *format, ...)
 {
 	char *text;
 	va_list ap;
@@ -39,22 +39,22 @@ char *status_text(const char *format, ...)
 	va_end(ap);
 	if (length < 0)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
-	status_text_keep(text);
+	keep(text);
 	return text;
 }
 
-size_t status_text_mark(void)
+size_t text_mark(void)
 {
 	return made.count;
 }
 
-void status_text_release(size_t mark)
+void text_release(size_t mark)
 {
 	while (made.count > mark)
 		free(made.text[--made.count]);
 }
 
-const char *status_time(uint64_t ms)
+const char *text_time(uint64_t ms)
 {
 	static const uint64_t unit_ms[] = { 1000, 60000, 3600000, 86400000 };
 	static const char *const unit[] = { "s", "min", "h", "days" };
@@ -62,10 +62,10 @@ const char *status_time(uint64_t ms)
 
 	while (i > 0 && ms < 2 * unit_ms[i])
 		i--;
-	return status_text("%" PRIu64 " %s", max_u64(ms / unit_ms[i], 1), unit[i]);
+	return text_make("%" PRIu64 " %s", max_u64(ms / unit_ms[i], 1), unit[i]);
 }
 
-const char *status_seconds(uint64_t ms)
+const char *text_seconds(uint64_t ms)
 {
-	return status_text("%" PRIu64 ".%" PRIu64 " s", ms / 1000, ms % 1000 / 100);
+	return text_make("%" PRIu64 ".%" PRIu64 " s", ms / 1000, ms % 1000 / 100);
 }
