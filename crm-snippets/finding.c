@@ -29,7 +29,7 @@ void finding_add_id(struct findings *all, const char *xml_id)
 		if (g_strcmp0(*known, xml_id) == 0)
 			return;
 	if (xml_id != NULL)
-		*ARRAY_APPEND(f->xml_id) = g_intern_string(xml_id);
+		*ARRAY_APPEND(f->xml_id) = text_copy(xml_id);
 }
 
 void finding_add_ids(struct findings *all, xmlNode *const *elements)

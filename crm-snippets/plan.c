@@ -72,7 +72,7 @@ static void set_stickiness(struct plan *p, xmlNode *rsc, int wanted)
 		.id = cibxml_id(pair),
 		.rsc = cibxml_id(rsc),
 		/* A copy, because the value is overwritten below. */
-		.before = g_intern_string(before),
+		.before = text_copy(before),
 		.score = wanted,
 	};
 	cibxml_set(pair, "value", cluster_score_text(wanted));
@@ -205,13 +205,12 @@ static void preference_allowed(struct cluster_config *cfg, const struct plan *p,
  * becomes a dot. */
 static const char *location_id(const struct plan *p, const char *node)
 {
-	char *id = g_strdup_printf("qarb-%s-%s-%s", p->promoted ? "promoted" : "location", p->rsc,
-				   node);
+	char *id = text_make("qarb-%s-%s-%s", p->promoted ? "promoted" : "location", p->rsc, node);
 
 	for (char *c = id; *c != 0; c++)
 		if ((unsigned char)*c < 0x80 && !g_ascii_isalnum(*c) && strchr("._-", *c) == NULL)
 			*c = '.';
-	return plan_unused_id(p, text_keep(id));
+	return plan_unused_id(p, id);
 }
 
 const char *plan_discovery_of(const xmlNode *constraint)
@@ -311,9 +310,8 @@ static void plan_locations(struct plan *p, const struct preference *w)
 			kept[place] = true;
 			continue;
 		}
-		*ARRAY_APPEND(p->change) = (struct plan_change){
-			.kind = PLAN_REMOVE_LOCATION, .id = g_intern_string(cibxml_id(old))
-		};
+		*ARRAY_APPEND(p->change) = (struct plan_change){ .kind = PLAN_REMOVE_LOCATION,
+								 .id = text_copy(cibxml_id(old)) };
 		cibxml_remove(old);
 	}
 	cluster_load(&p->next);

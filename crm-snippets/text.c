@@ -35,12 +35,14 @@ void *array_grow(void *array, size_t size)
 	return grown;
 }
 
-const char *text_keep(char *text)
+const char *text_copy(const char *text)
 {
-	const char *kept = g_intern_string(text);
+	return text != NULL ? text_make("%s", text) : NULL;
+}
 
-	g_free(text);
-	return kept;
+bool text_same(const char *a, const char *b)
+{
+	return g_strcmp0(a, b) == 0;
 }
 
 const char *text_before(const char *text, const char *ends)
@@ -63,17 +65,17 @@ bool text_is_in(const char *text, const char *const words[])
 	return text != NULL && g_strv_contains(words, text);
 }
 
-const char *text_keep_line(char *line)
+const char *text_printable(char *line)
 {
 	utf8_make_printable(line);
-	return text_keep(line);
+	return line;
 }
 
 const char *text_word(const char *text)
 {
 	if (text[0] != 0 && text[strspn(text, text_harmless)] == 0)
 		return text;
-	return text_keep(g_shell_quote(text));
+	return text_quote(text, QUOTE_SINGLE);
 }
 
 bool text_is_usable(const char *name)

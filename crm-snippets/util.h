@@ -7,6 +7,7 @@
 #include <glib.h>
 
 #include "cib/xml.h"
+#include "cli/text.h"
 
 /* returns: zeroed memory. qarb-crm aborts if there is none. */
 void *memory_keep(size_t size);
@@ -27,15 +28,15 @@ void *array_grow(void *array, size_t size);
 	(x) != NULL && (x) < (array) + array_count(array);                                         \
 	(x)++
 
-/* text.c: builds messages and shell commands. The strings are interned. */
+/* text.c: extends cli/text.h, for messages and shell commands. */
 
-/* Intern a string from the heap, and free it. */
-const char *text_keep(char *text);
-/* Format a string like asprintf(). */
-#define text_make(...) text_keep(g_strdup_printf(__VA_ARGS__))
 /* Like text_make(), but each byte of a control character or of invalid UTF-8 becomes "?". */
-#define text_line(...) text_keep_line(g_strdup_printf(__VA_ARGS__))
-const char *text_keep_line(char *line);
+#define text_line(...) text_printable(text_make(__VA_ARGS__))
+const char *text_printable(char *line);
+/* returns: a copy that outlasts its document, or NULL for NULL. */
+const char *text_copy(const char *text);
+/* Either text may be NULL. */
+bool text_same(const char *a, const char *b);
 
 /* The text up to the first of these characters. */
 const char *text_before(const char *text, const char *ends);

@@ -57,7 +57,7 @@ static const char *change_text(const struct failback *b, const struct place *at)
 static void add_node(struct activity *m, const char *node)
 {
 	for (ARRAY_EACH(known, m->node))
-		if (*known == node)
+		if (text_same(*known, node))
 			return;
 	*ARRAY_APPEND(m->node) = node;
 }

@@ -6,7 +6,7 @@
 
 #include "sys/clock.h"
 
-/* A failed operation as crm_mon shows it. The strings are interned, so == compares them. */
+/* A failed operation as crm_mon shows it. */
 struct failure {
 	const char *operation, *task, *node, *call;
 };
@@ -58,8 +58,8 @@ static bool is_old(const struct failback *b, const struct failure *f)
 	for (CIBXML_EACH(x, b->failures, "failure")) {
 		struct failure old = read_failure(x);
 
-		if (old.operation == f->operation && old.node == f->node)
-			return old.call == f->call || !cluster_same_name(f->node, b->to);
+		if (text_same(old.operation, f->operation) && text_same(old.node, f->node))
+			return text_same(old.call, f->call) || !cluster_same_name(f->node, b->to);
 	}
 	return false;
 }
@@ -94,7 +94,7 @@ static void print_progress(struct failback_watch *w)
 {
 	struct failback_place p = failback_place(w->b, w->at);
 
-	if (p.text == w->printed || p.between)
+	if (text_same(p.text, w->printed) || p.between)
 		return;
 	w->printed = p.text;
 	(void)printf("%6.1f s  %s\n", (double)(clock_now_ms() - w->start_ms) / 1000, p.text);
@@ -143,7 +143,7 @@ void failback_look(struct failback_watch *w)
 static bool is_still_there(const struct place *was, const struct place *all)
 {
 	for (ARRAY_EACH(p, all))
-		if (p->primitive == was->primitive && p->node == was->node &&
+		if (p->primitive == was->primitive && text_same(p->node, was->node) &&
 		    p->promoted == was->promoted)
 			return true;
 	return false;

@@ -51,7 +51,7 @@ static void keep_only_locations(xmlNode *cib, bool promoted)
  * the clone's score on a node is the highest score of its instances. */
 static void add_score(struct score_table *t, const xmlNode *x)
 {
-	const char *shown = cibxml_id(x), *node = g_intern_string(cibxml_attribute(x, "node"));
+	const char *shown = cibxml_id(x), *node = text_copy(cibxml_attribute(x, "node"));
 	const char *id = text_before(shown, ":");
 	struct score *list = g_hash_table_lookup(t->list, id);
 	int value = cibvalue_score(cibxml_attribute(x, "score"));

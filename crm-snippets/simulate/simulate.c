@@ -187,8 +187,8 @@ struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		*ARRAY_APPEND(all) = (struct place){
 			.primitive = primitive,
 			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
-			.node = g_intern_string(node),
-			.pending = g_intern_string(pending_of(cfg, shown, node)),
+			.node = text_copy(node),
+			.pending = text_copy(pending_of(cfg, shown, node)),
 			.promoted = cluster_is_promoted(cibxml_attribute(shown, "role")),
 			.failed = cibxml_has(shown, "failed", "true"),
 		};
@@ -239,8 +239,8 @@ struct colocation *simulate_colocations(const struct cluster_config *cfg, const 
 			*ARRAY_APPEND(all) = (struct colocation){
 				.with = with,
 				.leads = i == 1,
-				.role = g_intern_string(role),
-				.id = g_intern_string(cibxml_id(x)),
+				.role = text_copy(role),
+				.id = text_copy(cibxml_id(x)),
 				.promoted = cluster_is_promoted(
 					cibxml_attribute(x, ends[1 - i][1])),
 				.score = cibvalue_score(cibxml_attribute(x, "score")),

@@ -17,13 +17,12 @@ struct operation *transition_read(const struct cluster_config *cfg, const xmlNod
 
 	for (size_t i = 0; actions[i] != NULL; i++) {
 		const xmlNode *action = actions[i];
-		struct operation op = { .task = g_intern_string(cibgraph_task(action)),
-					.node = g_intern_string(
-						cibxml_attribute(action, "on_node")),
+		struct operation op = { .task = text_copy(cibgraph_task(action)),
+					.node = text_copy(cibxml_attribute(action, "on_node")),
 					.xml = action };
 
 		if (cibxml_is(action, "rsc_op")) {
-			op.resource = g_intern_string(cibxml_id(cibxml_child(action, "primitive")));
+			op.resource = text_copy(cibxml_id(cibxml_child(action, "primitive")));
 			op.primitive = simulate_resource(cfg, op.resource);
 			op.timeout_s = timeout_s(action);
 		}

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "cli/text.h"
 #include "cli/utf8.h"
 
 /* XML 1.0 allows only three control characters, and neither U+FFFE nor U+FFFF. */
@@ -63,26 +64,16 @@ static void emit_env_path(const struct emit *e)
 /* A value stays on one line, and nothing in it has a meaning to the shell. */
 static void emit_env_value(struct emit *e, const char *key, const char *text, bool quoted)
 {
-	const char *quote = quoted ? "'" : "";
+	char *clean = text_make("%s", text);
 
 	CHECK(e->depth != 0);
+	for (char *c = clean; *c != 0; c += utf8_length(c))
+		if (utf8_length(c) == 0 || (unsigned char)*c < 0x20 || *c == 0x7f)
+			*c = '?';
 	emit_env_path(e);
 	if (e->list[e->depth - 1])
-		(void)fprintf(e->f, "_%u=%s", e->items[e->depth - 1]++, quote);
-	else
-		(void)fprintf(e->f, "_%s=%s", key, quote);
-	while (*text != 0) {
-		size_t length = utf8_length(text);
-
-		if (length == 0 || (unsigned char)*text < 0x20 || *text == 0x7f)
-			(void)fputc('?', e->f);
-		else if (*text == '\'')
-			(void)fputs("'\\''", e->f);
-		else
-			(void)fwrite(text, 1, length, e->f);
-		text += length != 0 ? length : 1;
-	}
-	(void)fprintf(e->f, "%s\n", quote);
+		key = text_make("%u", e->items[e->depth - 1]++);
+	(void)fprintf(e->f, "_%s=%s\n", key, quoted ? text_quote(clean, QUOTE_SINGLE) : clean);
 }
 
 static void emit_value(struct emit *e, const char *key, const char *text, bool quoted)

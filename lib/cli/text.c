@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/util.h"
 #include "cli/command.h"
@@ -52,6 +53,23 @@ void text_release(size_t mark)
 {
 	while (made.count > mark)
 		free(made.text[--made.count]);
+}
+
+const char *text_quote(const char *word, enum quote_form form)
+{
+	size_t size = QUOTE_SIZE(strlen(word));
+	char *quoted = text_make("%*s", (int)size, "");
+
+	quoted[0] = 0;
+	quote_append(quoted, size, word, form);
+	return quoted;
+}
+
+const char *text_argument(const char *word)
+{
+	if (word[strspn(word, LETTERS_AND_DIGITS "/._-:,+@%=")] == 0)
+		return word;
+	return text_quote(word, QUOTE_DOUBLE);
 }
 
 const char *text_time(uint64_t ms)

@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "sys/quote.h"
+
 enum { TEXT_SENTENCE_SIZE = 1024 }; /* for a sentence in a struct */
 
 /* Format a text. It lasts until the command ends. */
@@ -13,6 +15,10 @@ char *text_make(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* A loop without an end takes a mark, and after each round frees the texts that were made since. */
 size_t text_mark(void);
 void text_release(size_t mark);
+/* returns: the word for a shell, as text_make(). */
+const char *text_quote(const char *word, enum quote_form form);
+/* The same for a command in a message. A harmless word gets no quotes. */
+const char *text_argument(const char *word);
 /* returns: a time for people, such as "3 min", as text_make(). */
 const char *text_time(uint64_t ms);
 /* returns: a time with tenths, such as "6.6 s", as text_make(). It is rounded down. */

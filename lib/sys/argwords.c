@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "sys/quote.h"
 
 #define BLANKS " \t\n\r"
 
@@ -44,14 +45,12 @@ const char *argwords_split(const char *text, char *buffer, size_t size,
 
 void argwords_append(char *line, size_t size, const char *word)
 {
-	const char *quote = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] != 0 ? "'" : "";
+	bool plain = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] == 0;
 	size_t n = strlen(line);
 
-	n += (size_t)snprintf(line + n, size - n, "%s%s", n != 0 ? " " : "", quote);
-	for (; *word != 0 && n < size; word++)
-		n += (size_t)snprintf(line + n, size - n, *word == '\'' ? "'\\'%c" : "%c", *word);
-	if (n < size)
-		(void)snprintf(line + n, size - n, "%s", quote);
+	(void)snprintf(line + n, size - n, "%s%s", n != 0 ? " " : "", plain ? word : "");
+	if (!plain)
+		quote_append(line, size, word, QUOTE_SINGLE);
 }
 
 /* One word as corosync-qdevice reads it. A single quote is an ordinary character. Between double

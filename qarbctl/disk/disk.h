@@ -184,7 +184,4 @@ const char *disk_probe_advise(uint64_t beat_us);
 uint64_t disk_probe_of_witness(const struct disk_latency *read, const struct disk_latency *written,
 			       uint64_t *round_trip_ms);
 
-/* returns: the word as a shell needs it. Messages have the whole command in single quotes. */
-const char *disk_shell_word(const char *word);
-
 #endif

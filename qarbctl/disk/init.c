@@ -502,18 +502,6 @@ static bool qarbd_uses(const struct disk_header *h)
 	return false;
 }
 
-const char *disk_shell_word(const char *word)
-{
-	const char *escaped = "";
-
-	if (word[strspn(word, LETTERS_AND_DIGITS "/._-:,+@%=")] == 0)
-		return word;
-	for (; word[0] != 0; word++)
-		escaped = text_make("%s%s%c", escaped, strchr("\"$`\\", word[0]) ? "\\" : "",
-				    word[0]);
-	return text_make("\"%s\"", escaped);
-}
-
 static const char *label_or_default(const char *name)
 {
 	return headwire_label_allowed(name) ? name : "qarb";
@@ -522,7 +510,7 @@ static const char *label_or_default(const char *name)
 const char *disk_init_command(const char *name, const char *device, bool lab)
 {
 	return text_make("qarbctl disk init --force%s --label %s %s", lab ? " --lab" : "",
-			 label_or_default(name), disk_shell_word(device));
+			 label_or_default(name), text_argument(device));
 }
 
 void disk_prepare(const struct config *c, uint32_t arbiter, enum disk_purpose purpose)

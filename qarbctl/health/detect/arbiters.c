@@ -137,8 +137,8 @@ static const char *return_of_the_key(const struct ipc_disk *d)
 		return NULL;
 	return text_make("if the witness was installed again, run 'ssh root@%s %s --from=- <%s'; "
 			 "otherwise ",
-			 disk_shell_word(source.host), source.command,
-			 disk_shell_word(d->rejected_key));
+			 text_argument(source.host), source.command,
+			 text_argument(d->rejected_key));
 }
 
 /* returns: why arbiter k is lost, or PROBLEM_NONE if only the paths of some nodes are to blame. */

@@ -109,8 +109,8 @@ const char *health_last_resort(const struct health *h)
 
 		if (p->id == PROBLEM_WITNESS_AWAITS_NODES)
 			return text_make("run 'qarbctl arbiter replace --others-are-off %s %s'",
-					 disk_shell_word(h->s->disk[0].name),
-					 disk_shell_word(h->s->disk[0].device));
+					 text_argument(h->s->disk[0].name),
+					 text_argument(h->s->disk[0].device));
 		if (lost_data && !p->remedy.ready)
 			return text_make("%s with --others-are-off", p->remedy.text);
 	}
