@@ -4,71 +4,44 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/utf8.h"
+#include "cli/metrics.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/files.h"
 #include "qarbctl/show/show.h"
-
-static void print_header(const char *name, const char *help)
-{
-	(void)printf("# HELP qarb_%s %s\n# TYPE qarb_%s gauge\n", name, help, name);
-}
-
-static void print_label_value(const char *value)
-{
-	(void)putchar('"');
-	while (*value != 0) {
-		size_t length = utf8_length(value);
-
-		if (length == 0)
-			(void)fputs("\xef\xbf\xbd", stdout);
-		else if (*value == '\n')
-			(void)fputs("\\n", stdout);
-		else if (*value == '"' || *value == '\\')
-			(void)printf("\\%c", *value);
-		else
-			(void)fwrite(value, 1, length, stdout);
-		value += length != 0 ? length : 1;
-	}
-	(void)putchar('"');
-}
 
 /* Print a sample of one arbiter, or of one node on it if node_id is not 0. If s is NULL, the sample
  * has no labels. */
 static void print_sample(const char *name, struct field_value value, const struct ipc_status *s,
 			 uint32_t arbiter, uint32_t node_id)
 {
+	const char *text = text_make("%" PRIu64, value.number);
+
 	if (value.null)
 		return;
-	(void)printf("qarb_%s", name);
-	if (s != NULL) {
-		(void)printf("{arbiter=");
-		print_label_value(s->disk[arbiter].name);
-		if (node_id != 0) {
-			(void)printf(",node_id=\"%u\",node=", node_id);
-			print_label_value(status_node_name(s, node_id));
-		}
-		(void)putchar('}');
-	}
 	if (strstr(name, "_seconds") != NULL)
-		(void)printf(" %" PRIu64 ".%03" PRIu64 "\n", value.number / 1000,
-			     value.number % 1000);
+		text = text_make("%" PRIu64 ".%03" PRIu64, value.number / 1000,
+				 value.number % 1000);
+	if (s == NULL)
+		metrics_sample(name, text, NULL);
+	else if (node_id == 0)
+		METRICS_SAMPLE(name, text, "arbiter", s->disk[arbiter].name);
 	else
-		(void)printf(" %" PRIu64 "\n", value.number);
+		METRICS_SAMPLE(name, text, "arbiter", s->disk[arbiter].name, "node_id",
+			       text_make("%u", node_id), "node", status_node_name(s, node_id));
 }
 
 /* All samples of a metric must follow its header. So each row loops over its records. */
 #define NODE_METRIC(name, value, help)                                                             \
-	print_header(name, help);                                                                  \
+	metrics_header(name, help);                                                                \
 	print_sample(name, FIELD_VALUE(value), NULL, 0, 0);
 #define ARBITER_METRIC(name, value, help)                                                          \
-	print_header(name, help);                                                                  \
+	metrics_header(name, help);                                                                \
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++) {                                      \
 		__typeof__(*records) *r __attribute__((unused)) = &records[i];                     \
 		print_sample(name, FIELD_VALUE(value), s, i, 0);                                   \
 	}
 #define PEER_METRIC(name, value, help)                                                             \
-	print_header(name, help);                                                                  \
+	metrics_header(name, help);                                                                \
 	for (uint32_t i = 0; i < s->arb.arbiter_count; i++)                                        \
 		for (uint32_t slot = 0; slot < NODES_MAX; slot++) {                                \
 			const struct peer_status *r = &records[i].peer[slot];                      \
@@ -91,19 +64,19 @@ static void print_latencies(const struct ipc_status *s, const char *name, bool i
 {
 	static const char *const quantile[] = { "0.5", "0.99", "1" };
 
-	print_header(name, "Latency of this node's requests since the I/O process started.");
+	metrics_header(name, "Latency of this node's requests since the I/O process started.");
 	for (uint32_t n = 0; n < 2 * s->arb.arbiter_count; n++) {
 		const struct ipc_disk *d = &s->disk[n / 2];
 		const struct ipc_latency *l = n % 2 != 0 ? &d->read : &d->write;
 		const uint64_t us[] = { l->p50_us, l->p99_us, l->max_us };
 
 		for (size_t q = 0; q < ARRAY_SIZE(us); q++) {
-			(void)printf("qarb_%s{arbiter=", name);
-			print_label_value(d->name);
-			(void)printf(",op=\"%s\",quantile=\"%s\"} %" PRIu64 "%s\n",
-				     l == &d->read ? "read" : "write", quantile[q],
-				     in_seconds ? us[q] / 1000000 : us[q],
-				     in_seconds ? text_make(".%06" PRIu64, us[q] % 1000000) : "");
+			const char *text = in_seconds ? text_make("%" PRIu64 ".%06" PRIu64,
+								  us[q] / 1000000, us[q] % 1000000)
+						      : text_make("%" PRIu64, us[q]);
+
+			METRICS_SAMPLE(name, text, "arbiter", d->name, "op",
+				       l == &d->read ? "read" : "write", "quantile", quantile[q]);
 		}
 	}
 }
@@ -114,9 +87,10 @@ static void print_attention(const struct facts *facts)
 
 	for (uint32_t i = 0; i < facts->count; i++)
 		count[facts->fact[i].level]++;
-	print_header("attention", "Number of errors, warnings and notices in qarbctl status.");
+	metrics_header("attention", "Number of errors, warnings and notices in qarbctl status.");
 	for (size_t i = 0; i < ARRAY_SIZE(count); i++)
-		(void)printf("qarb_attention{level=\"%s\"} %u\n", fact_level_words[i], count[i]);
+		METRICS_SAMPLE("attention", text_make("%u", count[i]), "level",
+			       fact_level_words[i]);
 }
 
 /* Without a status, only corosync.conf has the name. */
@@ -132,31 +106,23 @@ static const char *cluster_name(const struct health *h)
 	return name != NULL ? name : "";
 }
 
-static void print_cluster_sample(const struct health *h, const char *name, const char *label,
-				 const char *text, uint32_t value)
-{
-	(void)printf("qarb_%s{cluster=", name);
-	print_label_value(cluster_name(h));
-	(void)printf(",%s=", label);
-	print_label_value(text);
-	(void)printf("} %u\n", value);
-}
-
 /* The text of a problem has times in it, so only its code is a label. */
 void status_prometheus_problem(const struct health *h)
 {
 	bool has_problem = h->verdict != HEALTH_HEALTHY && h->problem_count != 0;
 
-	print_header("problem",
-		     "The verdict, as in qarb_health, with the code of the first problem.");
-	print_cluster_sample(h, "problem", "code",
-			     has_problem ? problem_types[h->problems[0]->id].code : "", h->verdict);
-	print_header("services_down", "Number of services that run nowhere, if that was checked.");
+	metrics_header("problem",
+		       "The verdict, as in qarb_health, with the code of the first problem.");
+	METRICS_SAMPLE("problem", text_make("%u", h->verdict), "cluster", cluster_name(h), "code",
+		       has_problem ? problem_types[h->problems[0]->id].code : "");
+	metrics_header("services_down",
+		       "Number of services that run nowhere, if that was checked.");
 	if (h->services_checked)
-		(void)printf("qarb_services_down %u\n", h->down_count);
-	print_header("service_down", "1 for each service that runs nowhere.");
+		metrics_sample("services_down", text_make("%u", h->down_count), NULL);
+	metrics_header("service_down", "1 for each service that runs nowhere.");
 	for (uint32_t i = 0; i < h->down_count; i++)
-		print_cluster_sample(h, "service_down", "service", h->down[i], 1);
+		METRICS_SAMPLE("service_down", "1", "cluster", cluster_name(h), "service",
+			       h->down[i]);
 }
 
 void status_prometheus_up(bool up)

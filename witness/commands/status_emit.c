@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "cli/field.h"
+#include "cli/metrics.h"
+#include "cli/text.h"
 #include "witness/options.h"
 
 enum status_verdict status_judge(const struct status *s)
@@ -15,17 +17,6 @@ enum status_verdict status_judge(const struct status *s)
 	return s->service.error[0] != 0 ? STATUS_FAILING : STATUS_SERVED;
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-	return strlen(text) >= strlen(end) && strcmp(strchr(text, 0) - strlen(end), end) == 0;
-}
-
-static void print_header(const char *metric, const char *about)
-{
-	(void)printf("# HELP qarb_witness_%s %s\n# TYPE qarb_witness_%s %s\n", metric, about,
-		     metric, ends_with(metric, "_total") ? "counter" : "gauge");
-}
-
 /* Print a JSON field, or a metric if e is NULL. */
 static void print_number(struct emit *e, const char *key, const char *metric, struct field_value v,
 			 const char *about)
@@ -33,11 +24,12 @@ static void print_number(struct emit *e, const char *key, const char *metric, st
 	if (e != NULL) {
 		field_put(e, key, v, about);
 	} else if (!v.null) {
-		print_header(metric, about);
-		if (ends_with(key, "_us"))
-			(void)printf("qarb_witness_%s %.6f\n", metric, (double)v.number / 1e6);
+		metric = text_make("witness_%s", metric);
+		metrics_header(metric, about);
+		if (strcmp(key + strlen(key) - strlen("_us"), "_us") == 0)
+			metrics_sample(metric, text_make("%.6f", (double)v.number / 1e6), NULL);
 		else
-			(void)printf("qarb_witness_%s %" PRIu64 "\n", metric, v.number);
+			metrics_sample(metric, text_make("%" PRIu64, v.number), NULL);
 	}
 }
 
@@ -136,7 +128,8 @@ static void print_votes(const struct control_socket *s)
 {
 	const struct export_name *last = NULL;
 
-	print_header("node_vote", "Whether a connected node has the vote, as the disk shows it.");
+	metrics_header("witness_node_vote",
+		       "Whether a connected node has the vote, as the disk shows it.");
 	for (uint32_t i = 0; i < s->count; i++) {
 		const struct control_socket_connection *c = &s->connection[i];
 
@@ -144,18 +137,18 @@ static void print_votes(const struct control_socket *s)
 				       strcmp(last->cluster, c->name.cluster) == 0))
 			continue;
 		last = &c->name;
-		(void)printf("qarb_witness_node_vote{cluster=\"%s\",node=\"%u\"} %d\n",
-			     c->name.cluster, c->name.node_id, c->has_vote);
+		METRICS_SAMPLE("witness_node_vote", c->has_vote ? "1" : "0", "cluster",
+			       c->name.cluster, "node", text_make("%u", c->name.node_id));
 	}
 }
 
-/* A valid cluster name has no character that a label must escape. */
 void status_print_metrics(const struct status *s)
 {
 	print_numbers(NULL, s);
-	print_header("cluster_nodes", "Number of connected nodes of a cluster with a disk.");
+	metrics_header("witness_cluster_nodes",
+		       "Number of connected nodes of a cluster with a disk.");
 	for (uint32_t i = 0; i < s->count && service_knows_nodes(&s->service); i++)
-		(void)printf("qarb_witness_cluster_nodes{cluster=\"%s\"} %u\n", s->cluster[i].name,
-			     s->cluster[i].nodes);
+		METRICS_SAMPLE("witness_cluster_nodes", text_make("%u", s->cluster[i].nodes),
+			       "cluster", s->cluster[i].name);
 	print_votes(&s->service);
 }
