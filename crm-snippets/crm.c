@@ -7,14 +7,13 @@
 
 #include <crm/common/results.h>
 
-#include "cib/programs.h"
 #include "config/corosync_conf.h"
 
 static xmlNode *read_live(void)
 {
-	static const char *const command[] = { "cibadmin", "--query", NULL };
+	const struct cibprograms_call command = { PROGRAM_CIBADMIN, .args = { "--query" } };
 	int rc;
-	xmlNode *root = runner_read(NULL, command, 0, &rc);
+	xmlNode *root = runner_read(command, 0, &rc);
 
 	if (rc == CRM_EX_DISCONNECT || rc == CRM_EX_UNAVAILABLE)
 		crm_end(COMMAND_NOT_RUNNING, "the cluster is not running on this node; --cib FILE "
@@ -34,14 +33,13 @@ static xmlNode *read_file(const char *path)
 	FILE *file = fopen(path, "re");
 	char magic[3] = "";
 	xmlNode *root;
-	int rc;
 
 	if (file == NULL)
 		crm_end(errno == EACCES ? COMMAND_NOT_PERMITTED : COMMAND_FAILED, "%s: %s", path,
 			strerror(errno));
 	if (fread(magic, 1, sizeof(magic), file) == sizeof(magic) &&
 	    memcmp(magic, "BZh", sizeof(magic)) == 0) {
-		root = runner_read(NULL, command, 0, &rc);
+		root = runner_read_other(command);
 	} else {
 		rewind(file);
 		root = xmlDocGetRootElement(xmlReadFd(fileno(file), path, NULL, CIBXML_PARSE));

@@ -14,9 +14,9 @@
  * Uses crm_diff, because since 2.1.9 libcrmcommon can only compare XML that it parsed itself. */
 static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 {
-	const char *command[] = { "crm_diff", "--original", NULL,
-				  "--new",    NULL,	    versioned ? NULL : "--no-version",
-				  NULL };
+	struct cibprograms_call command = { PROGRAM_CRM_DIFF,
+					    .args = { "--original", NULL, "--new", NULL,
+						      versioned ? NULL : "--no-version" } };
 	long long epoch = cibvalue_number(cibxml_attribute(old, "epoch"), 0);
 	/* If a CIB has no feature set, crm_diff prints the whole CIB, which cibadmin may reject. So
 	 * add one for the comparison, and remove it from the patch. */
@@ -32,11 +32,11 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 		cibxml_set(old, "crm_feature_set", "3.1.0");
 		cibxml_set(next, "crm_feature_set", "3.1.0");
 	}
-	command[2] = scratch_save(old);
-	command[4] = scratch_save(next);
-	rc = runner_run(NULL, command, 0, &text);
+	command.args[1] = scratch_save(old);
+	command.args[3] = scratch_save(next);
+	rc = runner_run(command, 0, &text);
 	if (rc != CRM_EX_OK && rc != CRM_EX_ERROR)
-		runner_fail(command[0], rc);
+		runner_fail(cibprograms_name(command.program), rc);
 	/* Like diff, crm_diff exits with 1 if there is a difference. */
 	if (rc == CRM_EX_OK || text[0] == 0)
 		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
@@ -50,9 +50,11 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
  * error message. returns: false if the CIB has changed since we read it. */
 static bool run_patch(const char *cib, const char *patch, unsigned int flags, const char *what)
 {
-	const char *const command[] = { "cibadmin", "--patch", "--xml-file", patch, NULL };
+	const struct cibprograms_call command = { PROGRAM_CIBADMIN,
+						  .args = { "--patch", "--xml-file", patch },
+						  .cib_file = cib };
 	const char *output;
-	int rc = runner_run(cib, command, RUNNER_ERRORS | flags, &output);
+	int rc = runner_run(command, RUNNER_ERRORS | flags, &output);
 	/* The tool may have made its change, although it did not report success. */
 	bool unsure = rc == CHILD_INTERRUPTED || rc == CHILD_TIMED_OUT || rc > 128 ||
 		      rc == CRM_EX_DISCONNECT || rc == CRM_EX_TIMEOUT;
@@ -61,7 +63,8 @@ static bool run_patch(const char *cib, const char *patch, unsigned int flags, co
 		return rc == 0;
 	if (rc > 0)
 		runner_complain(output);
-	crm_end(runner_exit(rc), "%s (%s %s): %s", what, command[0], runner_text(rc),
+	crm_end(runner_exit(rc), "%s (%s %s): %s", what, cibprograms_name(command.program),
+		runner_text(rc),
 		flags != 0 && unsure
 			? "the change may have been applied; run the command again to find out"
 			: "nothing was changed");
@@ -70,12 +73,13 @@ static bool run_patch(const char *cib, const char *patch, unsigned int flags, co
 /* returns: the complaints of crm_verify about a file. */
 static const char *verify_file(const char *cib)
 {
-	const char *const command[] = { "crm_verify", "--xml-file", cib, "-VV", NULL };
+	const struct cibprograms_call command = { PROGRAM_CRM_VERIFY,
+						  .args = { "--xml-file", cib, "-VV" } };
 	const char *output;
-	int rc = runner_run(NULL, command, RUNNER_ERRORS, &output);
+	int rc = runner_run(command, RUNNER_ERRORS, &output);
 
 	if (rc < 0)
-		runner_fail(command[0], rc);
+		runner_fail(cibprograms_name(command.program), rc);
 	return rc == 0 ? "" : output;
 }
 

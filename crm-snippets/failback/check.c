@@ -47,8 +47,8 @@ static int ask_qarbd(const struct cluster_node *target)
 	static const char *const command[] = { "qarbctl", "status", "--output-as=xml", NULL };
 	/* qarbd takes its names from the nodelist, which need not have any. */
 	const char *id = text_make("%u", target->id);
-	int rc, answer = -1;
-	xmlNode *root = runner_read(NULL, command, RUNNER_QUICK, &rc);
+	int answer = -1;
+	xmlNode *root = runner_read_other(command);
 
 	for (DOM_EACH(x, root, "node"))
 		if (cibxml_is(x->parent->parent, "arbiter") && cibxml_has(x, "node_id", id))

@@ -242,9 +242,9 @@ void failback_end_in(const struct failback *b, xmlNode *cib)
  * returns: an exit code. */
 static int require_quorum(void)
 {
-	static const char *const command[] = { "crm_node", "--quorum", NULL };
+	const struct cibprograms_call command = { PROGRAM_CRM_NODE, .args = { "--quorum" } };
 	const char *output;
-	int rc = runner_run(NULL, command, RUNNER_QUICK | RUNNER_CHANGES, &output);
+	int rc = runner_run(command, RUNNER_QUICK | RUNNER_CHANGES, &output);
 
 	if (text_starts_with(output, "1"))
 		return COMMAND_DONE;
@@ -258,19 +258,19 @@ static int require_quorum(void)
 
 /* All changes pass through here. What is already gone counts as removed.
  * returns: an exit code, or if_invalid if the CIB manager rejects the new configuration. */
-static int change_cib(const char *const command[], int if_invalid)
+static int change_cib(struct cibprograms_call command, int if_invalid)
 {
 	const char *output;
 	int rc, code = require_quorum();
 
 	if (code != COMMAND_DONE)
 		return code;
-	rc = runner_run(NULL, command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
+	rc = runner_run(command, RUNNER_ERRORS | RUNNER_CHANGES, &output);
 	if (rc == CRM_EX_OK || rc == CRM_EX_NOSUCH)
 		return COMMAND_DONE;
 	if (rc > 0)
 		runner_complain(output);
-	crm_message("%s %s", command[0], runner_text(rc));
+	crm_message("%s %s", cibprograms_name(command.program), runner_text(rc));
 	return rc == CRM_EX_CONFIG ? if_invalid : runner_exit(rc);
 }
 
@@ -281,7 +281,7 @@ static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode
 {
 	xmlNode *patch = cibxml_parse("<diff format='2'/>");
 	unsigned long position = xmlChildElementCount(b->cfg->constraints) - array_count(removed);
-	const char *command[] = { "cibadmin", "--patch", "--xml-file", NULL, NULL };
+	struct cibprograms_call command = { PROGRAM_CIBADMIN, .args = { "--patch", "--xml-file" } };
 	int code;
 
 	for (size_t i = 0; i < array_count(removed); i++)
@@ -296,9 +296,9 @@ static int patch_live(const struct failback *b, xmlNode *const *removed, xmlNode
 		cibxml_set(change, "position", text_make("%lu", position++));
 		(void)xmlAddChild(change, xmlDocCopyNode(x, patch->doc, 1));
 	}
-	command[3] = scratch_save(patch);
+	command.args[2] = scratch_save(patch);
 	code = change_cib(command, added != NULL ? FAILBACK_REJECTED : COMMAND_FAILED);
-	scratch_free(command[3]);
+	scratch_free(command.args[2]);
 	cibxml_free(patch);
 	return code;
 }
@@ -338,8 +338,8 @@ static const char *path_of(const char *prefix)
 int failback_remove(const struct failback *b, enum failback_part part)
 {
 	const char *path = path_of(part == FAILBACK_ALL ? b->run : text_make("%smove", b->run));
-	const char *const command[] = {
-		"cibadmin", "--delete-all", "--force", "--xpath", path, NULL
+	const struct cibprograms_call command = {
+		PROGRAM_CIBADMIN, .args = { "--delete-all", "--force", "--xpath", path }
 	};
 
 	return change_cib(command, COMMAND_FAILED);

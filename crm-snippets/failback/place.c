@@ -4,9 +4,11 @@
 
 xmlNode *failback_read_status(const char *cib, unsigned int flags, int *code)
 {
-	static const char *const command[] = { "crm_mon", "-1", "--output-as=xml", NULL };
+	const struct cibprograms_call command = { PROGRAM_CRM_MON,
+						  .args = { "-1", "--output-as=xml" },
+						  .cib_file = cib };
 
-	return runner_read(cib, command, RUNNER_QUICK | flags, code);
+	return runner_read(command, RUNNER_QUICK | flags, code);
 }
 
 bool failback_is_off(const struct failback *b, const xmlNode *primitive)

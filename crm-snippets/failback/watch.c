@@ -27,11 +27,12 @@ struct failback_watch failback_watch(const struct failback *b)
 static const char *next_operation(const struct failback_watch *w)
 {
 	/* Without --save-output, crm_simulate can leave its copy beside Pacemaker's own CIB. */
-	const char *const command[] = { "crm_simulate",	 "--live-check", "--quiet",
-					"--run",	 "--save-graph", w->graph_file,
-					"--save-output", w->cib_file,	 NULL };
+	const struct cibprograms_call command = {
+		PROGRAM_CRM_SIMULATE, .args = { "--live-check", "--quiet", "--run", "--save-graph",
+						w->graph_file, "--save-output", w->cib_file }
+	};
 	const char *output;
-	int rc = runner_run(NULL, command, RUNNER_RETURNS, &output);
+	int rc = runner_run(command, RUNNER_RETURNS, &output);
 	xmlNode *graph = rc == 0 ? cibxml_read(w->graph_file) : NULL;
 	struct operation *planned;
 

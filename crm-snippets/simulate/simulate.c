@@ -15,12 +15,12 @@ xmlNode *simulate(const char *cib, const char *graph)
 	const char *wanted = graph != NULL ? "--save-graph" : "--show-scores";
 	/* Otherwise crm_simulate writes its working copy beside Pacemaker's own CIB. */
 	const char *copy = scratch_name();
-	const char *const command[] = {
-		"crm_simulate", "--output-as=xml", "--xml-file", cib,	"--save-output",
-		copy,		"--run",	   wanted,	 graph, NULL
+	const struct cibprograms_call command = {
+		PROGRAM_CRM_SIMULATE, .args = { "--output-as=xml", "--xml-file", cib,
+						"--save-output", copy, "--run", wanted, graph }
 	};
 	int rc;
-	xmlNode *shown = runner_read(NULL, command, RUNNER_SLOW, &rc);
+	xmlNode *shown = runner_read(command, RUNNER_SLOW, &rc);
 
 	scratch_free(copy);
 	if (rc == CRM_EX_CONFIG)
@@ -29,7 +29,7 @@ xmlNode *simulate(const char *cib, const char *graph)
 		crm_end(COMMAND_FAILED,
 			"crm_simulate gave no XML: qarb-crm needs Pacemaker 2.1 or later");
 	if (dom_find(shown, "cluster_status") == NULL)
-		runner_fail("crm_simulate", rc);
+		runner_fail(cibprograms_name(command.program), rc);
 	return shown;
 }
 
@@ -198,12 +198,13 @@ struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 
 xmlNode *simulate_constraints(const char *cib, const char *rsc)
 {
-	const char *const command[] = { "crm_resource",	   "--constraints",
-					"--resource",	   rsc,
-					"--output-as=xml", NULL };
+	const struct cibprograms_call command = {
+		PROGRAM_CRM_RESOURCE,
+		.args = { "--constraints", "--resource", rsc, "--output-as=xml" }, .cib_file = cib
+	};
 	int code;
 
-	return runner_read(cib, command, 0, &code);
+	return runner_read(command, 0, &code);
 }
 
 /* Does each colocation name two resources directly, without sets, tags or templates? */

@@ -1,30 +1,28 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "fence-bridge/evict/backlog.h"
 
-#include "cib/scheduler/simulate.h"
+#include "cib/programs.h"
 
 enum { BACKLOG_WAIT_MS = 2000 }; /* qarbd gives the bridge up after EVICTWIRE_LOST_MS */
 
 static bool backlog_pacemaker_stops(void)
 {
-	const char *const ask[] = { "crmadmin", "--pacemakerd", "--output-as=xml", NULL };
-	char *text = cibsimulate_output_of(ask, BACKLOG_WAIT_MS);
-	xmlNode *result = text != NULL ? cibxml_parse(text) : NULL;
+	const struct cibprograms_call ask = { PROGRAM_CRMADMIN,
+					      .args = { "--pacemakerd", "--output-as=xml" },
+					      .timeout_ms = BACKLOG_WAIT_MS };
+	xmlNode *result = cibprograms_read(&ask);
 	bool stops = cibxml_has(cibxml_child(result, "pacemakerd"), "state", "shutting_down");
 
 	cibxml_free(result);
-	free(text);
 	return stops;
 }
 
 bool backlog_refresh(void)
 {
-	const char *const refresh[] = { "attrd_updater", "--refresh", NULL };
-	char *text = cibsimulate_output_of(refresh, BACKLOG_WAIT_MS);
-	bool done = text != NULL;
+	const struct cibprograms_call refresh = { PROGRAM_ATTRD_UPDATER, .args = { "--refresh" },
+						  .timeout_ms = BACKLOG_WAIT_MS };
 
-	free(text);
-	return done;
+	return cibprograms_try(&refresh) == 0;
 }
 
 void backlog_fetch(struct bridge *b)

@@ -6,8 +6,8 @@
 #include <crm/common/results.h>
 #include <crm/stonith-ng.h>
 
+#include "cib/programs.h"
 #include "cib/running.h"
-#include "cib/scheduler/simulate.h"
 #include "client/inquiry.h"
 #include "fence-bridge/inquiry/software.h"
 #include "sys/child.h"
@@ -36,7 +36,7 @@ static void readiness_ask_qarbctl(FILE *out)
 
 	if (child_find_sibling(argv[0], path) && access(path, X_OK) == 0)
 		argv[0] = path;
-	lines = cibsimulate_output_of(argv, READINESS_WAIT_MS);
+	lines = child_output_of(argv, READINESS_WAIT_MS);
 	(void)fputs(lines != NULL ? lines : "unchecked its qarbctl gets no status\n", out);
 	free(lines);
 }
@@ -54,10 +54,11 @@ static void readiness_check(const xmlNode *cib, FILE *out)
 
 char *readiness_answer(const char *question, uint32_t own_node_id)
 {
-	static const char *const query[] = { "cibadmin", "--query", NULL };
+	const struct cibprograms_call query = { PROGRAM_CIBADMIN, .args = { "--query" },
+						.timeout_ms = READINESS_WAIT_MS };
 	int tag_length = (int)strcspn(question, " ");
-	char *text = cibsimulate_output_of(query, READINESS_WAIT_MS), *answer;
-	xmlNode *cib = cibxml_parse(text != NULL ? text : "");
+	xmlNode *cib = cibprograms_read(&query);
+	char *answer;
 	size_t size;
 	FILE *out = open_memstream(&answer, &size);
 
@@ -73,6 +74,5 @@ char *readiness_answer(const char *question, uint32_t own_node_id)
 	if (fclose(out) != 0)
 		abort();
 	cibxml_free(cib);
-	free(text);
 	return answer;
 }

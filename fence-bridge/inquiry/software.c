@@ -3,8 +3,8 @@
 
 #include <unistd.h>
 
-#include "cib/scheduler/simulate.h"
 #include "client/inquiry.h"
+#include "sys/child.h"
 
 #define OCF_AGENTS "/usr/lib/ocf/resource.d"
 
@@ -30,7 +30,7 @@ static const char *software_unit_fault(const char *unit)
 {
 	const char *const argv[] = { "systemctl", "show", "--property=LoadState", "--value", "--",
 				     unit,	  NULL };
-	char *state = cibsimulate_output_of(argv, INQUIRY_WAIT_MS);
+	char *state = child_output_of(argv, INQUIRY_WAIT_MS);
 	const char *fault = NULL;
 
 	if (cibvalue_is(state, "not-found\n"))

@@ -35,6 +35,7 @@ static pid_t parent;
 static _Noreturn void child_exec(char **argv, const struct child_options *o, int output, int failed)
 {
 	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+	int errors = o->error_fd != 0 ? o->error_fd : output;
 	int code = 0;
 	sigset_t none;
 
@@ -49,7 +50,7 @@ static _Noreturn void child_exec(char **argv, const struct child_options *o, int
 		o->prepare();
 	if (null >= 0 && (o->input_fd == 0 || dup2(o->input_fd, STDIN_FILENO) >= 0) &&
 	    dup2(o->drop_stdout ? null : output, STDOUT_FILENO) >= 0 &&
-	    dup2(o->drop_stderr ? null : output, STDERR_FILENO) >= 0) {
+	    dup2(o->drop_stderr ? null : errors, STDERR_FILENO) >= 0) {
 		if (o->function != NULL) {
 			(void)close(failed);
 			(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -202,6 +203,30 @@ int child_run(const char *const argv[], const struct child_options *o, char **ou
 		(void)close(c.fd);
 	errno = error;
 	return code;
+}
+
+void child_search_sbin(void)
+{
+	const char *path = getenv("PATH");
+	char *longer;
+
+	if (asprintf(&longer, "%s:/usr/sbin", path != NULL ? path : "/usr/bin:/bin") >= 0) {
+		(void)setenv("PATH", longer, 1);
+		free(longer);
+	}
+}
+
+char *child_output_of(const char *const argv[], uint32_t timeout_ms)
+{
+	const struct child_options options = { .prepare = child_search_sbin,
+					       .drop_stderr = true,
+					       .timeout_ms = timeout_ms };
+	char *output = NULL;
+
+	if (child_run(argv, &options, &output) == 0)
+		return output;
+	free(output);
+	return NULL;
 }
 
 bool child_find_sibling(const char *name, char path[PATH_MAX])

@@ -21,6 +21,7 @@ struct child_options {
 	/* Discard the stream. By default both streams are collected as one text. */
 	bool drop_stdout;
 	bool drop_stderr;
+	int error_fd;	   /* if not 0, standard error goes there */
 	size_t output_max; /* the rest of the output is discarded; 0: no limit */
 	uint32_t timeout_ms;
 	/* If set, a line for standard error, in case the child still runs after CHILD_NOTE_MS. */
@@ -44,6 +45,11 @@ enum {
  * out: output, ended by NUL, for the caller to free; NULL if the child was not started.
  * returns: the exit status, 128 plus the number of a fatal signal, or one of the codes above. */
 int child_run(const char *const argv[], const struct child_options *o, char **output);
+
+/* For child_options.prepare. The PATH of a monitoring system often lacks /usr/sbin. */
+void child_search_sbin(void);
+/* Run a program with that PATH. returns: its standard output, to be freed; NULL if it fails. */
+char *child_output_of(const char *const argv[], uint32_t timeout_ms);
 
 /* Start a child as child_run() does, but wait for nothing, not even for the exec.
  * out: output_fd, which does not block; failed_fd, where an errno arrives if the exec fails.

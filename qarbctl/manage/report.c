@@ -13,6 +13,7 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
+#include "cib/programs.h"
 #include "model/config_key.h"
 #include "qarbctl/shared/ctl.h"
 #include "sys/child.h"
@@ -248,6 +249,21 @@ static void report_config(struct report *r)
 	report_add(r, "corosync.conf", r->input, size);
 }
 
+static int print_pacemaker_version(int argc, char **argv)
+{
+	struct cibprograms_result r = cibprograms_run(
+		&(struct cibprograms_call){ PROGRAM_PACEMAKERD, .args = { "--version" } });
+
+	(void)argc;
+	(void)argv;
+	if (r.code == CHILD_NOT_RUN)
+		(void)printf("pacemakerd: %s\n", r.errors);
+	else
+		(void)printf("%s%s", r.output, r.errors);
+	cibprograms_free(&r);
+	return COMMAND_DONE;
+}
+
 /* in: given, whether the user has named the configuration file. */
 static void report_collect(struct report *r, bool given)
 {
@@ -264,7 +280,7 @@ static void report_collect(struct report *r, bool given)
 		{ "why.txt", why_main, { "why" } },
 		{ "why.json", why_main, { "why", "--output-as=json" } },
 		{ "corosync-version.txt", NULL, { "corosync", "-v" } },
-		{ "pacemaker-version.txt", NULL, { "pacemakerd", "--version" } },
+		{ "pacemaker-version.txt", print_pacemaker_version, { "version" } },
 		/* This makes the flight recorder write its files. */
 		{ "trace.txt", trace_main, { "trace" } },
 	};

@@ -18,6 +18,8 @@ enum { LOCAL_WAIT_MS = 330000 }; /* systemd allows qarbd 300 s to stop */
 
 volatile sig_atomic_t local_signal;
 char *local_output;
+/* With this as its interrupt, a child has its own process group and outlasts a Ctrl-C. */
+static const volatile sig_atomic_t never;
 
 const struct ipc_status *local_ask_qarbd(void)
 {
@@ -60,9 +62,9 @@ void local_catch_signals(void)
 	(void)signal(SIGPIPE, SIG_IGN);
 }
 
-static const char *output_as_one_line(void)
+static const char *output_as_one_line(const char *errors)
 {
-	char *rest = text_make("%s", local_output);
+	char *rest = text_make("%s\n%s", errors, local_output);
 	const char *text = "";
 
 	for (const char *line; (line = strsep(&rest, "\r\n")) != NULL;)
@@ -71,9 +73,21 @@ static const char *output_as_one_line(void)
 	return text;
 }
 
+/* in: words, the program and its first argument. */
+static bool conclude(const char *const words[], int code, const char *errors, bool report)
+{
+	for (size_t n = strlen(local_output); n > 0 && local_output[n - 1] == '\n'; n--)
+		local_output[n - 1] = 0;
+	if (code != 0 && report)
+		(void)command_refuse(COMMAND_FAILED, "%s %s failed: %s", words[0],
+				     words[1] != NULL ? words[1] : "",
+				     code == CHILD_TIMED_OUT ? "out of time"
+							     : output_as_one_line(errors));
+	return code == 0;
+}
+
 bool local_run(const char *const argv[], bool report)
 {
-	static const volatile sig_atomic_t never;
 	const struct child_options o = { .timeout_ms = LOCAL_WAIT_MS, .interrupt = &never };
 	int code;
 
@@ -83,13 +97,22 @@ bool local_run(const char *const argv[], bool report)
 		local_output = strdup(strerror(errno));
 	if (local_output == NULL)
 		abort();
-	for (size_t n = strlen(local_output); n > 0 && local_output[n - 1] == '\n'; n--)
-		local_output[n - 1] = 0;
-	if (code != 0 && report)
-		(void)command_refuse(
-			COMMAND_FAILED, "%s %s failed: %s", argv[0], argv[1] != NULL ? argv[1] : "",
-			code == CHILD_TIMED_OUT ? "out of time" : output_as_one_line());
-	return code == 0;
+	return conclude(argv, code, "", report);
+}
+
+bool local_run_pacemaker(struct cibprograms_call call, bool report)
+{
+	const char *const words[] = { cibprograms_name(call.program), call.args[0] };
+	struct cibprograms_result r;
+	bool good;
+
+	call.interrupt = &never;
+	r = cibprograms_run(&call);
+	free(local_output);
+	local_output = r.output;
+	good = conclude(words, r.code, r.errors, report);
+	free(r.errors);
+	return good;
 }
 
 /* A rename would part the names of a file that has several. */

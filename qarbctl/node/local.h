@@ -5,6 +5,7 @@
 
 #include <signal.h>
 
+#include "cib/programs.h"
 #include "qarbctl/node/options.h"
 #include "qarbctl/shared/ctl.h"
 
@@ -22,7 +23,16 @@ extern volatile sig_atomic_t local_signal;
 #define LOCAL_RUN(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, true)
 #define LOCAL_ASK(...) local_run((const char *const[]){ __VA_ARGS__, NULL }, false)
 bool local_run(const char *const argv[], bool report);
-/* What the last program printed. It is never NULL after local_run(). */
+/* The same for Pacemaker's programs, such as PACEMAKER_ASK(CRM_NODE, "--list"). Their warnings do
+ * not get into local_output. */
+#define PACEMAKER_RUN(name, ...)                                                                   \
+	local_run_pacemaker((struct cibprograms_call){ PROGRAM_##name, .args = { __VA_ARGS__ } },  \
+			    true)
+#define PACEMAKER_ASK(name, ...)                                                                   \
+	local_run_pacemaker((struct cibprograms_call){ PROGRAM_##name, .args = { __VA_ARGS__ } },  \
+			    false)
+bool local_run_pacemaker(struct cibprograms_call call, bool report);
+/* What the last program printed. It is never NULL after either function. */
 extern char *local_output;
 
 /* returns: the status until the next call, or NULL unless qarbd runs and has a configuration. */

@@ -10,6 +10,7 @@
 #include "cib/scheduler/simulate.h"
 #include "fixture_cibedit.h"
 #include "fixture_skip.h"
+#include "sys/child.h"
 #include "sys/clock.h"
 
 #define ON(node, name, value)                                                                      \
@@ -63,7 +64,7 @@ static inline xmlNode *scheduler_start(xmlNode *cib)
 
 	assert_int_equal(close(mkstemp(path)), 0);
 	assert_true(xmlSaveFile(path, cib->doc) > 0);
-	output = cibsimulate_output_of(argv, SCHEDULER_WAIT_MS);
+	output = child_output_of(argv, SCHEDULER_WAIT_MS);
 	next = cibxml_read(path);
 	assert_int_equal(unlink(path), 0);
 	assert_non_null(output);

@@ -2,7 +2,6 @@
 #include "cib/scheduler/drbd.h"
 
 #include "cib/scheduler/score.h"
-#include "cib/scheduler/simulate.h"
 #include "sys/child.h"
 
 enum { CIBDRBD_TIMEOUT_MS = 1000 };
@@ -22,15 +21,8 @@ struct drbd_view {
 static char *cibdrbd_read_status(void)
 {
 	static const char *const argv[] = { "drbdsetup", "status", NULL };
-	const struct child_options options = { .prepare = cibsimulate_prepare_child,
-					       .drop_stderr = true,
-					       .timeout_ms = CIBDRBD_TIMEOUT_MS };
-	char *status;
 
-	if (child_run(argv, &options, &status) == 0)
-		return status;
-	free(status);
-	return NULL;
+	return child_output_of(argv, CIBDRBD_TIMEOUT_MS);
 }
 
 /* Each resource has a paragraph that begins with its name.

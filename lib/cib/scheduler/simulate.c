@@ -3,11 +3,10 @@
 
 #include <stdio.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "sys/child.h"
+#include "cib/programs.h"
 #include "sys/clock.h"
 
 /* A file in memory, which a child inherits. A CIB holds passwords, so none is left on a disk. */
@@ -15,39 +14,6 @@ struct memory_file {
 	int fd;
 	char path[sizeof("/proc/self/fd/-2147483648")];
 };
-
-/* The PATH of a monitoring system often lacks the directory of Pacemaker's tools. */
-void cibsimulate_prepare_child(void)
-{
-	const char *path = getenv("PATH");
-	char *longer;
-
-	if (asprintf(&longer, "%s:/usr/sbin", path != NULL ? path : "/usr/bin:/bin") >= 0) {
-		(void)setenv("PATH", longer, 1);
-		free(longer);
-	}
-}
-
-char *cibsimulate_output_of(const char *const argv[], uint32_t timeout_ms)
-{
-	const struct child_options options = { .prepare = cibsimulate_prepare_child,
-					       .drop_stderr = true,
-					       .timeout_ms = timeout_ms };
-	char *output = NULL;
-
-	if (child_run(argv, &options, &output) == 0)
-		return output;
-	free(output);
-	return NULL;
-}
-
-static void prepare_simulation(void)
-{
-	cibsimulate_prepare_child();
-	/* Simulated events must not appear in the cluster's log. */
-	(void)unsetenv("PCMK_logfile");
-	(void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-}
 
 static struct memory_file cibsimulate_open_file(void)
 {
@@ -61,19 +27,15 @@ static struct memory_file cibsimulate_open_file(void)
  * returns: as child_run(). */
 static int cibsimulate_run(const char *from, const char *to, uint64_t deadline_ms)
 {
-	const char *const argv[] = { "crm_simulate", "--quiet", "--xml-file",	 from, "--run",
-				     "--save-graph", to,	"--save-output", from, NULL };
-	struct child_options options = { .prepare = prepare_simulation, .output_max = 1 };
+	struct cibprograms_call call = { PROGRAM_CRM_SIMULATE,
+					 .args = { "--quiet", "--xml-file", from, "--run",
+						   "--save-graph", to, "--save-output", from } };
 	uint64_t now_ms = clock_now_ms();
-	char *output;
-	int code;
 
 	if (now_ms >= deadline_ms)
 		return CHILD_TIMED_OUT;
-	options.timeout_ms = (uint32_t)(deadline_ms - now_ms);
-	code = child_run(argv, &options, &output);
-	free(output);
-	return code;
+	call.timeout_ms = (uint32_t)(deadline_ms - now_ms);
+	return cibprograms_try(&call);
 }
 
 /* Unlike the printed output, the graph has the same form from Pacemaker 2.0 to 3.0. */

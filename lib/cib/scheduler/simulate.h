@@ -5,10 +5,6 @@
 
 #include "cib/xml.h"
 
-/* For child_options.prepare: let the child find Pacemaker's tools. */
-void cibsimulate_prepare_child(void);
-/* Run a tool in that way. returns: its output, for the caller to free; NULL if it fails. */
-char *cibsimulate_output_of(const char *const argv[], uint32_t timeout_ms);
 /* Run the scheduler once. in: deadline_ms, by clock_now_ms().
  * returns: the transition graph, which the caller frees; or NULL, with a sentence in *failure. */
 xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char **failure);

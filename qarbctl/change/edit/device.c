@@ -191,7 +191,7 @@ void conf_set_arbiters(struct conf *f, char *const *arbiters, uint32_t count)
 
 void conf_name_nodes(struct conf *f)
 {
-	char *rest = LOCAL_ASK("crm_node", "--list") ? local_output : NULL;
+	char *rest = PACEMAKER_ASK(CRM_NODE, "--list") ? local_output : NULL;
 
 	for (char *line; (line = strsep(&rest, "\n")) != NULL;) {
 		uint32_t id = (uint32_t)strtoul(strsep(&line, " "), NULL, 10);

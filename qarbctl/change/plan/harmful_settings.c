@@ -118,8 +118,8 @@ void harmful_settings_print_cold_start(const struct job *job)
 {
 	if (!waits_at_boot(&job->before) || waits_at_boot(&job->after))
 		return;
-	if (!LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=unset", "--name",
-		       "dc-deadtime"))
+	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=unset", "--name",
+			   "dc-deadtime"))
 		return;
 	if (strstr(local_output, "unset") != NULL)
 		(void)puts("note: after a power cut, the first nodes to boot can get quorum, and "

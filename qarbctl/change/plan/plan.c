@@ -148,7 +148,8 @@ static void plan_print_file_warnings(const struct config *c, const struct conf *
 
 	config_warn(&f->items, c, &warnings);
 	end_consensus_warn_of_fencing(&c->policy, &warnings);
-	if (c->policy.end_consensus && LOCAL_ASK("cibadmin", "--query", "--scope", "configuration"))
+	if (c->policy.end_consensus &&
+	    PACEMAKER_ASK(CIBADMIN, "--query", "--scope", "configuration"))
 		operation_timeouts_warn(local_output, timing_detection_ms(&c->policy), &warnings);
 	corosync_conf_show(stdout, "warning: ", &warnings);
 }

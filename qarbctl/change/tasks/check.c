@@ -48,11 +48,16 @@ bool task_identify(const struct job *job)
 /* If Pacemaker is stopped, its saved CIB answers. A node without Pacemaker has neither. */
 static bool has_timeout(const char *property)
 {
-	return (LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=0", "--name",
-			  property) ||
-		LOCAL_ASK("env", "CIB_file=/var/lib/pacemaker/cib/cib.xml", "crm_attribute",
-			  "--query", "--quiet", "--name", property)) &&
-	       strtol(local_output, NULL, 10) != 0;
+	const struct cibprograms_call saved = {
+		PROGRAM_CRM_ATTRIBUTE, .args = { "--query", "--quiet", "--name", property },
+		.cib_file = "/var/lib/pacemaker/cib/cib.xml"
+	};
+
+	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=0", "--name",
+			   property) &&
+	    !local_run_pacemaker(saved, false))
+		return false;
+	return strtol(local_output, NULL, 10) != 0;
 }
 
 /* Pacemaker 3.0.2 renamed the property. */

@@ -17,34 +17,34 @@ static bool maintenance_value_is_true(const char *value)
 
 bool maintenance_has_agents(void)
 {
-	return LOCAL_ASK("cibadmin", "--query", "--xpath",
-			 "//resources//*[@provider='qarb' or @type='fence_qarb']");
+	return PACEMAKER_ASK(CIBADMIN, "--query", "--xpath",
+			     "//resources//*[@provider='qarb' or @type='fence_qarb']");
 }
 
 bool maintenance_is_marked(void)
 {
-	return LOCAL_ASK("crm_attribute", "--query", "--name", MAINTENANCE_MARK);
+	return PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--name", MAINTENANCE_MARK);
 }
 
 bool maintenance_is_ours(void)
 {
 	if (maintenance_is_marked())
 		return true;
-	if (!LOCAL_ASK("crm_attribute", "--query", "--quiet", "--default=off", "--name",
-		       "maintenance-mode"))
+	if (!PACEMAKER_ASK(CRM_ATTRIBUTE, "--query", "--quiet", "--default=off", "--name",
+			   "maintenance-mode"))
 		return false;
 	return !maintenance_value_is_true(local_output);
 }
 
 bool maintenance_on(void)
 {
-	return LOCAL_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--update", "true") &&
-	       LOCAL_RUN("crm_attribute", "--name", "maintenance-mode", "--update", "true") &&
-	       LOCAL_RUN("crm_resource", "--wait", "--timeout=60s");
+	return PACEMAKER_RUN(CRM_ATTRIBUTE, "--name", MAINTENANCE_MARK, "--update", "true") &&
+	       PACEMAKER_RUN(CRM_ATTRIBUTE, "--name", "maintenance-mode", "--update", "true") &&
+	       PACEMAKER_RUN(CRM_RESOURCE, "--wait", "--timeout=60s");
 }
 
 bool maintenance_off(void)
 {
-	return LOCAL_RUN("crm_attribute", "--name", "maintenance-mode", "--delete") &&
-	       LOCAL_RUN("crm_attribute", "--name", MAINTENANCE_MARK, "--delete");
+	return PACEMAKER_RUN(CRM_ATTRIBUTE, "--name", "maintenance-mode", "--delete") &&
+	       PACEMAKER_RUN(CRM_ATTRIBUTE, "--name", MAINTENANCE_MARK, "--delete");
 }
