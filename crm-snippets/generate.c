@@ -10,6 +10,20 @@
 
 /* ---- applying a change to the CIB atomically ---- */
 
+static const char *without_feature_set(const char *text)
+{
+	xmlNode *patch = cibxml_parse(text);
+	xmlNode *cib = dom_find_with(patch, "crm_feature_set", "3.1.0");
+	xmlBuffer *buffer = xmlBufferCreate();
+
+	if (cib != NULL && xmlUnsetProp(cib, dom_text("crm_feature_set")) == 0 &&
+	    xmlNodeDump(buffer, patch->doc, patch, 0, 1) >= 0)
+		text = text_make("%s\n", (const char *)xmlBufferContent(buffer));
+	xmlBufferFree(buffer);
+	cibxml_free(patch);
+	return text;
+}
+
 /* returns: the XML patch from old to next. in: versioned, it fits only this version of the CIB.
  * Uses crm_diff, because since 2.1.9 libcrmcommon can only compare XML that it parsed itself. */
 static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
@@ -20,9 +34,8 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 	long long epoch = cibvalue_number(cibxml_attribute(old, "epoch"), 0);
 	/* If a CIB has no feature set, crm_diff prints the whole CIB, which cibadmin may reject. So
 	 * add one for the comparison, and remove it from the patch. */
-	static const char version[] = " crm_feature_set=\"3.1.0\"";
 	bool lent = cibxml_attribute(old, "crm_feature_set") == NULL;
-	const char *text, *mark;
+	const char *text;
 	int rc;
 
 	/* The CIB manager accepts a patch only if it increases the version. */
@@ -40,10 +53,7 @@ static const char *apply_patch(xmlNode *old, xmlNode *next, bool versioned)
 	/* Like diff, crm_diff exits with 1 if there is a difference. */
 	if (rc == CRM_EX_OK || text[0] == 0)
 		crm_end(COMMAND_FAILED, "crm_diff did not print a patch");
-	mark = lent ? strstr(text, version) : NULL;
-	if (mark != NULL)
-		return text_make("%.*s%s", (int)(mark - text), text, mark + strlen(version));
-	return text;
+	return lent ? without_feature_set(text) : text;
 }
 
 /* in: cib, a file, or NULL for the live CIB; flags, RUNNER_CHANGES unless it is a copy; what, the

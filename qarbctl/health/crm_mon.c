@@ -1,47 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "qarbctl/health/crm_mon.h"
 
-#include <libxml/parser.h>
 #include <libxml/xpathInternals.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-#include "qarbctl/shared/crmcheck.h"
-#include "sys/clock.h"
-
-/* returns: the state of the cluster, or NULL. It is kept for the next calls in this ring. */
-static xmlDoc *read_state(const struct health *h)
-{
-	static xmlDoc *state;
-	static uint64_t keep_until_ms;
-	static struct ring_id ring;
-	char *text;
-
-	if (clock_now_ms() < keep_until_ms && ring_same(&ring, &h->s->arb.view.ring))
-		return state;
-	ring = h->s->arb.view.ring;
-	xmlFreeDoc(state);
-	state = NULL;
-	text = crmcheck_state(health_wait_ms(h));
-	if (text != NULL)
-		state = xmlReadMemory(text, (int)strlen(text), NULL, NULL,
-				      XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	free(text);
-	keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
-	return state;
-}
-
 xmlXPathContext *crm_mon_open(struct health *h)
 {
 	xmlXPathContext *x;
-	xmlDoc *state;
+	const xmlNode *state;
 
 	/* If the CIB manager hangs, wait for it only once. */
 	if (health_cib(h) == NULL)
 		return NULL;
-	state = read_state(h);
-	x = state != NULL ? xmlXPathNewContext(state) : NULL;
+	state = health_crm_mon(h);
+	x = state != NULL ? xmlXPathNewContext(state->doc) : NULL;
 	if (x == NULL)
 		health_raise_unchecked(h, "crm_mon has failed");
 	return x;

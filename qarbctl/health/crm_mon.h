@@ -25,4 +25,9 @@ xmlNode *crm_mon_root(const xmlXPathContext *x);
 /* returns: the elements that a path selects, for the caller to free.  out: count. */
 xmlXPathObject *crm_mon_select(xmlXPathContext *x, const char *path, int *count);
 
+/* returns: the XML of crm_mon, or NULL. It is valid until the next call. */
+const xmlNode *health_crm_mon(const struct health *h);
+/* returns: the root element of the last health_cib(), or NULL. */
+const xmlNode *health_cib_root(void);
+
 #endif

@@ -2,6 +2,8 @@
 /* When the detectors may ask Pacemaker, for how long, and the CIB that they share. */
 #include <stdlib.h>
 
+#include "cib/scheduler/simulate.h"
+#include "qarbctl/health/crm_mon.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/quorumstate.h"
@@ -46,27 +48,55 @@ void health_raise_unchecked(struct health *h, const char *why)
 		PROBLEM_RAISE(h, CIB_UNCHECKED, .detail = why);
 }
 
-/* Whether cibadmin has used up its time in the last call. */
-static bool cib_hangs;
+/* The XML that one of Pacemaker's programs has printed. It is kept for the next calls in a ring. */
+struct kept_answer {
+	char *text; /* this and root are NULL if the program has failed */
+	xmlNode *root;
+	bool hangs; /* the program has used up its time */
+	uint64_t keep_until_ms;
+	struct ring_id ring;
+};
+
+static struct kept_answer cib, state;
+
+static void renew(const struct health *h, struct kept_answer *a, char *(*ask)(uint32_t timeout_ms))
+{
+	uint64_t now_ms = clock_now_ms();
+
+	if (now_ms < a->keep_until_ms && ring_same(&a->ring, &h->s->arb.view.ring))
+		return;
+	free(a->text);
+	cibxml_free(a->root);
+	a->ring = h->s->arb.view.ring;
+	a->text = ask(health_wait_ms(h));
+	a->root = a->text != NULL ? cibxml_parse(a->text) : NULL;
+	a->hangs = a->text == NULL && clock_now_ms() >= now_ms + health_wait_ms(h);
+	a->keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
+}
 
 const char *health_cib(const struct health *h)
 {
-	static char *cib;
-	static uint64_t keep_until_ms;
-	static struct ring_id ring;
-	uint64_t now_ms = clock_now_ms();
+	renew(h, &cib, crmcheck_cib);
+	return cib.text;
+}
 
-	if (now_ms >= keep_until_ms || !ring_same(&ring, &h->s->arb.view.ring)) {
-		ring = h->s->arb.view.ring;
-		free(cib);
-		cib = crmcheck_cib(health_wait_ms(h));
-		cib_hangs = cib == NULL && clock_now_ms() >= now_ms + health_wait_ms(h);
-		keep_until_ms = clock_now_ms() + HEALTH_KEEP_MS;
-	}
-	return cib;
+const xmlNode *health_cib_root(void)
+{
+	return cib.root;
+}
+
+uint64_t health_cib_digest(void)
+{
+	return cib.text != NULL ? cibsimulate_digest_cib(cib.text, cib.root) : 0;
 }
 
 bool health_cib_hangs(void)
 {
-	return cib_hangs;
+	return cib.hangs;
+}
+
+const xmlNode *health_crm_mon(const struct health *h)
+{
+	renew(h, &state, crmcheck_state);
+	return state.root;
 }

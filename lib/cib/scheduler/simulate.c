@@ -85,15 +85,22 @@ void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state)
 	}
 }
 
-/* This is FNV-1a. A rule with a date can change its result at any time, so it counts each minute
- * as a change. */
+/* This is FNV-1a. */
 uint64_t cibsimulate_digest(const char *text)
 {
 	uint64_t digest = 0xcbf29ce484222325U;
 
-	if (strstr(text, "<date_expression") != NULL)
-		digest ^= (uint64_t)time(NULL) / 60;
 	for (; *text != 0; text++)
 		digest = (digest ^ (uint8_t)*text) * 0x100000001b3U;
 	return digest | 1;
+}
+
+/* A rule with a date can change its result at any time, so each minute counts as a change. */
+uint64_t cibsimulate_digest_cib(const char *text, const xmlNode *cib)
+{
+	const xmlNode *all = cibxml_child(cib, "configuration"), *n = all;
+
+	while (n != NULL && !cibxml_is(n, "date_expression"))
+		n = cibxml_walk(all, n);
+	return cibsimulate_digest(text) + (n != NULL ? 2 * ((uint64_t)time(NULL) / 60) : 0);
 }

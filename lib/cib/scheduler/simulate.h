@@ -13,7 +13,9 @@ xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char *
 void cibsimulate_set_state(xmlNode *state, bool up);
 /* Choose another DC if this node is the DC. crm_simulate holds no election. */
 void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state);
-/* returns: a number that changes when the scheduler's answer for this CIB may change; never 0. */
+/* returns: a hash of the text; never 0. */
 uint64_t cibsimulate_digest(const char *text);
+/* returns: a number that changes when the scheduler's answer for this CIB may change; never 0. */
+uint64_t cibsimulate_digest_cib(const char *text, const xmlNode *cib);
 
 #endif

@@ -3,7 +3,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "cib/scheduler/simulate.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "qarbctl/shared/ctl.h"
@@ -50,10 +49,10 @@ static void check_watchdogs(struct health *h)
 }
 
 /* returns: a number that changes with the CIB and with the files that qarb-crm reads. */
-static uint64_t digest_inputs(const char *cib)
+static uint64_t digest_inputs(void)
 {
 	static const char *const files[] = { CTL_CONFIG, "/etc/default/sbd", "/etc/sysconfig/sbd" };
-	uint64_t digest = cibsimulate_digest(cib);
+	uint64_t digest = health_cib_digest();
 	struct stat st;
 
 	for (size_t i = 0; i < ARRAY_SIZE(files); i++)
@@ -67,7 +66,7 @@ static void renew_check(const struct health *h, struct crmcheck *check)
 {
 	static uint64_t checked;
 	const char *cib = health_cib(h);
-	uint64_t digest = cib != NULL ? digest_inputs(cib) : 0;
+	uint64_t digest = cib != NULL ? digest_inputs() : 0;
 
 	/* If the CIB manager hangs, wait for it only once. */
 	if (health_cib_hangs())

@@ -61,7 +61,7 @@ static void ask_about_each(struct cibloss_cluster *cluster, const struct members
 
 static void renew_answers(const struct health *h, const char *cib, const struct members *nodes)
 {
-	uint64_t digest = cibsimulate_digest(cib) + ban_missing(h, NULL);
+	uint64_t digest = health_cib_digest() + ban_missing(h, NULL);
 	uint64_t drbd_digest;
 	bool same_question = digest == answers.digest && members_same(nodes, &answers.asked) &&
 			     clock_now_ms() < answers.until_ms;

@@ -2,6 +2,7 @@
 /* Finds a member whose Pacemaker hangs. */
 #include "cib/fencing/fences_first.h"
 #include "cib/xml.h"
+#include "qarbctl/health/crm_mon.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/shared/crmcheck.h"
 #include "sys/clock.h"
@@ -20,14 +21,12 @@ static uint64_t first_hung(const char *const names[NODES_MAX], uint64_t nodes)
 
 static bool may_ask(const struct health *h)
 {
-	const char *text = health_cib(h);
-	xmlNode *cib = text != NULL ? cibxml_parse(text) : NULL;
+	const xmlNode *cib = health_cib(h) != NULL ? health_cib_root() : NULL;
 	const xmlNode *configuration = cibxml_child(cib, "configuration");
 	xmlHashTable *ids = cibxml_index(configuration);
 	bool may = cib != NULL && !fences_first_has_diskless_sbd(ids, configuration);
 
 	xmlHashFree(ids, NULL);
-	cibxml_free(cib);
 	return may;
 }
 

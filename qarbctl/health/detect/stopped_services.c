@@ -2,7 +2,6 @@
 /* Finds the services that run nowhere. No other problem may hide one, so this detector needs only
  * Pacemaker and quorum: neither qarbd nor its fence bridge. */
 #include "cib/stopped.h"
-#include "cib/scheduler/simulate.h"
 #include "qarbctl/health/crm_mon.h"
 #include "qarbctl/health/scheduler.h"
 #include "sys/clock.h"
@@ -28,7 +27,7 @@ static struct {
 
 static void renew_answer(const char *cib)
 {
-	uint64_t digest = cibsimulate_digest(cib);
+	uint64_t digest = health_cib_digest();
 	struct cibloss_cluster cluster;
 
 	if (digest == asked.digest && clock_now_ms() < asked.until_ms)
