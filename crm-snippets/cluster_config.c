@@ -6,6 +6,7 @@
 
 #include "base/number.h"
 #include "cib/property.h"
+#include "cib/services.h"
 
 bool cluster_same_name(const char *a, const char *b)
 {
@@ -131,7 +132,7 @@ void cluster_load(struct cluster_config *cfg)
 	for (xmlNode *x = cfg->resources; x != NULL; x = cibxml_walk(cfg->resources, x)) {
 		cfg->primitive_count += cibxml_is(x, "primitive");
 		if (x->parent != cfg->resources || cluster_resource(cfg, cibxml_id(x)) != x ||
-		    !cluster_is_service(cfg, x))
+		    !cluster_has_service(cfg, x))
 			continue;
 		*ARRAY_APPEND(cfg->service) = x;
 		cfg->has_promotable |= cluster_is_promotable(cfg, x);
@@ -239,12 +240,10 @@ bool cluster_is_workload(const struct cluster_config *cfg, const xmlNode *rsc)
 	       cluster_agent_has(cfg, rsc, "type", "workload");
 }
 
-bool cluster_is_service(const struct cluster_config *cfg, xmlNode *rsc)
+bool cluster_has_service(const struct cluster_config *cfg, xmlNode *rsc)
 {
-	if (cibxml_is(rsc, "bundle"))
-		return true;
-	for (DOM_EACH(x, rsc, "primitive"))
-		if (!cluster_is_workload(cfg, x) && !cluster_agent_has(cfg, x, "class", "stonith"))
+	for (const xmlNode *x = rsc; x != NULL; x = cibxml_walk(rsc, x))
+		if (cibservices_is_service(cfg->by_id, x))
 			return true;
 	return false;
 }

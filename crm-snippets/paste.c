@@ -62,7 +62,7 @@ static const char *first_operation(const struct cluster_config *cfg, const xmlNo
 	(void)trial_step(cfg, cibxml_copy(cib), &s);
 	trial_step_free(&s);
 	for (ARRAY_EACH(op, s.operation))
-		if (op->primitive == NULL || cluster_is_service(cfg, op->primitive))
+		if (op->primitive == NULL || cluster_has_service(cfg, op->primitive))
 			return text_make("would %s", transition_text(op));
 	return NULL;
 }

@@ -153,7 +153,7 @@ static bool brings_service(const struct failback *b, const struct operation *op)
 	    !text_is_one_of(op->task, "start", "promote", "migrate_from"))
 		return false;
 	return cluster_outermost(op->primitive) == b->xml ||
-	       cluster_is_service(b->cfg, op->primitive);
+	       cluster_has_service(b->cfg, op->primitive);
 }
 
 /* A failed migration is not counted, and Pacemaker goes on with an ordinary start. */

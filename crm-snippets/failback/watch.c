@@ -168,7 +168,7 @@ static const char *others_text(const struct failback_watch *w)
 	const char *names = "";
 
 	for (DOM_EACH(x, w->b->cfg->resources, "primitive"))
-		if (cluster_outermost(x) != w->b->xml && cluster_is_service(w->b->cfg, x) &&
+		if (cluster_outermost(x) != w->b->xml && cluster_has_service(w->b->cfg, x) &&
 		    is_affected(w, x))
 			names = text_join(names, ", ", cibxml_id(x));
 	return names[0] != 0 ? text_make(", including %s", names) : "";

@@ -37,7 +37,7 @@ void infinity_check_service(struct cluster_config *cfg, xmlNode *rsc, struct fin
 	const char *id = cibxml_id(rsc), *only = only_node(cfg, rsc), *other;
 	const struct finding *x;
 
-	if (only == NULL || !cluster_is_service(cfg, rsc))
+	if (only == NULL || !cluster_has_service(cfg, rsc))
 		return;
 	finding_add(out, SEVERITY_ERROR, NULL, "%s may run only on %s, so it cannot fail over", id,
 		    only);

@@ -186,7 +186,7 @@ struct place *simulate_places(const struct cluster_config *cfg, xmlNode *root)
 		top = cluster_outermost(primitive);
 		*ARRAY_APPEND(all) = (struct place){
 			.primitive = primitive,
-			.service = cluster_is_service(cfg, top) ? cibxml_id(top) : "",
+			.service = cluster_has_service(cfg, top) ? cibxml_id(top) : "",
 			.node = text_copy(node),
 			.pending = text_copy(pending_of(cfg, shown, node)),
 			.promoted = cluster_is_promoted(cibxml_attribute(shown, "role")),

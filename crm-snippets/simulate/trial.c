@@ -37,7 +37,7 @@ static void play_operation(const struct cluster_config *cfg, xmlNode *cib,
 
 	cibgraph_record(cib, op->xml);
 	*ARRAY_APPEND(s->operation) = *op;
-	if (service != NULL && transition_interrupts(op) && cluster_is_service(cfg, service) &&
+	if (service != NULL && transition_interrupts(op) && cluster_has_service(cfg, service) &&
 	    !dom_list_has(s->interrupted, service))
 		*ARRAY_APPEND(s->interrupted) = service;
 }

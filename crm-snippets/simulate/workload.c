@@ -45,7 +45,7 @@ static struct resource_bond bond_of(const struct cluster_config *cfg, const char
 	struct resource_bond b = { .agent = agent, .monitored = is_monitored(cfg, agent) };
 	struct colocation *all;
 
-	if (cibxml_is(agent->parent, "group") && cluster_is_service(cfg, agent->parent)) {
+	if (cibxml_is(agent->parent, "group") && cluster_has_service(cfg, agent->parent)) {
 		b.service = cluster_outermost(agent);
 		b.kind = BOND_FIRM;
 		return b;
@@ -56,7 +56,7 @@ static struct resource_bond bond_of(const struct cluster_config *cfg, const char
 				      : c->score < SCORE_INFINITY ? BOND_FINITE
 								  : BOND_FIRM;
 
-		if (c->score <= 0 || kind <= b.kind || !cluster_is_service(cfg, c->with))
+		if (c->score <= 0 || kind <= b.kind || !cluster_has_service(cfg, c->with))
 			continue;
 		b.service = c->with;
 		b.kind = kind;

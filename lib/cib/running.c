@@ -17,16 +17,6 @@ bool cibrunning_is_member(const xmlNode *state)
 	       (cibvalue_truth(since) == 1 || cibvalue_number(since, 0) > 0);
 }
 
-bool cibrunning_is_listed(const struct cibrunning *a, const xmlNode *rsc)
-{
-	const xmlNode *agent = cibxml_agent(a->c.ids, rsc);
-
-	if (cibxml_is(rsc, "bundle"))
-		return cibxml_child(rsc, "primitive") == NULL;
-	return cibxml_is(rsc, "primitive") && !cibxml_has(agent, "class", "stonith") &&
-	       !cibxml_has(agent, "provider", "qarb");
-}
-
 static bool is_pending(const xmlNode *history, enum role role)
 {
 	const char *operation = role == ROLE_PROMOTED ? "promote" : "start";
@@ -46,7 +36,7 @@ static void cibrunning_add_node(struct cibrunning *a, uint32_t host_id, const xm
 		bool failed = false;
 
 		i.rsc = cibservices_resource(&a->c, cibxml_id(history), guest);
-		if (!cibrunning_is_listed(a, i.rsc))
+		if (!cibservices_is_service(a->c.ids, i.rsc))
 			continue;
 		i.role = cibservices_role(&a->c, i.rsc, history, &failed);
 		if (i.role != ROLE_STARTED && i.role != ROLE_PROMOTED)

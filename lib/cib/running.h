@@ -42,7 +42,5 @@ uint32_t cibrunning_node_id(const xmlNode *state);
 /* Has a start of the primitive failed on this node, without a successful one since? */
 bool cibrunning_start_failed(const struct cibservices_cluster *c, const xmlNode *state,
 			     const xmlNode *rsc);
-/* Would its instances be in the list?  in: rsc, any element or NULL. */
-bool cibrunning_is_listed(const struct cibrunning *a, const xmlNode *rsc);
 
 #endif

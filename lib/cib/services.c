@@ -48,17 +48,24 @@ static enum role bundle_role(const struct cibservices_cluster *c, const xmlNode 
 	return ROLE_UNKNOWN;
 }
 
-/* in: rsc, any element. returns: the role in which it counts as a service, or ROLE_UNKNOWN. */
+bool cibservices_is_service(xmlHashTable *ids, const xmlNode *rsc)
+{
+	const xmlNode *agent = cibxml_agent(ids, rsc);
+
+	if (cibxml_is(rsc, "bundle"))
+		return cibxml_child(rsc, "primitive") == NULL;
+	return cibxml_is(rsc, "primitive") && !cibxml_has(agent, "class", "stonith") &&
+	       !cibxml_has(agent, "provider", "qarb");
+}
+
 enum role cibservices_service_role(const struct cibservices_cluster *c, const xmlNode *rsc)
 {
-	const xmlNode *agent = cibxml_agent(c->ids, rsc), *top = rsc->parent;
+	const xmlNode *top = rsc->parent;
 
-	if (cibxml_is(rsc, "bundle") && cibxml_child(rsc, "primitive") == NULL)
+	if (!cibservices_is_service(c->ids, rsc))
+		return ROLE_UNKNOWN;
+	if (cibxml_is(rsc, "bundle"))
 		return bundle_role(c, rsc);
-	if (!cibxml_is(rsc, "primitive"))
-		return ROLE_UNKNOWN;
-	if (cibxml_has(agent, "class", "stonith") || cibxml_has(agent, "provider", "qarb"))
-		return ROLE_UNKNOWN;
 	if (cibxml_is(top, "group"))
 		top = top->parent;
 	if (cibxml_is(top, "resources"))

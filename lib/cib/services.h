@@ -32,6 +32,11 @@ enum role { ROLE_UNKNOWN = 0, ROLE_STOPPED, ROLE_STARTED, ROLE_PROMOTED, ROLE_FA
 const char *cibservices_meta(const struct cibservices_cluster *c, const xmlNode *rsc,
 			     const char *name);
 const xmlNode *cibservices_container(const xmlNode *bundle);
+/* A service is a primitive, or a bundle without one. Fence devices and qarb's own agents are none.
+ * in: rsc, any element or NULL. */
+bool cibservices_is_service(xmlHashTable *ids, const xmlNode *rsc);
+/* returns: the role in which a service is missing on some nodes, so that it matters which node is
+ * lost. ROLE_UNKNOWN for a clone that runs everywhere, and for any element that is no service. */
 enum role cibservices_service_role(const struct cibservices_cluster *c, const xmlNode *rsc);
 const xmlNode *cibservices_clone_of(const xmlNode *rsc);
 const xmlNode *cibservices_resource(const struct cibservices_cluster *c, const char *id,

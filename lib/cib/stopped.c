@@ -139,7 +139,8 @@ static void cibstopped_add(struct cibstopped *d, const struct cibrunning *live, 
 	d->resource = r;
 	r += d->count++;
 	*r = (struct cibstopped_resource){ .role = wanted_role(&live->c, rsc), .kind = kind };
-	r->pinned = !cibrunning_is_listed(live, rsc) || cibobstacle_is_pinned(&live->c, rsc);
+	r->pinned = !cibservices_is_service(live->c.ids, rsc) ||
+		    cibobstacle_is_pinned(&live->c, rsc);
 	(void)snprintf(r->id, sizeof(r->id), "%s", cibxml_id(rsc));
 }
 
@@ -164,7 +165,7 @@ static void cibstopped_check_all(struct cibloss_cluster *l, struct trials *t, en
 	const xmlNode *resources = cibxml_child(l->live.c.configuration, "resources");
 
 	for (const xmlNode *n = resources; n != NULL; n = cibxml_walk(resources, n)) {
-		bool listed = cibrunning_is_listed(&l->live, n);
+		bool listed = cibservices_is_service(l->live.c.ids, n);
 		/* The lists of instances leave out qarb's own agents, so only a failed start shows.
 		 */
 		bool own = !listed && cibxml_is(n, "primitive") && !cibdevice_is(l->live.c.ids, n);
