@@ -115,14 +115,17 @@ static bool add_attributes_of_peers(xmlNode *state)
 bool trial_step(const struct cluster_config *cfg, xmlNode *cib, struct trial_step *s)
 {
 	xmlNode *state = state_of(cfg, cib, s);
+	struct cibservices_cluster c;
 	bool settled;
 
+	cibservices_open(&c, cib);
 	if (state != NULL && s->event == TRIAL_LOST)
-		cibsimulate_replace_dc(cib, state);
-	if (state != NULL && s->event == TRIAL_TAKEN_OVER)
+		cibsimulate_lose_node(&c, cib, state);
+	else if (state != NULL && s->event == TRIAL_TAKEN_OVER)
 		forbid_promotion(cfg, state);
 	else if (state != NULL)
 		cibsimulate_set_state(state, s->event == TRIAL_RETURNS);
+	cibservices_close(&c);
 	settled = settle(cfg, cib, s);
 	if (state != NULL && s->event == TRIAL_RETURNS && add_attributes_of_peers(state))
 		settled = settle(cfg, cib, s);

@@ -296,7 +296,7 @@ static void node_states_may_hold_times(void **state)
 	edit(cib->doc, "//node_state", "crmd=1798292799");
 	cibrunning_open(&a, cib);
 	assert_int_equal(cibrunning_count(&a, cibxml_find(a.c.ids, "db"), ROLE_STARTED), 2);
-	cibsimulate_replace_dc(cib, cibxml_child(a.c.status, "node_state"));
+	cibsimulate_lose_node(&a.c, cib, cibxml_child(a.c.status, "node_state"));
 	assert_string_equal(cibxml_attribute(cib, "dc-uuid"), "2");
 	cibrunning_close(&a);
 }

@@ -63,23 +63,6 @@ uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id)
 	return digest;
 }
 
-/* Guest nodes die with their host. A remote node only loses its connection. */
-static void cibloss_fence(const struct cibservices_cluster *c, xmlNode *cib, xmlNode *state)
-{
-	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
-		char name[CIBSERVICES_ID_SIZE];
-		bool failed = false;
-		const xmlNode *rsc = cibservices_resource(c, cibxml_id(history), name);
-		xmlNode *guest = cibservices_child_with(c->status, "node_state", "uname", name);
-
-		if (guest != NULL && guest != state &&
-		    cibservices_role(c, rsc, history, &failed) != ROLE_STOPPED)
-			cibsimulate_set_state(guest, false);
-	}
-	cibsimulate_set_state(state, false);
-	cibsimulate_replace_dc(cib, state);
-}
-
 /* returns: the CIB right after the loss, which the caller frees. */
 static xmlNode *cibloss_after(const struct cibloss_cluster *l, const struct cibloss_question *q)
 {
@@ -89,7 +72,7 @@ static xmlNode *cibloss_after(const struct cibloss_cluster *l, const struct cibl
 	cibservices_open(&c, cib);
 	for (CIBXML_EACH(state, c.status, "node_state"))
 		if (members_contain(&q->nodes, cibrunning_node_id(state)))
-			cibloss_fence(&c, cib, state);
+			cibsimulate_lose_node(&c, cib, state);
 	cibscore_correct(&l->live, &c, q->copies);
 	cibservices_close(&c);
 	return cib;

@@ -72,7 +72,8 @@ void cibsimulate_set_state(xmlNode *state, bool up)
 	cibxml_set(state, "expected", up ? "member" : "down");
 }
 
-void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state)
+/* crm_simulate holds no election. */
+static void replace_dc(xmlNode *cib, const xmlNode *state)
 {
 	if (!cibxml_has(cib, "dc-uuid", cibxml_id(state)))
 		return;
@@ -83,6 +84,23 @@ void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state)
 			return;
 		}
 	}
+}
+
+/* Guest nodes die with their host. A remote node only loses its connection. */
+void cibsimulate_lose_node(const struct cibservices_cluster *c, xmlNode *cib, xmlNode *state)
+{
+	for (CIBXML_EACH(history, cibservices_histories(state), "lrm_resource")) {
+		char name[CIBSERVICES_ID_SIZE];
+		bool failed = false;
+		const xmlNode *rsc = cibservices_resource(c, cibxml_id(history), name);
+		xmlNode *guest = cibservices_child_with(c->status, "node_state", "uname", name);
+
+		if (guest != NULL && guest != state &&
+		    cibservices_role(c, rsc, history, &failed) != ROLE_STOPPED)
+			cibsimulate_set_state(guest, false);
+	}
+	cibsimulate_set_state(state, false);
+	replace_dc(cib, state);
 }
 
 /* This is FNV-1a. */

@@ -3,7 +3,7 @@
 #ifndef QARB_CIB_SCHEDULER_SIMULATE_H
 #define QARB_CIB_SCHEDULER_SIMULATE_H
 
-#include "cib/xml.h"
+#include "cib/services.h"
 
 /* Run the scheduler once. in: deadline_ms, by clock_now_ms().
  * returns: the transition graph, which the caller frees; or NULL, with a sentence in *failure. */
@@ -11,8 +11,8 @@ xmlNode *cibsimulate_plan(const xmlNode *cib, uint64_t deadline_ms, const char *
 
 /* Mark a node as just returned or as safely down. In both cases nothing runs on it. */
 void cibsimulate_set_state(xmlNode *state, bool up);
-/* Choose another DC if this node is the DC. crm_simulate holds no election. */
-void cibsimulate_replace_dc(xmlNode *cib, const xmlNode *state);
+/* Mark a node and its guests as fenced, and choose another DC.  in: c, opened on this CIB. */
+void cibsimulate_lose_node(const struct cibservices_cluster *c, xmlNode *cib, xmlNode *state);
 /* returns: a hash of the text; never 0. */
 uint64_t cibsimulate_digest(const char *text);
 /* returns: a number that changes when the scheduler's answer for this CIB may change; never 0. */
