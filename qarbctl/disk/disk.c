@@ -262,15 +262,3 @@ int disk_load(struct disk_device *dev, const char *word)
 	return command_refuse(COMMAND_FAILED, "%s: truncated: %llu bytes, a quorum disk has %d",
 			      device, (unsigned long long)facts.size, HEADWIRE_DISK_SIZE);
 }
-
-int disk_main(int argc, char **argv)
-{
-	static const struct command_choice choices[] = {
-		{ "init", disk_init_main },	{ "list", disk_list_main },
-		{ "dump", disk_dump_main },	{ "probe", disk_probe_main },
-		{ "repair", disk_repair_main }, { "accept", disk_accept_main },
-		{ "test", disk_test_main },	{ NULL, NULL },
-	};
-
-	return command_choose(choices, "disk", disk_help, argc, argv);
-}

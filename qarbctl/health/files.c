@@ -6,6 +6,8 @@
 
 #include "cib/fencing/fences_first.h"
 #include "cib/scheduler/score.h"
+#include "client/peer.h"
+#include "qarbctl/health/health.h"
 #include "qarbctl/shared/ctl.h"
 
 static bool is_read, scores_are_read;
@@ -65,4 +67,11 @@ bool health_pacemaker_keeps_scores(void)
 void health_file_forget(void)
 {
 	is_read = scores_are_read = false;
+}
+
+bool health_fencer_runs(void)
+{
+	int32_t pid;
+
+	return peer_find("stonith-ng", &pid) == RC_OK;
 }

@@ -5,31 +5,11 @@
 #include <unistd.h>
 
 #include "qarbctl/health/services.h"
-#include "qarbctl/health/winner.h"
 #include "qarbctl/shared/ctl.h"
 
-enum { NAMES_WIDTH = 100, PROBLEMS_SHOWN = 4 };
+enum { PROBLEMS_SHOWN = 4 };
 /* The numbers of ECMA-48. */
 enum colour { PLAIN = 0, RED = 31, GREEN = 32, YELLOW = 33 };
-
-const char *health_names(const struct health *h, uint64_t set, bool arbiters, const char *last)
-{
-	uint32_t count = arbiters ? h->s->arb.arbiter_count : h->s->node_count;
-	const char *text = "";
-
-	for (set &= count < 64 ? slot_bit(count) - 1 : UINT64_MAX; set != 0; set &= set - 1) {
-		uint8_t i = slot_first(set);
-		const char *name = arbiters ? h->s->disk[i].name : h->node[i].name;
-		int left = __builtin_popcountll(set);
-
-		if (text[0] != 0 && left == 1)
-			return text_make("%s %s %s", text, last, name);
-		if (strlen(text) > NAMES_WIDTH)
-			return text_make("%s %s %d more", text, last, left);
-		text = text[0] != 0 ? text_make("%s, %s", text, name) : name;
-	}
-	return text;
-}
 
 /* Print a cell. Its padding is left to the next cell, so that no line ends with blanks. */
 static void print_cell(enum colour colour, size_t width, const char *text)
@@ -101,44 +81,6 @@ void health_print_table(const struct health *h, uint32_t rows)
 		print_row(h, i, width, runs_width);
 	if (rows < h->s->node_count)
 		(void)printf("and %u more: see 'qarbctl health'\n", h->s->node_count - rows);
-}
-
-/* Until the times have followed a path that turns slow, its node looks cut off or without a vote.
- * A loss counts from the start of the last complete round, so it can last for two slow rounds. */
-static bool may_be_only_slow(const struct health *h, const struct health_node *n)
-{
-	const struct policy *p = &h->s->arb.policy;
-
-	FOR_EACH_SLOT (k, n->lost)
-		if (n->lost_ms[k] < 2 * (uint64_t)p->slow_max_ms)
-			return true;
-	return n->lost == 0 && health_is_slow(h, n);
-}
-
-/* Two nodes can split in only one way, so its winner can be named. */
-const struct health_node *health_predict_winner(const struct health *h)
-{
-	const struct health_node *n[2];
-	struct predict_split s = { .count = 2 };
-	struct predict_result r;
-
-	if (!h->s->arb.quorate || h->voids != VOIDS_NOTHING)
-		return NULL;
-	if (__builtin_popcountll(h->members) != 2)
-		return NULL;
-	FOR_EACH_SLOT (i, h->members & ~h->voters)
-		if (may_be_only_slow(h, &h->node[i]))
-			return NULL;
-	n[0] = &h->node[slot_first(h->members)];
-	n[1] = &h->node[slot_next(h->members, slot_first(h->members))];
-	for (size_t i = 0; i < ARRAY_SIZE(n); i++)
-		(void)members_add(&s.part[i], n[i]->node_id);
-	return health_predict(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
-}
-
-const struct health_node *health_winner(const struct health *h)
-{
-	return h->survives_split ? health_predict_winner(h) : NULL;
 }
 
 static const char *split_text(const struct health *h)

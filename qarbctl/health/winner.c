@@ -36,3 +36,41 @@ bool health_predict(const struct health *h, struct predict_split *s, struct pred
 	predict_run(s, r);
 	return true;
 }
+
+/* Until the times have followed a path that turns slow, its node looks cut off or without a vote.
+ * A loss counts from the start of the last complete round, so it can last for two slow rounds. */
+static bool may_be_only_slow(const struct health *h, const struct health_node *n)
+{
+	const struct policy *p = &h->s->arb.policy;
+
+	FOR_EACH_SLOT (k, n->lost)
+		if (n->lost_ms[k] < 2 * (uint64_t)p->slow_max_ms)
+			return true;
+	return n->lost == 0 && health_is_slow(h, n);
+}
+
+/* Two nodes can split in only one way, so its winner can be named. */
+const struct health_node *health_predict_winner(const struct health *h)
+{
+	const struct health_node *n[2];
+	struct predict_split s = { .count = 2 };
+	struct predict_result r;
+
+	if (!h->s->arb.quorate || h->voids != VOIDS_NOTHING)
+		return NULL;
+	if (__builtin_popcountll(h->members) != 2)
+		return NULL;
+	FOR_EACH_SLOT (i, h->members & ~h->voters)
+		if (may_be_only_slow(h, &h->node[i]))
+			return NULL;
+	n[0] = &h->node[slot_first(h->members)];
+	n[1] = &h->node[slot_next(h->members, slot_first(h->members))];
+	for (size_t i = 0; i < ARRAY_SIZE(n); i++)
+		(void)members_add(&s.part[i], n[i]->node_id);
+	return health_predict(h, &s, &r) && r.winner < ARRAY_SIZE(n) ? n[r.winner] : NULL;
+}
+
+const struct health_node *health_winner(const struct health *h)
+{
+	return h->survives_split ? health_predict_winner(h) : NULL;
+}

@@ -25,9 +25,5 @@ void status_prometheus(const struct health *h);
 
 void why_print(const struct ipc_response *r);
 void why_emit(const struct ipc_response *r, enum command_form form);
-/* returns: the votes of the fit nodes of a partition. */
-uint64_t why_fit_votes(const struct decision_status *n, const struct decision_view *v);
-/* returns: why a partition was not ranked, or "" if it was. */
-const char *why_not_ranked(const struct decision_status *n, const struct decision_view *v);
 
 #endif

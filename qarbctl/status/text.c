@@ -332,3 +332,29 @@ const char *status_hang_text(const struct ipc_status *s, const struct evict_item
 		return text_make("could not be fenced yet: %s", t->text);
 	return "is being fenced";
 }
+
+uint64_t status_fit_votes(const struct decision_status *n, const struct decision_view *v)
+{
+	uint64_t votes = 0;
+
+	for (uint32_t i = 0; i < NODES_MAX; i++)
+		if ((v->set & n->fit & slot_bit(i)) != 0)
+			votes += n->votes[i];
+	return votes;
+}
+
+const char *status_not_ranked(const struct decision_status *n, const struct decision_view *v)
+{
+	if (v->set == 0)
+		return "none of its members is live and available";
+	if (v->superseded)
+		return "some of its members have joined a newer membership";
+	if (v->cold)
+		return status_reason(REASON_COLD_START);
+	if (!v->contends)
+		return n->algorithm == ALGORITHM_FFSPLIT ? "ffsplit: less than half of all votes"
+							 : "it cannot win";
+	if (n->winner < n->count && v != &n->view[n->winner] && v->step == RANK_NONE)
+		return "not all of its live members report this membership";
+	return "";
+}

@@ -109,5 +109,9 @@ const char *facts_line(const struct fact *f);
 const char *status_unable(enum unable unable);
 /* Whether a live node runs with other settings of quorum.device than this one. */
 bool status_has_other_settings(const struct ipc_status *s, const struct peer_status *p);
+/* returns: the votes of the fit nodes of a partition. */
+uint64_t status_fit_votes(const struct decision_status *n, const struct decision_view *v);
+/* returns: why a partition was not ranked, or "" if it was. */
+const char *status_not_ranked(const struct decision_status *n, const struct decision_view *v);
 
 #endif

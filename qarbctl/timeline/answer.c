@@ -168,7 +168,7 @@ static void answer_emit_away(struct emit *e, const struct timeline_away *away)
 void answer_emit_incident(struct emit *e, const struct timeline *t,
 			  const struct timeline_incident *i)
 {
-	bool fenced = incidents_is_fenced(i);
+	bool fenced = incident_is_fenced(i);
 
 	FIELD(e, "number", (uint64_t)(i - t->incident) + 1, "Its number. The newest has 1.");
 	FIELD(e, "begin_unix_ms", i->begin_ms, "Its first sign.");

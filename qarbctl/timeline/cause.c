@@ -245,7 +245,7 @@ void cause_explain(const struct timeline *t, struct timeline_incident *i)
 {
 	if (cause_is_fencing(i)) {
 		cause_of_fencing(t, i);
-	} else if (incidents_left_cleanly(t, i)) {
+	} else if (incident_left_cleanly(t, i)) {
 		cause_of_leaving(t, i);
 	} else if (i->loss != NULL) {
 		cause_of_loss(t, i);

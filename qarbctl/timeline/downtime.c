@@ -80,7 +80,7 @@ static uint64_t away_reaction_ms(const struct timeline_incident *i)
 {
 	uint64_t last_ms = i->loss != NULL ? i->loss->at_ms : i->first->at_ms;
 
-	if (incidents_is_fenced(i))
+	if (incident_is_fenced(i))
 		last_ms = max_u64(last_ms, i->result->at_ms);
 	return min_u64(i->end_ms, last_ms + TIMELINE_REACTION_MS);
 }
@@ -123,8 +123,8 @@ static struct timeline_incident *away_of_host(const struct timeline *t,
 	/* Nothing has stopped or started it, so it is away only if its node still is. */
 	if (i->end_ms != UINT64_MAX || i->cause.others != 0)
 		return NULL;
-	return incidents_is_fenced(i) || (i->loss != NULL && !incidents_left_cleanly(t, i)) ? i
-											    : NULL;
+	return incident_is_fenced(i) || (i->loss != NULL && !incident_left_cleanly(t, i)) ? i
+											  : NULL;
 }
 
 /* An incident also stops services on other nodes, which lose quorum or depend on one that moves.
@@ -143,7 +143,7 @@ static struct timeline_incident *away_of_reaction(const struct timeline *t,
 		return NULL;
 	if (first != o->plan)
 		return first->at_ms <= away_reaction_ms(i) && first->about != i->node_id ? i : NULL;
-	if (s->host != 0 || incidents_left_cleanly(t, i) || o->done == NULL)
+	if (s->host != 0 || incident_left_cleanly(t, i) || o->done == NULL)
 		return NULL;
 	return first < away_first_run(t, i) ? i : NULL;
 }
@@ -193,7 +193,7 @@ static void away_charge(struct away *a, const struct away_service *s)
 	if (i == NULL)
 		return;
 	from_ms = o->stop != NULL ? o->stop->at_ms : away_fault_ms(i);
-	if (own != NULL && !incidents_left_cleanly(a->t, i) && i->cause.others == 0)
+	if (own != NULL && !incident_left_cleanly(a->t, i) && i->cause.others == 0)
 		from_ms = min_u64(from_ms, away_fault_ms(i));
 	i->away.from_ms = sum->count == 0 ? from_ms : min_u64(i->away.from_ms, from_ms);
 	if (sum->count++ < AWAY_NAMES_MAX) {
@@ -264,7 +264,7 @@ static void away_divide(const struct timeline *t, struct timeline_incident *i,
 	away_add_part(away, timeline_time(i->request), "until the fencing is requested");
 	if (i->loss != NULL && i->loss->token != NULL)
 		away_add_ring(t, away, i->loss, node);
-	if (!incidents_is_fenced(i))
+	if (!incident_is_fenced(i))
 		away_add_part(away, timeline_time(i->back), text_make("until %s is back", node));
 	else if (i->failures == 0)
 		away_add_part(away, i->result->at_ms, "fencing");
@@ -296,7 +296,7 @@ static bool away_is_known(const struct timeline *t, const struct timeline_incide
 	if (i->away.services != NULL)
 		return true;
 	/* A DC that shuts down is the only one to log the stops. */
-	if (incidents_left_cleanly(t, i) && !away_is_read(t, i->node_id))
+	if (incident_left_cleanly(t, i) && !away_is_read(t, i->node_id))
 		return false;
 	return i->cause.others == 0 && away_first_run(t, i) != NULL;
 }
@@ -306,7 +306,7 @@ static bool away_began_earlier(const struct timeline *t, const struct timeline_i
 {
 	if (i->before || i->cause.group == phrase_with_code("never-seen"))
 		return true;
-	return cause_silence_ms(i->loss) == 0 && !incidents_left_cleanly(t, i) &&
+	return cause_silence_ms(i->loss) == 0 && !incident_left_cleanly(t, i) &&
 	       (i->cause.group->symptom || i->cause.line == i->boot);
 }
 
@@ -480,7 +480,7 @@ void downtime_find(struct timeline *t)
 	for (struct timeline_incident *i = t->incident; i < end; i++)
 		for (const struct timeline_incident *k = t->incident;
 		     k < end && i->away.services == NULL; k++)
-			if (k->away.services != NULL && incidents_same_event(i, k))
+			if (k->away.services != NULL && incident_same_event(i, k))
 				i->away = k->away;
 	free(a.service);
 	free(a.sum);

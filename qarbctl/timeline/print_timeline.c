@@ -39,7 +39,7 @@ static void text_include(struct text_view *v, const struct timeline_entry *e)
 static void text_add_incident(const struct timeline *t, struct text_view *v,
 			      const struct timeline_incident *i)
 {
-	bool fenced = incidents_is_fenced(i);
+	bool fenced = incident_is_fenced(i);
 	bool absent = fenced || i->loss != NULL || i->exit != NULL || i->boot != NULL;
 
 	v->incident[v->count++] = i;
@@ -99,7 +99,7 @@ static void text_choose_incident(const struct timeline *t, const struct timeline
 	while (q->number == 0 && chosen < end && !answer_is_asked(q, chosen))
 		chosen++;
 	for (const struct timeline_incident *i = t->incident; chosen < end && i < end; i++)
-		if (incidents_same_event(chosen, i) && v->count < NODES_MAX)
+		if (incident_same_event(chosen, i) && v->count < NODES_MAX)
 			text_add_incident(t, v, i);
 		else if (i < chosen)
 			next_ms = i->begin_ms;
@@ -177,7 +177,7 @@ static void text_print_when(const struct timeline *t, const struct timeline_inci
 {
 	const struct timeline_entry *onset = answer_onset(i);
 	const char *name = node_names_one(t, i->node_id);
-	const char *end = incidents_is_fenced(i) ? "was confirmed" : "failed";
+	const char *end = incident_is_fenced(i) ? "was confirmed" : "failed";
 	bool fencing = onset->fact == FACT_REQUEST || onset->fact == FACT_FENCED;
 
 	if (i->before) {

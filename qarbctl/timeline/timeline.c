@@ -256,7 +256,7 @@ static const struct timeline *timeline_prepare(bool history, int argc, char **ar
 		COMMAND_FAIL(COMMAND_FAILED, "--all-nodes: %s must have a nodelist",
 			     config != NULL ? config : CTL_CONFIG);
 	timeline_read_all(&t, q, argc, argv);
-	incidents_find(&t);
+	find_incidents(&t);
 	return &t;
 }
 

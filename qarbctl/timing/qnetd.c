@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The times of a pair whose arbiter is a corosync-qnetd, and their text. */
-#include <inttypes.h>
+/* The times of a pair whose arbiter is a corosync-qnetd. */
 
 #include "qarbctl/timing/timing.h"
 
@@ -36,33 +35,4 @@ void timing_qnetd_complete(struct timing_view *v)
 		v->suggestion.bound = TIMES_BY_QNETD;
 	v->advance = qnetd_advance(&v->policy);
 	v->suggested = qnetd_advance(s);
-}
-
-void timing_qnetd_print(const struct timing_view *v)
-{
-	const struct policy *p = &v->policy;
-	uint32_t lease_ms = timing_qnetd_lease_ms(p);
-
-	(void)printf("qarb, with a qnetd\n");
-	timing_print_time("dead_ms", p->dead_ms, "without fencing, sync_timeout follows from it");
-	timing_print_time(
-		"outage_ms", lease_ms,
-		"how long a node that already serves alone keeps the vote without the qnetd");
-	timing_print_time(
-		"takeover (X)", v->advance.takeover_ms,
-		"1.5 times the heartbeat that qarbd has asked for: the qnetd has dropped a "
-		"silent node");
-	(void)printf("if Pacemaker fences first, or sbd covers the pair\n");
-	timing_print_cutoff(p);
-	timing_print_time("head start", QNETD_HEAD_START_MS,
-			  "a node that boots or reconnects alone waits for the other to connect");
-	timing_print_time(
-		"sbd's cover", (uint64_t)timing_qnetd_sbd_cover_s(p) * 1000,
-		"Pacemaker must wait so much longer than sbd's watchdog; the lease is then at "
-		"most 11.5 s");
-	(void)printf("otherwise\n");
-	timing_print_time("lone start", timing_qnetd_wait_ms(p),
-			  "that node waits out the other's outage_ms and timeout");
-	(void)puts(TIMING_RESULTS);
-	timing_print_time("failover", v->advance.failover_ms, "the longer of detection and X");
 }

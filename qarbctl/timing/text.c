@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The output of `qarbctl timing`. */
 #include <inttypes.h>
 #include <stdarg.h>
 
@@ -9,7 +10,8 @@
 
 static const char *const timing_bounds[] = { TIMES_BOUNDS(ROW_WORD) };
 
-void timing_print_time(const char *name, uint64_t ms, const char *why, ...)
+__attribute__((format(printf, 3, 4))) static void print_time(const char *name, uint64_t ms,
+							     const char *why, ...)
 {
 	va_list ap;
 
@@ -20,12 +22,37 @@ void timing_print_time(const char *name, uint64_t ms, const char *why, ...)
 	(void)putchar('\n');
 }
 
-void timing_print_cutoff(const struct policy *p)
+static void print_cutoff(const struct policy *p)
 {
-	timing_print_time(
-		"undecided", cutoff_wait_ms(p),
-		"after the new membership, a node that loses its peer serves on for this long "
-		"while the arbiter is away");
+	print_time("undecided", cutoff_wait_ms(p),
+		   "after the new membership, a node that loses its peer serves on for this long "
+		   "while the arbiter is away");
+}
+
+static void print_qnetd(const struct timing_view *v)
+{
+	const struct policy *p = &v->policy;
+	uint32_t lease_ms = timing_qnetd_lease_ms(p);
+
+	(void)printf("qarb, with a qnetd\n");
+	print_time("dead_ms", p->dead_ms, "without fencing, sync_timeout follows from it");
+	print_time("outage_ms", lease_ms,
+		   "how long a node that already serves alone keeps the vote without the qnetd");
+	print_time("takeover (X)", v->advance.takeover_ms,
+		   "1.5 times the heartbeat that qarbd has asked for: the qnetd has dropped a "
+		   "silent node");
+	(void)printf("if Pacemaker fences first, or sbd covers the pair\n");
+	print_cutoff(p);
+	print_time("head start", QNETD_HEAD_START_MS,
+		   "a node that boots or reconnects alone waits for the other to connect");
+	print_time("sbd's cover", (uint64_t)timing_qnetd_sbd_cover_s(p) * 1000,
+		   "Pacemaker must wait so much longer than sbd's watchdog; the lease is then at "
+		   "most 11.5 s");
+	(void)printf("otherwise\n");
+	print_time("lone start", timing_qnetd_wait_ms(p),
+		   "that node waits out the other's outage_ms and timeout");
+	(void)puts(TIMING_RESULTS);
+	print_time("failover", v->advance.failover_ms, "the longer of detection and X");
 }
 
 /* The times of the slots mean nothing to a qnetd. */
@@ -45,52 +72,45 @@ static uint64_t decision_limit_ms(const struct policy *p)
 static void print_corosync(const struct policy *p)
 {
 	(void)printf("totem\n");
-	timing_print_time("token", p->token_ms,
-			  "corosync suspects a node that is silent for this long");
-	timing_print_time("consensus", p->consensus_ms,
-			  "how long the others then wait to form a new membership");
-	timing_print_time("detection", timing_detection_ms(p),
-			  "token + consensus: corosync has noticed that a node is dead");
+	print_time("token", p->token_ms, "corosync suspects a node that is silent for this long");
+	print_time("consensus", p->consensus_ms,
+		   "how long the others then wait to form a new membership");
+	print_time("detection", timing_detection_ms(p),
+		   "token + consensus: corosync has noticed that a node is dead");
 	if (p->heartbeat_ms != 0)
-		timing_print_time(
-			"heartbeat", p->heartbeat_ms,
-			"heartbeat_failures_allowed: a node may be suspected after this time");
+		print_time("heartbeat", p->heartbeat_ms,
+			   "heartbeat_failures_allowed: a node may be suspected after this time");
 	(void)printf("votequorum\n");
-	timing_print_time("timeout", p->timeout_ms,
-			  "corosync forgets a vote that is not renewed within this time");
-	timing_print_time("sync_timeout", p->sync_timeout_ms,
-			  "the longest that a new membership waits for the first vote");
+	print_time("timeout", p->timeout_ms,
+		   "corosync forgets a vote that is not renewed within this time");
+	print_time("sync_timeout", p->sync_timeout_ms,
+		   "the longest that a new membership waits for the first vote");
 	if (p->wait_ms != 0)
-		timing_print_time(
-			"long wait", p->wait_ms,
-			"added to sync_timeout: Pacemaker fences first, or checks are slow");
+		print_time("long wait", p->wait_ms,
+			   "added to sync_timeout: Pacemaker fences first, or checks are slow");
 }
 
 static void print_values(const struct policy *p)
 {
 	(void)printf("qarb; the formulas of the keys are their defaults\n");
-	timing_print_time("dead_ms", p->dead_ms,
-			  "a node without a heartbeat for this long counts as dead");
-	timing_print_time("interval_ms", p->interval_ms, "dead_ms / 8: time between heartbeats");
-	timing_print_time("hold_ms", p->hold_ms,
-			  "dead_ms / 2: how long a node keeps the vote after its last heartbeat");
-	timing_print_time(
-		"poll_ms", p->poll_ms,
-		"dead_ms / 10: how long a call to votequorum may block before heartbeats stop");
-	timing_print_time(
-		"settle_ms", p->settle_ms,
-		"the smaller of detection and sync_timeout / 2: how long a decision waits for "
-		"all nodes to notice a split");
-	timing_print_time(
-		"margin_ms", p->margin_ms,
-		"poll_ms + sync_timeout / 10: an undecided node answers \"no\" this long before "
-		"sync_timeout");
-	timing_print_time("late_ms", p->late_ms,
-			  "2 * dead_ms: how long after an error a write may still reach the disk");
-	timing_print_time(
-		"takeover (X)", timing_own_takeover_ms(p),
-		"1.021 * (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node "
-		"that was silent for this long has no vote");
+	print_time("dead_ms", p->dead_ms,
+		   "a node without a heartbeat for this long counts as dead");
+	print_time("interval_ms", p->interval_ms, "dead_ms / 8: time between heartbeats");
+	print_time("hold_ms", p->hold_ms,
+		   "dead_ms / 2: how long a node keeps the vote after its last heartbeat");
+	print_time("poll_ms", p->poll_ms,
+		   "dead_ms / 10: how long a call to votequorum may block before heartbeats stop");
+	print_time("settle_ms", p->settle_ms,
+		   "the smaller of detection and sync_timeout / 2: how long a decision waits for "
+		   "all nodes to notice a split");
+	print_time("margin_ms", p->margin_ms,
+		   "poll_ms + sync_timeout / 10: an undecided node answers \"no\" this long before "
+		   "sync_timeout");
+	print_time("late_ms", p->late_ms,
+		   "2 * dead_ms: how long after an error a write may still reach the disk");
+	print_time("takeover (X)", timing_own_takeover_ms(p),
+		   "1.021 * (hold_ms + poll_ms + timeout + sync_timeout) + interval_ms: a node "
+		   "that was silent for this long has no vote");
 }
 
 static bool is_lengthened(const struct timing_view *v)
@@ -103,22 +123,19 @@ static void print_pace(const struct timing_view *v)
 	const struct policy *p = &v->policy;
 
 	if (is_lengthened(v)) {
-		timing_print_time(
-			"slow heartbeat", v->outlook.beat_ms_max,
-			"interval_ms, hold_ms, dead_ms and settle_ms are lengthened for it, "
-			"until heartbeats are quick again");
-		timing_print_time("stretch", p->stretch_ms, "added to sync_timeout meanwhile");
+		print_time("slow heartbeat", v->outlook.beat_ms_max,
+			   "interval_ms, hold_ms, dead_ms and settle_ms are lengthened for it, "
+			   "until heartbeats are quick again");
+		print_time("stretch", p->stretch_ms, "added to sync_timeout meanwhile");
 	}
 	if (p->rest_ms == 0 || p->outage_ms == 0)
 		return;
-	timing_print_time(
-		"rest_ms", p->rest_ms,
-		"time between the heartbeats of a calm cluster: a lost arbiter is noticed up to "
-		"this much later");
-	timing_print_time(
-		"long lease", timing_long_lease_ms(p),
-		"outage_ms + rest_ms: the longest that a vote lasts without the arbiter, while "
-		"the membership stays the same");
+	print_time("rest_ms", p->rest_ms,
+		   "time between the heartbeats of a calm cluster: a lost arbiter is noticed up to "
+		   "this much later");
+	print_time("long lease", timing_long_lease_ms(p),
+		   "outage_ms + rest_ms: the longest that a vote lasts without the arbiter, while "
+		   "the membership stays the same");
 }
 
 static void print_live_takeover(const struct timing_view *v)
@@ -173,12 +190,11 @@ static void print_advance(const struct times_advance *a)
 {
 	if (a->ended)
 		return;
-	timing_print_time(
-		"advance", a->decided_ms,
-		"takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
-		" ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
-		a->in_time ? a->ring_ms - a->decided_ms : a->missing_ms,
-		a->in_time ? "before" : "too late for", a->ring_ms);
+	print_time("advance", a->decided_ms,
+		   "takeover time, interval_ms and some disk accesses: the survivors agree %" PRIu64
+		   " ms %s corosync's next membership, which takes %" PRIu64 " ms or more",
+		   a->in_time ? a->ring_ms - a->decided_ms : a->missing_ms,
+		   a->in_time ? "before" : "too late for", a->ring_ms);
 }
 
 static void print_change(const struct timing_view *v, const struct policy *p,
@@ -215,24 +231,23 @@ static void print_tolerance(const struct timing_view *v, const struct policy *p)
 {
 	struct times_tolerance t = expected_times_tolerance(&v->outlook, p);
 
-	timing_print_time("link cut", t.link_cut_ms, "the cluster network may fail for this long%s",
-			  link_cut_condition(v, p));
-	timing_print_time("node pause", t.node_pause_ms,
-			  "a node may stand still for this long without being fenced");
-	timing_print_time(
-		"arbiter pause", t.arbiter_pause_ms,
-		"the arbiter may be away for this long, even if its vote is needed, unless a "
-		"node leaves meanwhile");
+	print_time("link cut", t.link_cut_ms, "the cluster network may fail for this long%s",
+		   link_cut_condition(v, p));
+	print_time("node pause", t.node_pause_ms,
+		   "a node may stand still for this long without being fenced");
+	print_time("arbiter pause", t.arbiter_pause_ms,
+		   "the arbiter may be away for this long, even if its vote is needed, unless a "
+		   "node leaves meanwhile");
 	if (expected_times_in_effect(&v->outlook, p).end_consensus)
-		timing_print_time("slower", timing_detection_ms(p),
-				  "token + consensus: %sa death while qarbd is down",
-				  v->outlook.patient.no_pair ? "" : "a lasting split, or ");
+		print_time("slower", timing_detection_ms(p),
+			   "token + consensus: %sa death while qarbd is down",
+			   v->outlook.patient.no_pair ? "" : "a lasting split, or ");
 }
 
 static void print_outlook(const struct timing_view *v)
 {
-	timing_print_time("failover", v->suggested.failover_ms,
-			  "from the loss of power of a node to the vote of the survivors");
+	print_time("failover", v->suggested.failover_ms,
+		   "from the loss of power of a node to the vote of the survivors");
 	print_tolerance(v, &v->suggestion.policy);
 	if (v->profile != NULL && v->profile->fast)
 		(void)puts(TIMING_DELAY_ADVICE);
@@ -244,31 +259,30 @@ static void print_meaning(const struct timing_view *v)
 	const struct times_advance *a = &v->advance;
 
 	(void)printf("if Pacemaker fences first\n");
-	timing_print_cutoff(p);
+	print_cutoff(p);
 	(void)puts(TIMING_RESULTS);
-	timing_print_time("decision", worst_decision_ms(p),
-			  "settle_ms + interval_ms, if no node is dead; while the arbiter answers, "
-			  "corosync waits for %" PRIu64 " ms%s",
-			  decision_limit_ms(p),
-			  v->live == NULL && decision_limit_ms(p) < STRETCH_MS
-				  ? ", or up to 30 s if Pacemaker fences first"
-				  : "");
+	print_time("decision", worst_decision_ms(p),
+		   "settle_ms + interval_ms, if no node is dead; while the arbiter answers, "
+		   "corosync waits for %" PRIu64 " ms%s",
+		   decision_limit_ms(p),
+		   v->live == NULL && decision_limit_ms(p) < STRETCH_MS
+			   ? ", or up to 30 s if Pacemaker fences first"
+			   : "");
 	print_advance(a);
 	if (a->in_time)
-		timing_print_time(
-			"failover", a->failover_ms, "%s",
-			a->ended ? "the survivors agree after the takeover time, and end "
-				   "corosync's wait"
-				 : "equals detection, because the survivors agree earlier");
+		print_time("failover", a->failover_ms, "%s",
+			   a->ended ? "the survivors agree after the takeover time, and end "
+				      "corosync's wait"
+				    : "equals detection, because the survivors agree earlier");
 	else
-		timing_print_time("failover", a->failover_ms, "%s, plus %s%" PRIu64 " ms)",
-				  a->takeover_ms <= timing_detection_ms(p)
-					  ? "detection, which covers the takeover time"
-					  : "the takeover time, which is longer than detection",
-				  v->outlook.beat_ms_max != 0
-					  ? "4 heartbeats at the slowest recent speed ("
-					  : "a few disk accesses (at most interval_ms, ",
-				  a->round_trips_ms);
+		print_time("failover", a->failover_ms, "%s, plus %s%" PRIu64 " ms)",
+			   a->takeover_ms <= timing_detection_ms(p)
+				   ? "detection, which covers the takeover time"
+				   : "the takeover time, which is longer than detection",
+			   v->outlook.beat_ms_max != 0
+				   ? "4 heartbeats at the slowest recent speed ("
+				   : "a few disk accesses (at most interval_ms, ",
+			   a->round_trips_ms);
 }
 
 static void print_limits(const struct timing_view *v)
@@ -276,12 +290,11 @@ static void print_limits(const struct timing_view *v)
 	const struct policy *p = &v->policy;
 
 	print_tolerance(v, p);
-	timing_print_time(
-		"stale flag", timing_detection_ms(p),
-		"a node that resumes after a freeze (of corosync, the kernel or a virtual "
-		"machine) may\n%29sshow its old quorum until corosync's next membership: token "
-		"+ consensus.\n%29sOnly fencing and watchdogs close that gap",
-		"", "");
+	print_time("stale flag", timing_detection_ms(p),
+		   "a node that resumes after a freeze (of corosync, the kernel or a virtual "
+		   "machine) may\n%29sshow its old quorum until corosync's next membership: token "
+		   "+ consensus.\n%29sOnly fencing and watchdogs close that gap",
+		   "", "");
 	if (!is_lengthened(v))
 		print_change(v, p, &v->advance);
 	else if (v->advance.decided_ms > timing_quorum_kept_ms(p))
@@ -295,8 +308,8 @@ static void print_line(const struct timing_view *v)
 	const struct policy *now = &v->policy, *p = &v->suggestion.policy;
 
 	if (!v->suggested.ended)
-		timing_print_time("cost", v->suggested.failover_ms - timing_detection_ms(now),
-				  "how much longer that is than token + consensus are now");
+		print_time("cost", v->suggested.failover_ms - timing_detection_ms(now),
+			   "how much longer that is than token + consensus are now");
 	if (timing_detection_ms(p) == timing_detection_ms(now))
 		return;
 	(void)printf("note: on this line a survivor could lose quorum unless totem waits longer, "
@@ -311,18 +324,16 @@ static void print_line(const struct timing_view *v)
 static void print_suggested_timeouts(const struct policy *p)
 {
 	if (!policy_has_slots(p)) {
-		timing_print_time("timeout", p->timeout_ms,
-				  "at least the default of corosync-qdevice");
-		timing_print_time("sync_timeout", p->sync_timeout_ms,
-				  "dead_ms, and at least 2 s; 30 s if Pacemaker fences first");
+		print_time("timeout", p->timeout_ms, "at least the default of corosync-qdevice");
+		print_time("sync_timeout", p->sync_timeout_ms,
+			   "dead_ms, and at least 2 s; 30 s if Pacemaker fences first");
 		return;
 	}
-	timing_print_time("timeout", p->timeout_ms,
-			  "half of dead_ms: the vote is renewed three times within this time");
-	timing_print_time(
-		"sync_timeout", p->sync_timeout_ms,
-		"the same as dead_ms: a decision takes less time, and the vote of a dead node "
-		"ends soon");
+	print_time("timeout", p->timeout_ms,
+		   "half of dead_ms: the vote is renewed three times within this time");
+	print_time("sync_timeout", p->sync_timeout_ms,
+		   "the same as dead_ms: a decision takes less time, and the vote of a dead node "
+		   "ends soon");
 }
 
 static void print_suggestion(const struct timing_view *v)
@@ -331,14 +342,13 @@ static void print_suggestion(const struct timing_view *v)
 	const struct times_advance *a = &v->suggested;
 
 	(void)printf("suggestion for token %u ms, consensus %u ms\n", p->token_ms, p->consensus_ms);
-	timing_print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
+	print_time("dead_ms", p->dead_ms, "%s", timing_bounds[v->suggestion.bound]);
 	print_suggested_timeouts(p);
-	timing_print_time(
-		"takeover (X)", a->takeover_ms, "%s",
-		a->takeover_ms <= timing_detection_ms(p)
-			? "ends before corosync notices a dead node"
-			: "longer than corosync needs to notice a dead node, which delays each "
-			  "failover");
+	print_time("takeover (X)", a->takeover_ms, "%s",
+		   a->takeover_ms <= timing_detection_ms(p)
+			   ? "ends before corosync notices a dead node"
+			   : "longer than corosync needs to notice a dead node, which delays each "
+			     "failover");
 	if (policy_has_slots(p))
 		print_advance(a);
 	print_outlook(v);
@@ -382,7 +392,7 @@ void timing_print(const struct timing_view *v)
 		return;
 	}
 	if (!policy_has_slots(&v->policy)) {
-		timing_qnetd_print(v);
+		print_qnetd(v);
 	} else {
 		print_values(&v->policy);
 		print_pace(v);

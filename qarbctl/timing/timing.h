@@ -43,13 +43,6 @@ struct timing_view {
 
 /* From qnetd.c, if the arbiter is a qnetd. Correct the suggestion and the advances of a view. */
 void timing_qnetd_complete(struct timing_view *v);
-void timing_qnetd_print(const struct timing_view *v);
-
-/* Print one line of the table. */
-void timing_print_time(const char *name, uint64_t ms, const char *why, ...)
-	__attribute__((format(printf, 3, 4)));
-/* Print the line for a node that has neither its peers nor an arbiter. */
-void timing_print_cutoff(const struct policy *p);
 void timing_print(const struct timing_view *v);
 void timing_emit(const struct timing_view *v, enum command_form form);
 

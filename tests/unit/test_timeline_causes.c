@@ -75,10 +75,10 @@ static const char *answer(void)
 	const char *text = "";
 	uint64_t lost = 0;
 
-	incidents_find(&t);
+	find_incidents(&t);
 	for (const struct timeline_incident *i = t.incident; i < t.incident + t.incident_count;
 	     i++) {
-		if (!incidents_same_event(t.incident, i))
+		if (!incident_same_event(t.incident, i))
 			continue;
 		text = text_make("%s %s %s", text, node_names_one(&t, i->node_id),
 				 i->cause.group->code);
@@ -145,7 +145,7 @@ static void of_two_crashes_the_one_before_the_fencing_is_quoted(void **state)
 	(void)state;
 	begin();
 	read_lines(load(GOLDEN "incidents/two-daemons-killed.log"), "all");
-	incidents_find(&t);
+	find_incidents(&t);
 	assert_non_null(strstr(t.incident->cause.line->text, "pacemaker-based"));
 }
 

@@ -58,7 +58,7 @@ static void each_series_gives_its_history(void **state)
 	}
 }
 
-static void find_incidents(struct timeline *t, const struct series *s, const char *hosts)
+static void read_series(struct timeline *t, const struct series *s, const char *hosts)
 {
 	FILE *f;
 
@@ -71,7 +71,7 @@ static void find_incidents(struct timeline *t, const struct series *s, const cha
 	assert_non_null(f);
 	assert_null(read_log(t, f, other));
 	(void)fclose(f);
-	incidents_find(t);
+	find_incidents(t);
 }
 
 /* Is a claim from fewer journals true of this incident? They may know less, but nothing else. */
@@ -105,7 +105,7 @@ static void one_journal_of_three_gives_no_time_away(void **state)
 
 	(void)state;
 	for (unsigned int n = 1; n <= three.nodes; n++) {
-		find_incidents(&t, &three, text_make("node%u", n));
+		read_series(&t, &three, text_make("node%u", n));
 		assert_int_not_equal(t.incident_count, 0);
 		for (size_t i = 0; i < t.incident_count; i++)
 			assert_int_equal(t.incident[i].away.state, AWAY_UNKNOWN);
@@ -118,9 +118,9 @@ static void no_single_journal_gives_a_false_answer(void **state)
 
 	(void)state;
 	for (const struct series *s = all_series; s < all_series + ARRAY_SIZE(all_series); s++) {
-		find_incidents(&whole, s, "node.");
+		read_series(&whole, s, "node.");
 		for (unsigned int n = 1; n <= s->nodes; n++) {
-			find_incidents(&part, s, text_make("node%u", n));
+			read_series(&part, s, text_make("node%u", n));
 			assert_true(part.incident_count >= whole.incident_count / 2);
 			for (size_t i = 0; i < part.incident_count; i++) {
 				bool found = false;

@@ -290,7 +290,7 @@ static void a_partition_that_cold_start_keeps_out_is_named(void **state)
 		       "other nodes");
 	free(l);
 	n.view[0] = (struct decision_view){ .set = 1, .cold = true };
-	assert_non_null(strstr(why_not_ranked(&n, &n.view[0]), "cold_start"));
+	assert_non_null(strstr(status_not_ranked(&n, &n.view[0]), "cold_start"));
 }
 
 static void a_node_is_not_sent_to_itself(void **state)

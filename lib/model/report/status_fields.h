@@ -436,7 +436,7 @@
 	X(MEMBER, 2, 5, uint64_t, listed) /* all members */ \
 	X(MEMBER, 3, 5, uint64_t, set) /* counted members: live, available and in this view */ \
 	X(FIELD, 4, 5, uint64_t, votes, "Votes of the counted members.") \
-	X(OUTPUT, "fit_votes", why_fit_votes(decision, r), \
+	X(OUTPUT, "fit_votes", status_fit_votes(decision, r), \
 	  "Votes of the counted members that are fit.") \
 	X(FIELD, 5, 5, uint64_t, weight, "Sum of the weights of the counted members.") \
 	X(BYTE, 7, 5, uint32_t, active, NODES_MAX) \
@@ -456,7 +456,7 @@
 	X(BYTE, 13, 5, enum rank_step, step, RANK_TIE_BREAKER) \
 	X(OUTPUT, "below_by", FIELD_WORD(rank_step_words, r->step), \
 	  "The step at which the partition lost. none: it won, or was not ranked.") \
-	X(OUTPUT, "not_ranked", why_not_ranked(decision, r), \
+	X(OUTPUT, "not_ranked", status_not_ranked(decision, r), \
 	  "Why the partition was not ranked, as free text. Empty if it was ranked.")
 
 /* clang-format on */

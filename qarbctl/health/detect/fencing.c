@@ -15,15 +15,6 @@ void detect_fencing(struct health *h)
 		PROBLEM_RAISE(h, MAINTENANCE, 0);
 }
 
-uint64_t health_unfenced(const struct health *h)
-{
-	const struct arb_status *a = &h->s->arb;
-
-	if (!a->quorate || !a->evict.fencing_enabled || a->evict.maintenance)
-		return 0;
-	return h->missing & h->s->pacemaker.expected & ~h->offline;
-}
-
 /* Does Pacemaker wait for this fencing? A failure from before the node fell silent belongs to an
  * earlier loss of that node. If its qarbd still writes, the time of the loss is not known. */
 static bool blocks_recovery(const struct health *h, uint32_t i, const struct failed_fencing *f)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Finds the nodes that were off while the arbiters were changed, and the command
  * that lets the others go on without such a node. */
-#include "config/corosync_conf.h"
 #include "qarbctl/disk/disk.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/node/outdated.h"
@@ -65,23 +64,6 @@ void detect_nodes_off(struct health *h)
 		if (f.node->outdated)
 			problem_raise(h, problem_of_outdated(f.node, member), &f);
 	}
-}
-
-bool health_has_usual_quorum(const struct health *h)
-{
-	static struct config_problems ignored;
-	static struct config_items items;
-	static struct config usual;
-	bool device = status_is_granted(h->s) && h->voters == h->members;
-	char error[CONFIG_LINE_SIZE];
-
-	if (h->missing == 0)
-		return true;
-	ignored.count = ignored.votes = 0;
-	if (corosync_conf_read(CTL_CONFIG, &items, error, sizeof(error)) != RC_OK ||
-	    config_parse(&items, &usual, &ignored) != RC_OK)
-		return device;
-	return votes_suffice(&usual, &h->s->arb.view.members, device);
 }
 
 static bool lacks_votes(const struct health *h)

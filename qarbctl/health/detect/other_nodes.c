@@ -1,38 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Raises what the members have found on their own nodes, and prints this node's part of that. */
+/* Raises what the members have found on their own nodes. own_problems.c prints that. */
 #include <string.h>
 
 #include "qarbctl/health/accept.h"
 #include "qarbctl/health/inquiry.h"
 #include "qarbctl/shared/ctl.h"
-
-/* The lasting problems that no other node sees in a slot or in the CIB. */
-static const enum problem_id own_problems[] = {
-	PROBLEM_NO_WATCHDOG,	 PROBLEM_CONFIG_REFUSED,
-	PROBLEM_FILE_INVALID,	 PROBLEM_NOT_ENABLED,
-	PROBLEM_DEAD_LINK,	 PROBLEM_DEAD_ADDRESS,
-	PROBLEM_KEY_UNUSABLE,	 PROBLEM_BUCKET_CREDENTIALS_AT_RISK,
-	PROBLEM_NOWAYOUT,	 PROBLEM_KEPT_WAIT_FOR_ALL,
-	PROBLEM_LINKS_UNCHECKED, PROBLEM_QUORUM_TOO_HIGH,
-};
-
-int own_problems_main(int argc, char **argv)
-{
-	const struct health *h;
-
-	(void)argc;
-	(void)argv;
-	h = health_examine_node(ctl_answer(&(struct ipc_request){ .type = IPC_STATUS }));
-	for (uint32_t i = 0; i < h->problem_count; i++)
-		for (size_t k = 0; k < ARRAY_SIZE(own_problems); k++)
-			if (h->problems[i]->id == own_problems[k])
-				(void)printf("problem %s %s\n", problem_types[own_problems[k]].code,
-					     h->problems[i]->text);
-	/* As a problem, this advice would put the cluster at risk on a node of release 1.0.0. */
-	if (h->this_node != NULL && h->this_node->pauses != NULL)
-		(void)printf("paused %s\n", h->this_node->pauses);
-	return COMMAND_DONE;
-}
 
 static void raise_reported(struct health *h, const struct health_node *n, const char *answer)
 {

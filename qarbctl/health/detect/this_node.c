@@ -5,22 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "client/peer.h"
 #include "qarbctl/health/health.h"
 #include "qarbctl/health/files.h"
 #include "sys/child.h"
 #include "sys/clock.h"
 
-#define FENCER_IPC_NAME "stonith-ng"
-
 enum { SYSTEMD_WAIT_MS = 1000 };
-
-bool health_fencer_runs(void)
-{
-	int32_t pid;
-
-	return peer_find(FENCER_IPC_NAME, &pid) == RC_OK;
-}
 
 /* The fence bridge does not report that Pacemaker has stopped while a service may run on, because
  * this node must not lose a split then. */

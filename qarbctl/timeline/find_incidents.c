@@ -53,19 +53,6 @@ static struct timeline_incident *cut_open(struct cut *c, struct cut_node *n,
 	return n->last;
 }
 
-bool incidents_is_fenced(const struct timeline_incident *i)
-{
-	return i->result != NULL && i->result->yes;
-}
-
-bool incidents_left_cleanly(const struct timeline *t, const struct timeline_incident *i)
-{
-	if (i->loss == NULL)
-		return i->exit != NULL && i->exit->yes;
-	return i->loss->side == SIDE_STAYS &&
-	       (i->loss->silent & node_names_bit(t, i->node_id)) == 0;
-}
-
 /* in: earlier, or NULL. */
 static bool cut_follows(const struct timeline_entry *e, const struct timeline_entry *earlier,
 			uint64_t within_ms)
@@ -83,7 +70,7 @@ static bool cut_is_open(const struct cut_node *n, const struct timeline_entry *e
 	if (n->absent || n->wanted || cut_follows(e, n->pending, TIMELINE_LONGEST_MS))
 		return true;
 	/* A node that was back before its fencing succeeded is about to leave again. */
-	return incidents_is_fenced(i) && i->back != NULL && i->result > i->back &&
+	return incident_is_fenced(i) && i->back != NULL && i->result > i->back &&
 	       cut_follows(e, i->result, TIMELINE_REACTION_MS);
 }
 
@@ -116,18 +103,12 @@ static void cut_return(struct cut_node *n, const struct timeline_entry *e)
 	n->decision = NULL;
 }
 
-/* in: a, or NULL. */
-static bool cut_same_ring(const struct timeline_entry *a, const struct timeline_entry *b)
-{
-	return a != NULL && a->fact == FACT_RING && ring_same(&a->ring, &b->ring);
-}
-
 /* Each member logs a ring. The view of a node that stays is preferred to that of the lost one. */
 static void cut_loss(struct cut *c, struct cut_node *n, const struct timeline_entry *ring)
 {
 	struct timeline_incident *i = n->last;
 
-	if (i == NULL || (!cut_same_ring(i->loss, ring) && !cut_same_ring(i->back, ring)))
+	if (i == NULL || (!incident_same_ring(i->loss, ring) && !incident_same_ring(i->back, ring)))
 		i = cut_leave(c, n, ring);
 	if (i->loss == NULL || (i->loss->side != SIDE_STAYS && ring->side == SIDE_STAYS))
 		i->loss = ring;
@@ -140,7 +121,7 @@ static bool cut_is_split(const struct cut *c, const struct timeline_entry *ring)
 		const struct timeline_incident *i = n->last;
 
 		if (i != NULL && i->loss != NULL && i->loss->side == SIDE_UNCLEAR &&
-		    (n->absent || cut_same_ring(i->back, ring)))
+		    (n->absent || incident_same_ring(i->back, ring)))
 			return true;
 	}
 	return false;
@@ -290,15 +271,15 @@ static bool cut_is_answer(const struct cut *c, const struct cut_node *n,
 		return false;
 	/* A clean shutdown is over, so a fencing that has a reason of its own is news. */
 	if (timeline_has(order, WHY_FENCED) && order->fact == FACT_DECISION && i->request == NULL &&
-	    incidents_left_cleanly(c->t, i))
+	    incident_left_cleanly(c->t, i))
 		return false;
 	if (cut_is_open(n, e))
 		return true;
-	if (incidents_is_fenced(i))
+	if (incident_is_fenced(i))
 		return cut_follows(e, i->result, 2 * TIMELINE_SKEW_MS) && e->fact == FACT_FENCED;
 	/* Pacemaker also fences a node that it has lost, and that was back a moment later. */
 	if (!timeline_has(order, WHY_FENCED))
-		return i->loss != NULL && !incidents_left_cleanly(c->t, i) &&
+		return i->loss != NULL && !incident_left_cleanly(c->t, i) &&
 		       cut_follows(e, i->back, TIMELINE_REACTION_MS);
 	/* An administrator repeats a request that has failed. */
 	return i->back == NULL && cut_follows(e, i->result, TIMELINE_PAUSE_MS);
@@ -339,7 +320,7 @@ static void cut_on_failure(struct cut_node *n, const struct timeline_entry *e)
 {
 	struct timeline_incident *i = n->last;
 
-	if (i == NULL || incidents_is_fenced(i) || (n->pending == NULL && !n->absent))
+	if (i == NULL || incident_is_fenced(i) || (n->pending == NULL && !n->absent))
 		return;
 	i->result = e;
 	i->failures += n->pending != NULL ? 1 : 0;
@@ -351,7 +332,7 @@ static void cut_on_success(struct cut *c, struct cut_node *n, const struct timel
 {
 	struct timeline_incident *i = cut_fencing(c, n, e);
 
-	if (!incidents_is_fenced(i))
+	if (!incident_is_fenced(i))
 		i->result = e;
 	if (i->back == NULL) {
 		n->restarted = n->restarted && n->absent;
@@ -421,13 +402,6 @@ static void cut_drop_abandoned(struct cut *c)
 	t->incident_count = count;
 }
 
-bool incidents_same_event(const struct timeline_incident *a, const struct timeline_incident *b)
-{
-	if (a->before && b->before)
-		return a->last_line->at_ms < b->boot->at_ms && b->last_line->at_ms < a->boot->at_ms;
-	return a == b || (a->loss != NULL && cut_same_ring(b->loss, a->loss));
-}
-
 /* Nodes that went down together were all down when the first of them booted. */
 static void cut_align_boots(struct timeline *t)
 {
@@ -435,7 +409,7 @@ static void cut_align_boots(struct timeline *t)
 
 	for (struct timeline_incident *a = t->incident; a < end; a++)
 		for (const struct timeline_incident *b = t->incident; b < a && a->before; b++)
-			if (incidents_same_event(a, b))
+			if (incident_same_event(a, b))
 				a->begin_ms = min_u64(a->begin_ms, b->begin_ms);
 }
 
@@ -462,7 +436,7 @@ static void cut_make_room(struct timeline *t)
 		COMMAND_FAIL(COMMAND_FAILED, "out of memory");
 }
 
-void incidents_find(struct timeline *t)
+void find_incidents(struct timeline *t)
 {
 	struct cut c = { .t = t };
 
