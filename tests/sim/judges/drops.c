@@ -4,7 +4,11 @@
  * unless that member could not be told from a dead one. Pacemaker fences a node that is dropped.
  */
 #include "rules/timing.h"
+#include "tests/sim/judges/margins.h"
 #include "tests/sim/world/world.h"
+
+/* The token was last seen before the cut, so totem can miss it after 0.8 of its timeout. */
+enum { TOKEN_MISSED_TENTHS = 8 };
 
 /* Has the ring already lost a member that still runs? */
 static bool ring_has_split(const struct world *w, const struct node *n)
@@ -21,21 +25,23 @@ static bool ring_has_split(const struct world *w, const struct node *n)
 	return false;
 }
 
-/* With the default times, totem misses the token after 0.8 token at the earliest, and then waits
- * for 1.2 token. A wait that began before any token could be missed begins as early there. */
+/* With the default times, totem misses the token, and then waits for consensus. A wait that began
+ * before any token could be missed begins as early there. */
 static bool default_drops(const struct world *w, const struct node *n, const struct node *k)
 {
-	uint64_t token_us = (3000 + 650 * (uint64_t)(w->nodes - 2)) * MS;
+	uint64_t more_nodes = w->nodes - 2;
+	uint64_t token_us = (TOTEM_TOKEN_MS + TOTEM_TOKEN_COEFFICIENT_MS * more_nodes) * MS;
+	uint64_t consensus_us = token_us * TOTEM_CONSENSUS_TENTHS / 10;
 	const struct totem *t = &n->vq.totem;
-	uint64_t begins_at = t->broken_at + token_us * 4 / 5;
+	uint64_t begins_at = t->broken_at + token_us * TOKEN_MISSED_TENTHS / 10;
 
-	if (t->began_at < t->broken_at + w->policy.token_ms * MS * 4 / 5)
+	if (t->began_at < t->broken_at + w->policy.token_ms * MS * TOKEN_MISSED_TENTHS / 10)
 		begins_at = t->began_at;
-	return w->now >= begins_at + token_us * 6 / 5 &&
-	       w->now >= t->link[k->index].down_at + token_us * 6 / 5;
+	return w->now >= begins_at + consensus_us &&
+	       w->now >= t->link[k->index].down_at + consensus_us;
 }
 
-/* A node that rests shows by its hellos that it could write. */
+/* A node that rests shows by its messages through corosync that it could write. */
 static uint64_t last_sign_at(const struct node *n, uint64_t landed_at)
 {
 	return n->history.calm_at > landed_at ? n->history.calm_at : landed_at;
@@ -50,7 +56,7 @@ static bool passes_for_dead(const struct world *w, const struct node *n, const s
 	struct silence s = k->silence;
 
 	/* A silence that has just ended counts until the others have had time to read that. */
-	if (w->now >= last_at + timing_own_takeover_ms(&w->policy) * 900)
+	if (w->now >= last_at + timing_own_takeover_ms(&w->policy) * NEAR_TAKEOVER_US_PER_MS)
 		s = (struct silence){ last_at, w->now };
 	return s.until_at + moments_us >= w->now && s.from_at + moments_us >= down_at &&
 	       s.from_at <= down_at + moments_us;
@@ -80,7 +86,7 @@ void note_silence(const struct world *w, struct node *n, uint64_t landed_at)
 {
 	uint64_t last_at = last_sign_at(n, landed_at);
 
-	if (w->now >= last_at + timing_own_takeover_ms(&w->policy) * 900)
+	if (w->now >= last_at + timing_own_takeover_ms(&w->policy) * NEAR_TAKEOVER_US_PER_MS)
 		n->silence = (struct silence){ last_at, w->now };
 }
 

@@ -3,7 +3,19 @@
  * sim: the outcomes of eviction (V). A healthy node is never evicted, a poisoned node stops voting,
  * and an armed watchdog resets its node. Stories check that a dead node is evicted.
  */
+#include "tests/sim/judges/margins.h"
 #include "tests/sim/world/world.h"
+
+enum {
+	/* A node writes once in each interval, so a gap of two is a break in its heartbeats. */
+	BREAK_INTERVALS = 2,
+	/* A change is written within one interval, read in the next, and acted on in the third. */
+	NOTICE_INTERVALS = 3,
+	/* An order is written in the round after the read on which it is based. */
+	ORDER_INTERVALS = 2,
+	/* Nodes count whole ms, so a lease can end a moment later than its length says. */
+	LEASE_SLACK_MS = 5,
+};
 
 /* A disk with older content shows old poison orders and incarnations to a daemon that starts. */
 static bool judged(const struct world *w)
@@ -24,14 +36,14 @@ static bool has_poison(const struct slot *s, uint32_t node_id, uint64_t incarnat
 static void check_healthy(struct world *w, const struct node *n, const struct node *t)
 {
 	/* That read may not show yet that t writes again. */
-	if (w->now > t->history.landed_at + (uint64_t)w->interval_ms * 2000 ||
+	if (w->now > t->history.landed_at + w->interval_ms * MS * BREAK_INTERVALS ||
 	    t->history.steady_at > clock_global_us(n, RECORD_MOST(w, n, submit_ms)))
 		return;
 	w->cover[COVER_UNFIT] += t->history.fit_at == 0;
 	if (t->history.fit_at != 0 &&
-	    (w->now > t->history.cast_at + (uint64_t)w->interval_ms * 3000 ||
-	     w->now < t->history.started_at + (uint64_t)w->takeover_ms * 900) &&
-	    w->now > t->history.fit_at + (uint64_t)w->interval_ms * 3000)
+	    (w->now > t->history.cast_at + w->interval_ms * MS * NOTICE_INTERVALS ||
+	     w->now < t->history.started_at + w->takeover_ms * NEAR_TAKEOVER_US_PER_MS) &&
+	    w->now > t->history.fit_at + w->interval_ms * MS * NOTICE_INTERVALS)
 		fail(w, "V: node %u evicts node %u, which is running and fit", n->id, t->id);
 }
 
@@ -98,7 +110,7 @@ void eviction_submit(struct world *w, struct node *n, uint32_t arbiter, const st
 		TRACE(w, "node %u: poisons node %u", n->id, p->node_id);
 		/* The round that decided this began with the last block of n. */
 		if (clock_local_ms(w, n) >
-		    RECORD_MOST(w, n, submit_ms) + 2 * (uint64_t)w->interval_ms)
+		    RECORD_MOST(w, n, submit_ms) + ORDER_INTERVALS * (uint64_t)w->interval_ms)
 			fail(w, "V: node %u evicts node %u after an outdated read", n->id,
 			     p->node_id);
 		if (check_allowed(w, n, t))
@@ -140,8 +152,8 @@ void eviction_ordered(struct world *w, struct node *n, const struct evict_order 
 		check_managed(w, n, t);
 	silent_us = w->now - t->history.landed_at;
 	/* The read that confirms the poison order may be the first one that shows t's block. */
-	if (silent_us < (uint64_t)w->policy.evict_after_ms * 990 &&
-	    silent_us > (uint64_t)w->interval_ms * 3000 &&
+	if (silent_us < (uint64_t)w->policy.evict_after_ms * FAST_CLOCK_US_PER_MS &&
+	    silent_us > w->interval_ms * MS * NOTICE_INTERVALS &&
 	    t->history.shown_at < RECORD_MOST(w, n, before_at))
 		fail(w, "V: node %u evicts node %u, which wrote %llu ms ago", n->id, t->id,
 		     (unsigned long long)silent_us / 1000);
@@ -168,7 +180,7 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	const struct slot *s = &b->slot;
 	uint64_t fresh_at;
 
-	if (w->now > h->landed_at + (uint64_t)w->interval_ms * 2000)
+	if (w->now > h->landed_at + w->interval_ms * MS * BREAK_INTERVALS)
 		h->steady_at = w->now;
 	fresh_at = RECORD_MOST(w, n, fresh_at);
 	if (fresh_at != h->landed_at)
@@ -186,13 +198,13 @@ void eviction_landed(struct world *w, const struct worker *k, const struct blob 
 	/* Counted by the fastest clock of another node, from the moment when it could see this
 	 * block. If the block lands after a reset, the watchdog has fired already. */
 	if (s->watchdog_armed && s->state != SLOT_LEAVING)
-		queue_push(w, w->now + (uint64_t)s->watchdog_ms * 990, EV_DOG_CHECK, n->index,
-			   b->boot, b->number);
+		queue_push(w, w->now + (uint64_t)s->watchdog_ms * FAST_CLOCK_US_PER_MS,
+			   EV_DOG_CHECK, n->index, b->boot, b->number);
 }
 
 void eviction_poll(struct world *w, struct node *n, uint64_t start_us)
 {
-	uint64_t limit_us = record_late_ms(w, n) * 1020 + 5 * MS;
+	uint64_t limit_us = record_late_ms(w, n) * LONGEST_LEASE_US_PER_MS + LEASE_SLACK_MS * MS;
 	uint64_t at = n->history.poison_at;
 
 	if (votes_by_declaration(n, n->voter.poll.until_ms))

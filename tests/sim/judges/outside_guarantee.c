@@ -4,7 +4,16 @@
  * what happened to nodes, clocks and disks.
  */
 #include "rules/timing.h"
+#include "tests/sim/judges/margins.h"
 #include "tests/sim/world/world.h"
+
+enum {
+	/* A voter that goes on again reports its ring and polls, which takes a little more than
+	 * poll_ms each. So it gets this many times poll_ms to correct its vote. */
+	CATCH_UP_POLLS = 3,
+	/* A voter that started while corosync hung tries to connect at least every 200 ms. */
+	VOTER_CONNECT_MS = 250,
+};
 
 const char *const outside_text[OUTSIDE_COUNT] = {
 	[OUTSIDE_FROZEN] = "frozen node",
@@ -20,7 +29,7 @@ const char *const outside_text[OUTSIDE_COUNT] = {
 /* Is the lease of a daemon that was restarted at that time still running? */
 static bool within_lease(const struct world *w, const struct node *n, uint64_t started_at)
 {
-	return w->now < started_at + record_late_ms(w, n) * 1020;
+	return w->now < started_at + record_late_ms(w, n) * LONGEST_LEASE_US_PER_MS;
 }
 
 /* Its voter was started a moment ago, and may use the lease of a restarted daemon. */
@@ -65,12 +74,11 @@ static bool polled_by_predecessor(const struct world *w, const struct node *n)
 	return n->voter.started_at > n->vq.poll_at && has_restart_lease(w, n);
 }
 
-/* Its voter stood still when the timer was armed again. Now it reports the ring and polls, which
- * takes a little more than poll_ms each. */
+/* Its voter stood still when the timer was armed again, and has not caught up yet. */
 static bool just_on(const struct world *w, const struct node *n)
 {
 	return n->voter.on_at > n->vq.ring_at &&
-	       w->now < n->voter.on_at + (uint64_t)w->policy.poll_ms * 3000;
+	       w->now < n->voter.on_at + w->policy.poll_ms * MS * CATCH_UP_POLLS;
 }
 
 /* Its daemon is back, but the decider stands still and has published nothing for this corosync. So
@@ -87,9 +95,10 @@ static bool hung(const struct world *w, const struct node *n)
 	return w->now <= n->voter.hung_until ||
 	       (n->proc[PROC_VOTER].alive && n->voter.vs.host_life == 0 &&
 		n->voter.started_at < n->voter.ipc_hang_until &&
-		w->now < n->voter.ipc_hang_until + 250 * MS) ||
+		w->now < n->voter.ipc_hang_until + VOTER_CONNECT_MS * MS) ||
 	       (n->voter.poll_marked &&
-		w->now > n->voter.poll_mark_us + (uint64_t)w->policy.poll_ms * 1010);
+		w->now > n->voter.poll_mark_us +
+				 (uint64_t)w->policy.poll_ms * SLOW_CLOCK_US_PER_MS);
 }
 
 /* Its clock stood still, and most arbiters have not shown it what was decided since. */
@@ -118,9 +127,10 @@ void outside_thawed(const struct world *w, struct node *n)
 	if (n->clock.still == STILL_PAUSED) {
 		for (uint32_t s = 0; s < w->arbiters; s++)
 			v->blind[s] = BLIND;
-		ms = record_late_ms(w, n) * 102 / 100 + 3 * (uint64_t)n->conf.poll_ms;
+		ms = record_late_ms(w, n) * LONGEST_LEASE_US_PER_MS / MS +
+		     CATCH_UP_POLLS * (uint64_t)n->conf.poll_ms;
 	}
-	v->thawed_until = w->now + ms * 1000;
+	v->thawed_until = w->now + ms * MS;
 	if (v->thawed_until < until)
 		v->thawed_until = until;
 }
@@ -130,7 +140,7 @@ void outside_thawed(const struct world *w, struct node *n)
 void outside_sighted(const struct world *w, struct node *n, uint32_t arbiter)
 {
 	struct vq *v = &n->vq;
-	uint64_t until = w->now + (uint64_t)n->conf.poll_ms * 3000;
+	uint64_t until = w->now + n->conf.poll_ms * MS * CATCH_UP_POLLS;
 	bool before = outside_unsighted(w, n);
 
 	v->blind[arbiter] = v->blind[arbiter] == BLIND_WROTE ? BLIND_READ : SIGHTED;

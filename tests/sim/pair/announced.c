@@ -11,15 +11,17 @@ enum {
 	REACTION_MS = 50,
 	LEASE_MS = 30000, /* outage_ms */
 	ECHO_MS = 1000,	  /* between the echoes of a lone node */
+	/* A node waits for an answer of the server for a part of the token, but at least 2 s. */
+	ANSWER_TOKEN_QUARTERS = 3,
 	ANSWER_LEAST_MS = 2000,
 	CHECK_TIMEOUT_MS = 15000,
 	SBD_SYNC_MS = 10000,
 };
 
-/* May a timer of so many ms still run? Clocks are up to 1 % slow. */
+/* May a timer of so many ms still run? */
 static bool is_within(const struct world *w, uint64_t from_ms, uint64_t ms)
 {
-	return w->now_ms <= from_ms + ms + ms / 99 + REACTION_MS;
+	return w->now_ms <= from_ms + margins_slow_timer_ms(ms) + REACTION_MS;
 }
 
 static uint64_t cut_ms(const struct node *n)
@@ -58,13 +60,15 @@ static void watch(const struct world *w, struct node *n, const struct node *peer
 
 static uint32_t detection_ms(const struct world *w)
 {
-	return world_token_ms(w->plan) * 22 / 10;
+	return world_token_ms(w->plan) * TOTEM_DETECTION_TENTHS / 10;
 }
 
 /* How long a node waits for the server, even without fencing. */
 static uint32_t answer_time_ms(const struct world *w)
 {
-	return ECHO_MS + max_u32(world_token_ms(w->plan) * 3 / 4, ANSWER_LEAST_MS);
+	uint32_t by_token_ms = world_token_ms(w->plan) * ANSWER_TOKEN_QUARTERS / 4;
+
+	return ECHO_MS + max_u32(by_token_ms, ANSWER_LEAST_MS);
 }
 
 /* Votequorum still counts the last yes of a daemon that has died, or waits for that daemon. */

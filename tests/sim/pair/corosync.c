@@ -103,7 +103,8 @@ static void run_totem(struct world *w)
 
 		if (c->together && c->alone_ms == 0)
 			c->alone_ms = w->now_ms + c->late_ms +
-				      rng_range(&w->rng, token_ms * 2, token_ms * 22 / 10);
+				      rng_range(&w->rng, token_ms * 2,
+						token_ms * TOTEM_DETECTION_TENTHS / 10);
 		if (c->together && world_due(w, c->alone_ms))
 			go_alone(w, i);
 	}

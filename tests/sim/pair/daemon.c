@@ -41,7 +41,7 @@ static struct policy policy_of(const struct plan *plan, enum pair_timeouts timeo
 		.token_ms = world_token_ms(plan),
 	};
 
-	p.consensus_ms = p.token_ms * 6 / 5;
+	p.consensus_ms = p.token_ms * TOTEM_CONSENSUS_TENTHS / 10;
 	timing_derive(&p);
 	if (plan->check_ms != 0)
 		p.sync_timeout_ms += recheck_time_ms(&p, CHECK_TIMEOUT_MS, false);

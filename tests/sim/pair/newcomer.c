@@ -21,7 +21,7 @@ static void choose_pair(struct rng *rng, struct plan *plan)
 /* returns: a time from a cut until corosync has noticed it. */
 static uint32_t choose_delay_ms(struct rng *rng, const struct plan *plan)
 {
-	return (uint32_t)rng_below(rng, plan->token_ms * 22 / 10);
+	return (uint32_t)rng_below(rng, plan->token_ms * TOTEM_DETECTION_TENTHS / 10);
 }
 
 /* The node is reset, and boots behind a split before its peer has given it up. */

@@ -12,6 +12,7 @@
 #include "rules/feed.h"
 #include "rules/qnetd_model.h"
 #include "tests/sim/beside/previous.h"
+#include "tests/sim/judges/margins.h"
 #include "tests/sim/judges/promise.h"
 #include "tests/sim/world/random.h"
 
@@ -255,7 +256,7 @@ struct world {
 
 static inline uint32_t world_token_ms(const struct plan *plan)
 {
-	return plan->token_ms != 0 ? plan->token_ms : 3000;
+	return plan->token_ms != 0 ? plan->token_ms : TOTEM_TOKEN_MS;
 }
 
 static inline bool has_sbd(const struct node *n)
