@@ -14,8 +14,9 @@ static bool has_moved_on(const struct arb *a, uint8_t i)
 	return p->slot.view.ring.seq > a->view.ring.seq && p->slot.cast != CAST_NONE;
 }
 
-/* Did this node see the last block or calm hello arrive? After its own start or outage, a block
- * that it reads for the first time may be of any age. One slow round is no outage. */
+/* Did this node see the peer's last sign of life arrive, which is a block or a hello? After its own
+ * start or outage, a block that it reads for the first time may be of any age. One slow round is no
+ * outage. */
 static bool saw_last_sign(const struct arb *a, const struct peer *p)
 {
 	return peer_last_sign_ms(a, p) > p->first_end_ms ||

@@ -96,7 +96,7 @@ static inline uint32_t policy_refusing_twins(const struct policy *p)
 	return p->witnesses & ~p->buckets;
 }
 
-/* What qarbd adds to the configured times of votequorum. */
+/* The extras: what qarbd adds to the configured times of votequorum, in cmap. */
 struct extras {
 	uint32_t stretch_ms; /* to sync_timeout */
 	uint32_t wait_ms;    /* to sync_timeout too, but no slot publishes it */

@@ -14,6 +14,7 @@ struct disk_id {
 	uint8_t uuid[UUID_SIZE];
 };
 
+/* Whether a node would agree to a new disk. */
 enum renewal_stance {
 	RENEWAL_ABSENT = 0, /* the node does not reach the witness, or must keep its disk */
 	RENEWAL_CONSENTS,   /* it can use the disk, and would give it up */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the arbiters show of the members of this node's ring. The core makes it for gather.c. */
+/* The sight: what the arbiters show of each member of this node's ring, such as whether it still
+ * writes. From that, rules/gather.c decides when to end totem's wait for consensus. */
 #ifndef QARB_MODEL_SIGHT_H
 #define QARB_MODEL_SIGHT_H
 

@@ -54,7 +54,8 @@ static bool only_winner_has_enough_votes(const struct pair *p)
 	       stance_votes_suffice(p, peer_node_id(p)) != p->verdict.won;
 }
 
-/* The server gives no reasons. This is what follows from the stances that this node knows of. */
+/* The server gives no reasons. This is what follows from what this node knows of the heuristics
+ * results that both have reported. */
 static enum rank_step deciding_step(const struct pair *p)
 {
 	const struct pair_verdict *v = &p->verdict;

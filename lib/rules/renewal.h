@@ -28,7 +28,8 @@ uint64_t renewal_short_uuid(const uint8_t uuid[UUID_SIZE]);
 /* in: recorded, the newest disk that this node has recorded; found, the disk of the witness. */
 enum renewal_verdict renewal_judge(const struct disk_id *recorded, const struct disk_id *found);
 
-/* The stance of a node whose witness answers with a disk that the node can use. */
+/* Whether a node agrees to a new disk, although its witness answers with one that the node can
+ * use. */
 enum renewal_stance renewal_stance_with_disk(enum storage_state storage, bool has_watchdog);
 
 /* This node's last question. It begins as zeros. */

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A slot rests if the witness keeps its heartbeats only in memory, so that idle nodes cause no
+ * writes to the storage (protocol.md#heartbeats-in-memory). A crash loses those heartbeats. So the
+ * witness then raises the saved block: it gives the block a sequence above all that were lost.
+ */
 #include "witness/storage/write_check.h"
 
 #include <string.h>
@@ -61,7 +66,7 @@ void rest_times(const uint8_t *pair, const uint8_t uuid[UUID_SIZE], uint32_t slo
 	times->may_rest = may_rest(&s);
 	times->interval_ms = s.timings.interval_ms;
 	times->rest_ms = slot_rest_ms(&s);
-	/* A cluster that rests must not cost two flushes for each heartbeat. */
+	/* Nodes that write only every rest_ms must not cost two flushes for each heartbeat. */
 	times->settle_ms = max_u64((uint64_t)SETTLE_INTERVALS * s.timings.interval_ms,
 				   SETTLE_MS_MIN) +
 			   2 * (uint64_t)times->rest_ms;

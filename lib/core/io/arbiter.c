@@ -58,8 +58,9 @@ static void next_sequence(const struct arb *a, struct arbiter *s)
 	s->changes = a->round.changes;
 }
 
-/* The partners of a shared long lease need not wait for the stretch or the grace, so there these
- * are part of that lease (protocol.md#a-slow-line). */
+/* in: extra_ms, what qarbd has added to votequorum's timeout and sync_timeout. The partners of a
+ * shared long lease need not wait for that time, so there it is published as part of that lease
+ * (protocol.md#a-slow-line). */
 static void add_extra(struct timings *t, uint32_t extra_ms)
 {
 	if (t->short_ms != 0 && RULE(partners_do_not_wait_for_a_stretch))

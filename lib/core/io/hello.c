@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Does each arbiter show what other nodes claim to have written there (S6,
- * protocol.md#hellos)? The nodes of a ring exchange these claims as hellos, through corosync. A
- * node that has lost an arbiter sends hellos without a claim, to show that it is still running.
+ * A hello is a message to the other nodes of the ring, through corosync's CPG. It names an arbiter,
+ * and the block that the sender last wrote there. This file checks that the arbiter shows that
+ * block, and so is the same one for both nodes (S6, protocol.md#hellos). A node that has lost an
+ * arbiter sends hellos without a block, to show that it is still running.
  *
  * Each message makes totem's token circle for a while, so hellos are rare while nothing is in
  * doubt.
@@ -105,7 +106,7 @@ static void take_cut_off(struct arb *a, const struct arbiter *s, struct peer *p,
 }
 
 /* Of several arbiters, the sender may have lost one, and this node may never have opened one. The
- * hellos about the other arbiters then say whether the sender is calm. */
+ * hellos about the other arbiters then say whether the sender is ready for fewer heartbeats. */
 static void take_calm(const struct arb *a, struct peer *p, const struct event_hello *h, bool same)
 {
 	bool says_nothing = h->sequence == HELLO_CUT_OFF || (!same && h->calm_block != 0);

@@ -120,7 +120,7 @@ void arbiter_log_unverified(struct step *st, struct arbiter *s, const struct eve
 /* What a new block adds to its times (see cover.c, stretch.c and grace.c in vote/). */
 struct added_times {
 	uint32_t cover_ms;
-	uint32_t extra_ms; /* the stretch and the grace */
+	uint32_t extra_ms; /* what is added to votequorum's timeout and sync_timeout */
 };
 
 void heartbeat_run(struct step *st, struct added_times added);
@@ -135,7 +135,8 @@ bool hello_check_read(struct step *st, struct arbiter *s, const struct read *r);
 void hello_take(struct arb *a, struct arbiter *s, const struct event_hello *h);
 /* s has finished a cycle: send a hello if one is due.  in: needed, false if it may be left out. */
 void hello_send(struct step *st, struct arbiter *s, bool needed);
-/* Send a hello for each arbiter that works, which says whether this node is calm. */
+/* Send a hello for each arbiter that works, which says whether this node is ready for fewer
+ * heartbeats. */
 void hello_tell_calm(struct step *st, bool calm);
 /* Report each lost arbiter in hellos, so that the other nodes know that this node still runs. */
 void hello_run(struct step *st);

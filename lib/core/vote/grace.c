@@ -98,7 +98,8 @@ uint32_t grace_asked_ms(const struct arb *a)
 {
 	bool published = a->round.complete_number > a->grace.after_round;
 
-	/* Under a decree there is no other side that would have to wait for the grace. */
+	/* While `qarbctl alone` is in force, there is no other side that would have to wait for the
+	 * grace. */
 	if (decree_votes(&a->decree))
 		return wanted_ms(a);
 	return min_u32(wanted_ms(a), published ? a->grace.ms : a->wanted.grace_ms);

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The stretch and the grace in cmap (protocol.md). Each of votequorum's two times is the sum of
- * the configured time and an extra. Two keys outside `quorum.` record both parts, and outlive
- * qarbd. A reload brings back the value of the file, and then the record no longer adds up.
+ * Raises quorum.device.timeout and sync_timeout in cmap, and takes that back. Each of these two
+ * times is the sum of the configured time and an extra (struct extras). Two keys outside `quorum.`
+ * record both parts, and outlive qarbd. A reload brings back the value of the file, and then the
+ * record no longer adds up.
  *
- * The long wait is recorded as part of the stretch, and a further key has its share. So a release
- * without that key publishes all of it, and takes it back.
+ * sync_timeout is raised for two reasons: for a slow line (core/vote/stretch.c), and while
+ * Pacemaker fences first (core/vote/wait.c). The record has the total, and a further key has the
+ * share of the second. So a release without that key publishes all of it, and takes it back.
  *
- * The votes of the device are such a sum too, if a decree needs more of them.
+ * The votes of the device are such a sum too, if `qarbctl alone` needs more of them.
  */
 #include "qarbd/service/service.h"
 

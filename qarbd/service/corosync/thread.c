@@ -455,7 +455,8 @@ static void cluster_take_config(struct cluster *c)
 }
 
 /* After a reload that corosync has refused, a write would make votequorum read what is left of the
- * map. But a mistake that only qarbd finds must not cost the grace and the long wait. */
+ * map. But a mistake that only qarbd finds must not keep it from raising votequorum's timeout and
+ * sync_timeout. */
 static bool cluster_is_up_to_date(struct cluster *c)
 {
 	bool changed = false;
@@ -495,8 +496,8 @@ static void cluster_write_map(struct cluster *c)
 	    (!ring_works && atomic_load(&c->m->left) == 0) || !cluster_is_up_to_date(c))
 		return;
 	cluster_put_extras(c, cmap_times_during(policy_extras(&before), wanted));
-	/* If the decider has stopped asking meanwhile, its slot may no longer publish the extras.
-	 */
+	/* If the decider has stopped asking meanwhile, its slot may no longer publish the longer
+	 * times. */
 	if (extras_same(wanted, cmap_times_wanted(c->m)) && cmap_times_set(&before, wanted))
 		cluster_put_extras(c, wanted);
 	else

@@ -181,7 +181,7 @@ struct starts {
 
 /* Times in a node's past, by the world's clock. */
 struct history {
-	uint64_t calm_at;    /* when it last sent a calm hello */
+	uint64_t calm_at;    /* when it last said that it is calm */
 	uint64_t landed_at;  /* when the newest contents on most arbiters first landed */
 	uint64_t shown_at;   /* since when most arbiters hold them */
 	uint64_t started_at; /* the decider */
@@ -230,7 +230,7 @@ struct silence {
 };
 
 /* A block of n has reached most arbiters. The one before it did so at last_at. */
-void note_calm(struct world *w, struct node *n); /* a calm hello of n is on its way */
+void note_calm(struct world *w, struct node *n); /* n has just said that it is calm */
 void note_silence(const struct world *w, struct node *n, uint64_t landed_at);
 void check_dropped(struct world *w, const struct node *n, uint64_t dropped);
 

@@ -21,7 +21,8 @@ struct conf {
 /* returns: n's configuration with some of the times longer; longer: of enum longer. */
 struct conf config_times(const struct world *w, const struct node *n, uint32_t longer);
 void config_reload(struct world *w, struct node *n, uint32_t longer);
-/* n's service has its own hello back, and gives corosync the extras that the core asks for. */
+/* n's service has its own hello back, and gives corosync the longer times that the core asks
+ * for. */
 void config_extras(struct world *w, struct node *n, struct extras extras);
 /* The longest time for which n's votequorum counts a yes. */
 uint32_t config_counted_ms(const struct node *n);
