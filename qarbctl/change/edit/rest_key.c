@@ -8,10 +8,9 @@
 
 #define REST_KEY QARB "rest_ms"
 #define REST_MS_OF_WITNESS "12000"
-/* After each message the token circles this often before it is held. The hellos of a rest come so
- * often that with corosync's default of 30 it would circle for much of the time. Totem also
- * holds it while it recovers a new ring, which takes four rounds, so less would delay a failover.
- */
+/* After each message the token circles this often before it is held. Resting nodes send messages so
+ * often that with corosync's default of 30 it would circle for much of the time. Totem also holds
+ * it while it recovers a new ring, which takes four rounds, so less would delay a failover. */
 #define ROTATIONS_KEY "totem.seqno_unchanged_const"
 #define ROTATIONS_AT_REST "5"
 

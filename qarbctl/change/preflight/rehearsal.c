@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `qarbctl rehearse UNIT FLAGS` is not for administrators. Standard input has the texts of a job.
- * The output has a line for each check, and ends with PROBE_PASSED or with the cause of a failure.
+ * `qarbctl rehearse UNIT FLAGS` is not for administrators. Standard input has the files and keys of
+ * the change (tasks/job.h). The output has a line for each check, and ends with PROBE_PASSED or
+ * with the cause of a failure.
  */
 #include "qarbctl/change/preflight/rehearsal.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * `qarbctl standin` is not for administrators:
+ * The stand-in is what the unit corosync-qdevice runs in place of that program, so that whatever
+ * starts that unit starts qarbd. `qarbctl standin` is not for administrators:
  *
  *   run [OPTION]...   is the process of the unit corosync-qdevice. It starts qarbd, and stops it at
  *                     SIGTERM. Where qarbd cannot serve, it becomes corosync-qdevice with OPTIONs

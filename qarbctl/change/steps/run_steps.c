@@ -18,7 +18,9 @@
  * If the new file lowers the quorum, a masked node can have quorum with it. Such a change is
  * one-way: the others go on from PHASE_SWITCH on.
  *
- * A parked qarbd (park.h) counts as masked, because its decree ends when a member drops out.
+ * While nodes are off, qarbd may run without its arbiters instead of being masked (tasks/park.h).
+ * The table counts that as masked: such a qarbd votes only through `qarbctl alone`, and that vote
+ * ends when a member drops out.
  *
  * A change without a pause keeps its arbiters, so its two files cannot conflict. It takes the same
  * course, but without the steps that stop and start the device.

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The job: all that a node is told about a change, with each task. */
+/* The job: all that a node is told about a change, such as the old and the new corosync.conf. It is
+ * sent again each time that the node has something to do. */
 #ifndef QARBCTL_CHANGE_TASKS_JOB_H
 #define QARBCTL_CHANGE_TASKS_JOB_H
 
@@ -19,7 +20,7 @@ struct job_flags {
 	bool old_taken, new_taken;
 	/* While nodes are off. nodes_off.c decides that. */
 	bool others_off; /* nodes may be left out: see park.h */
-	bool too_few;	 /* the others have no quorum even with the device, and need a decree */
+	bool too_few;	 /* the others have no quorum even with the device, and need `alone` */
 	bool unretired;	 /* the old arbiters may still give a vote to the nodes that are left out */
 	bool dropped;	 /* one of them took part in an earlier run, and may have done any step */
 	bool catch_up;	 /* the job is for such a node, whose corosync may not be running */

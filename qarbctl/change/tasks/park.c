@@ -22,8 +22,9 @@ bool park_is_needed(const struct job *job)
 	return job->absent.count != 0 && !votes_suffice(&job->before.config, &present, false);
 }
 
-/* Without a grace, a restart has only quorum.device.timeout. Without qarbd, the quorum is that of
- * `alone` on a stranded node, and the reload ends it. */
+/* If qarbd does not raise quorum.device.timeout, the vote may run out during its restart. If qarbd
+ * does not run, the quorum comes from the votes that `qarbctl alone` has set in corosync
+ * (stranded.h), and the reload ends it. */
 bool park_may_drop_quorum(const struct job *job)
 {
 	if (!park_is_needed(job) || !corosync_timeout_ask_quorum().quorate)
@@ -61,8 +62,8 @@ void park_keep_quorum(const struct job *job)
 		COMMAND_FAIL(COMMAND_FAILED, "%s: see 'qarbctl status'", failure);
 }
 
-/* The grace carries the vote through a restart. qarbd sets it a moment after a decree has begun,
- * and again after each reload. */
+/* The grace, a longer quorum.device.timeout, carries the vote through a restart. qarbd sets it a
+ * moment after `qarbctl alone` has come into force, and again after each reload. */
 static void park_await_grace(void)
 {
 	for (uint32_t ms = 0; ms < PARK_GRACE_MS; ms += PARK_POLL_MS) {
@@ -95,7 +96,7 @@ bool park_end(const struct job *job)
 	return LOCAL_RUN("rm", "-f", PARKMARK) && LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
-/* The next command would take that decree for the administrator's. */
+/* Wait until `alone` has ended, or the next command would assume that the administrator ran it. */
 void park_await_usual_vote(const struct job *job)
 {
 	if (job->flags.too_few || (job->flags.back && job->flags.unretired))

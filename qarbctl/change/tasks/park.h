@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * How the members keep quorum through a change if they need the device for that. Their qarbd is
- * not stopped and masked. It is parked (sys/parkmark.h), and votes by decree. Like the mask, the
- * mark outlasts a reboot, and the decree does not.
+ * How the members keep quorum through a change if they need the device for that. Their qarbd is not
+ * stopped and masked, but parked: it is restarted, and opens no arbiter. It then votes only because
+ * `qarbctl alone` is in force. Like systemd's mask, the file that parks it (sys/parkmark.h)
+ * outlasts a reboot. The vote of `alone` does not.
  */
 #ifndef QARBCTL_CHANGE_TASKS_PARK_H
 #define QARBCTL_CHANGE_TASKS_PARK_H
@@ -14,7 +15,7 @@ bool park_is_needed(const struct job *job);
 bool park_may_drop_quorum(const struct job *job);
 /* Whether a member would evict a parked one, if the command died before it has parked both. */
 bool park_may_evict(const struct job *job);
-/* Begin or renew the decree, if this node has a quorum to keep. A failure ends the task. */
+/* Put `alone` in force or renew it, if this node has a quorum to keep. A failure ends the task. */
 void park_keep_quorum(const struct job *job);
 /* Restart qarbd without its arbiters, or with those that corosync has loaded. */
 bool park_begin(const struct job *job);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * `qarbctl step RELEASE TASK NODE-ID FLAGS` does one task of a change on this node. Standard input
- * has the texts of the job. So nothing that an administrator wrote passes through ssh's shell.
+ * has the files and keys of the change (job.h). So nothing that an administrator wrote passes
+ * through ssh's shell.
  *
  * The shell that runs it may print anything, or run another program instead. So each line of the
  * answer has a prefix, and its last line names the task, the node and the result:
