@@ -136,8 +136,9 @@ static void cibweight_weigh(const struct cibweight_scale *s, const xmlNode *host
 		weight = 1;
 	cibweight_add_weight(load, weight);
 	load->weightless += weight == 0;
-	/* A primary without a priority counts as 1 here, so no room is left below the priorities.
-	 */
+	/* A primary has a weight even without a priority. It makes the divisor 1, so that services
+	 * without a priority then break no tie among more than two nodes
+	 * (cibweight_break_ties()). */
 	if (weight != 0)
 		load->divisor = cibweight_gcd(load->divisor, max_u32(priority, 1));
 	if (needed == ROLE_PROMOTED && cibweight_is_irreplaceable(s->c, host, cibxml_id(rsc)))
