@@ -8,8 +8,8 @@
 
 enum {
 	CONFIG_COROSYNC_MS_MAX = 1 << 30,
-	CONFIG_WATCHDOG_MS = 5000,  /* minimum timeout of the watchdog */
-	CONFIG_FAILOVER_MS = 30000, /* the same, long enough for a path failover of a SAN */
+	CONFIG_WATCHDOG_MS = 5000,  /* default timeout of the watchdog */
+	CONFIG_FAILOVER_MS = 30000, /* the default if a disk is needed: outlasts a path failover */
 };
 
 uint32_t config_watchdog_ms(const struct config *c)

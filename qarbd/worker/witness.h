@@ -86,8 +86,9 @@ struct witness_link {
 	char logged[WITNESS_WHY_SIZE]; /* the reason that was logged last for the waiting request */
 };
 
-/* Start the threads that watch the name, the key and the other hosts of the witness.
- * in: device, from a validated configuration.
+/* Start the threads that resolve the witness's host names, watch the key file, and test the hosts
+ * that are not in use.
+ * in: device, the address of the witness, from a validated configuration.
  * returns: false if there is not enough memory. */
 bool witness_link_start(struct witness_link *r, const char *device);
 

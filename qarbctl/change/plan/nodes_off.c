@@ -12,8 +12,8 @@
 #include "qarbctl/node/votes.h"
 #include "qarbctl/status/text.h"
 
-/* The administrator has said that these nodes are off: now, to `alone`, or to the run that left
- * this change unfinished. A node that has dropped out of that run may be only cut off. */
+/* The administrator has said that these nodes are off: now, to `qarbctl alone`, or to the run that
+ * left this change unfinished. A node that has dropped out of that run may be only cut off. */
 static bool is_declared(const struct change *change, uint32_t node_id)
 {
 	struct members earlier;

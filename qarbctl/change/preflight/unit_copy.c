@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* systemd itself reads the copy, so this file needs to know no setting that it keeps. */
+/* Copies a unit's [Service] section and its conditions as text into a temporary unit, and starts
+ * that unit. systemd interprets the copied settings, so this file does not need to know them. */
 #include "qarbctl/change/preflight/unit_copy.h"
 
 #include <errno.h>

@@ -20,10 +20,12 @@ struct job_flags {
 	bool old_taken, new_taken;
 	/* While nodes are off. nodes_off.c decides that. */
 	bool others_off; /* nodes may be left out: see park.h */
-	bool too_few;	 /* the others have no quorum even with the device, and need `alone` */
-	bool unretired;	 /* the old arbiters may still give a vote to the nodes that are left out */
-	bool dropped;	 /* one of them took part in an earlier run, and may have done any step */
-	bool catch_up;	 /* the job is for such a node, whose corosync may not be running */
+	/* The present nodes have no quorum even with the device's votes. So the change ends with
+	 * `qarbctl alone` in force. */
+	bool too_few;
+	bool unretired; /* the old arbiters may still give a vote to the nodes that are left out */
+	bool dropped;	/* one of them took part in an earlier run, and may have done any step */
+	bool catch_up;	/* the job is for such a node, whose corosync may not be running */
 	/* How it goes. */
 	bool resumed;	/* an earlier run may have done any of the steps */
 	bool back;	/* the goal is the old file */

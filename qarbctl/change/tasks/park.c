@@ -96,7 +96,8 @@ bool park_end(const struct job *job)
 	return LOCAL_RUN("rm", "-f", PARKMARK) && LOCAL_RUN("systemctl", "restart", "qarbd");
 }
 
-/* Wait until `alone` has ended, or the next command would assume that the administrator ran it. */
+/* Wait until `qarbctl alone` has ended, or the next command would assume that the administrator ran
+ * it. */
 void park_await_usual_vote(const struct job *job)
 {
 	if (job->flags.too_few || (job->flags.back && job->flags.unretired))

@@ -15,7 +15,8 @@ bool park_is_needed(const struct job *job);
 bool park_may_drop_quorum(const struct job *job);
 /* Whether a member would evict a parked one, if the command died before it has parked both. */
 bool park_may_evict(const struct job *job);
-/* Put `alone` in force or renew it, if this node has a quorum to keep. A failure ends the task. */
+/* Put `qarbctl alone` in force or renew it, if this node has a quorum to keep. A failure ends the
+ * task. */
 void park_keep_quorum(const struct job *job);
 /* Restart qarbd without its arbiters, or with those that corosync has loaded. */
 bool park_begin(const struct job *job);

@@ -114,7 +114,8 @@ static bool can_be_renewed(const struct health *h)
 	       access_ops_of(h->s->disk[0].device)->has_generations;
 }
 
-/* With `alone`, the administrator has vouched for the missing nodes, and need not wait for them. */
+/* With `qarbctl alone`, the administrator has vouched for the missing nodes, and need not wait for
+ * them. */
 static void raise_renewal(struct health *h)
 {
 	if (h->missing == 0)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Finds what the commands of qarbctl have left behind: `alone`, and an unfinished change. */
+/* Finds what the commands of qarbctl have left behind: `qarbctl alone`, and an unfinished change.
+ */
 #include <stdlib.h>
 
 #include "qarbctl/health/health.h"

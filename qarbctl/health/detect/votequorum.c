@@ -26,8 +26,8 @@ static void check_wait_for_all(struct health *h, const struct quorumstate *state
 		PROBLEM_RAISE(h, KEPT_WAIT_FOR_ALL, 0);
 }
 
-/* It is safe to lower the expected votes only if no node is missing. A higher quorum under `alone`
- * ends with that command. */
+/* It is safe to lower the expected votes only if no node is missing. A higher quorum under `qarbctl
+ * alone` ends with that command. */
 static bool is_too_high(const struct health *h, uint32_t quorum)
 {
 	if (health_has(h, PROBLEM_ALONE) || health_has(h, PROBLEM_DEVICE_WITHOUT_VOTES))
