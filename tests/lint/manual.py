@@ -15,7 +15,8 @@ WITH_OTHER_CODE = {"ansible.md", "bucket.md", "databases.md", "drbd.md", "measur
 # In these pages each block of code is a sample, a list of commands, or a command with its answer.
 FOR_ADMINISTRATORS = [*(page for page in FOR_USERS if os.path.basename(page) not in WITH_OTHER_CODE),
                       *sorted(glob.glob("doc/man/*"))]
-PAGES = sorted({*FOR_ADMINISTRATORS, INDEX, *glob.glob("doc/*/*.md"), *glob.glob("tests/**/README.md", recursive=True)})
+PAGES = sorted({*FOR_ADMINISTRATORS, INDEX, *glob.glob("doc/*/*.md"), "tests/README.md",
+                *glob.glob("tests/*/README.md"), *glob.glob("tests/sim/*/README.md")})
 
 
 def read(path: str) -> str:
