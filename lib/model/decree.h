@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is passed on of a decree (rules/decree.h): to the next decider, and to the other members. */
+/* A decree is the vote that `qarbctl alone` gives when the missing nodes are declared off
+ * (rules/decree.h). This part of it is passed on to the next decider, and to the other members. */
 #ifndef QARB_MODEL_DECREE_H
 #define QARB_MODEL_DECREE_H
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* How the results of its checks make a node fit or unfit. */
+/* How the results of its checks make a node fit or unfit.
+ * The checks are the configured heuristics. */
 #ifndef QARB_RULES_FITNESS_H
 #define QARB_RULES_FITNESS_H
 

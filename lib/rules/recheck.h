@@ -3,6 +3,7 @@
  * The recheck (protocol.md#fresh-checks). All checks run again when the ring changes, because
  * the fault that splits a cluster often cuts a node off from its clients too. Both deciders ask for
  * that with these rules. A request is named by its time.
+ * The checks are the configured heuristics.
  */
 #ifndef QARB_RULES_RECHECK_H
 #define QARB_RULES_RECHECK_H

@@ -106,8 +106,10 @@ struct voter_order vote_turn_on(const struct publication *p, struct voter_state 
 {
 	struct voter_order o;
 
-	/* During a synchronisation messages keep their order, and corosync waits for this poll.
-	 * After an earlier poll it no longer waits, and may be done before this one arrives. */
+	/* Poll the yes at once, without a ring test: corosync's synchronisation waits for the first
+	 * poll, and messages keep their order meanwhile, so the yes cannot replace a later "no".
+	 * But if there was a poll in this ring already, corosync no longer waits. The
+	 * synchronisation may then end before this yes arrives, so ring tests must confirm it. */
 	if (test == RING_TEST_SYNC) {
 		if (s->polled)
 			s->unconfirmed = VOTE_CONFIRMATIONS;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a command asks of the engine, apart from the new file. */
+/* What a command asks of the engine that changes the cluster, apart from the new corosync.conf.
+ * Below, "the file" is corosync.conf. */
 #ifndef QARBCTL_NODE_OPTIONS_H
 #define QARBCTL_NODE_OPTIONS_H
 
@@ -13,7 +14,7 @@ struct change_options {
 	const char *ssh_user; /* NULL: as ssh_config says */
 	bool initialise;      /* initialise the arbiters even if they stay the same */
 	bool repair;	      /* do that if the file stays the same, and a node has no vote */
-	bool undo;	      /* take back an unfinished change */
+	bool undo;	      /* take back an unfinished change by undoing its steps */
 	bool reverts;	      /* the new file takes back the last change, which may be unfinished */
 	bool of_arbiters;     /* only the arbiters change, which also works while nodes are off */
 	bool others_are_off;  /* leave out the nodes that are no members */

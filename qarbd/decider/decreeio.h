@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Passes the decree on to the next decider, and to the service for the other members. */
+/* Passes the decree on to the next decider, and to the service for the other members.
+ * A decree is the vote that `qarbctl alone` gives when the missing nodes are declared off. */
 #ifndef QARBD_DECIDER_DECREEIO_H
 #define QARBD_DECIDER_DECREEIO_H
 

@@ -63,7 +63,8 @@ uint64_t cibloss_ask_drbd(struct cibloss_cluster *l, uint32_t own_node_id);
 struct cibloss cibloss_of(struct cibloss_cluster *l, const struct cibloss_question *q);
 /* Fill l->settled, unless a question has done that. */
 void cibloss_settle(struct cibloss_cluster *l);
-/* Let a variant of the cluster settle. If that fails, it becomes empty. */
+/* Simulate transitions on a copy of the CIB, which the caller may have edited, until they no longer
+ * change what runs. If a simulation fails, the copy is closed and l->failure says why. */
 void cibloss_advance(struct cibloss_cluster *l, struct cibrunning *a);
 /* Would obstacles keep all services from this node if it were alone, even with current data?
  * returns: false if that is not known. */

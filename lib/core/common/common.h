@@ -5,6 +5,7 @@
  * The first parameter shows what a function of the core may do. With `const struct arb` it only
  * answers a question. With `struct arb` it changes the state. With `struct step` it may also emit
  * actions. A set of arbiters is a uint32_t and a set of slots is a uint64_t, with one bit for each.
+ * In a round, this node writes its slot on the arbiters, and then reads all slots.
  */
 #ifndef QARB_CORE_COMMON_H
 #define QARB_CORE_COMMON_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* core, eviction: having another node fenced, and the self-fencing of this node. */
+/* core, eviction: having another node fenced, and the self-fencing of this node.
+ * In a round, this node writes its slot on the arbiters, and then reads all slots. */
 #ifndef QARB_CORE_EVICT_H
 #define QARB_CORE_EVICT_H
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Decides which steps a change needs, and shows them. */
+/* Decides which steps a change needs, and shows them.
+ * The old and the new file are corosync.conf before and after the change. */
 #ifndef QARBCTL_CHANGE_PLAN_PLAN_H
 #define QARBCTL_CHANGE_PLAN_PLAN_H
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Takes the steps of a change: forward, and after a failure back. */
+/* Takes the steps of a change: forward, and after a failure back.
+ * The old and the new file are corosync.conf before and after the change. */
 #ifndef QARBCTL_CHANGE_STEPS_RUN_STEPS_H
 #define QARBCTL_CHANGE_STEPS_RUN_STEPS_H
 

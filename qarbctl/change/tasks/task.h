@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The tasks of a change, and how one is handed to the process that does it. */
+/* The tasks of a change, and how one is handed to the process that does it.
+ * The old and the new file are corosync.conf before and after the change. */
 #ifndef QARBCTL_CHANGE_TASKS_TASK_H
 #define QARBCTL_CHANGE_TASKS_TASK_H
 
