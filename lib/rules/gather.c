@@ -231,7 +231,8 @@ static uint64_t default_drops_ms(const struct look *l, uint32_t i)
 
 	if (failed_ms < ring_broke_ms(l) + detection_ms / 3)
 		failed_ms = ring_broke_ms(l);
-	return failed_ms + detection_ms;
+	/* While this node did not look, the link may have worked again. */
+	return max_u64(failed_ms, l->wait->resumed_ms) + detection_ms;
 }
 
 /* returns: why member i, which is not heard, may be dropped now; GATHER_WAIT if it may not. */
@@ -301,6 +302,8 @@ enum gather_end gather_step(struct gather *g, const struct config *c, const stru
 	struct look l = { .wait = w, .config = c, .facts = f };
 	enum gather_end end = GATHER_WAIT;
 
+	if (gather_waits(g) && f->now_ms > g->again_ms + c->policy.token_ms)
+		w->resumed_ms = f->now_ms;
 	gather_follow_totem(g, f);
 	if (!gather_waits(g)) {
 		g->again_ms = f->now_ms + GATHER_LOOK_MS;

@@ -39,6 +39,7 @@ struct gather_member {
 struct gather_wait {
 	uint64_t began_ms;   /* 0: totem is not known to wait */
 	uint64_t late_ms;    /* by how much the step at began_ms was overdue */
+	uint64_t resumed_ms; /* when the steps last went on after a pause of over a token, or 0 */
 	uint64_t since_ms;   /* when totem last began to gather, or began again */
 	uint64_t decided_ms; /* since when there is a decision ahead, or 0 */
 	uint64_t due_ms;     /* since when this node may end the wait, or 0 */

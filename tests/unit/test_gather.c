@@ -133,6 +133,32 @@ static void a_cut_among_three_nodes_takes_the_safe_wait(void **state)
 	assert_safe_wait(0);
 }
 
+static void a_link_may_have_worked_while_this_node_did_not_look(void **state)
+{
+	(void)state;
+	miss_token();
+	assert_int_equal(ends_after(1000), -1);
+	facts.now_ms += DEFAULT_MS;
+	assert_in_range(ends_after(LONG_MS), DEFAULT_MS, DEFAULT_MS + LOOK_MS);
+}
+
+static void a_short_pause_of_this_node_does_not_lengthen_the_wait(void **state)
+{
+	(void)state;
+	miss_token();
+	assert_int_equal(ends_after(1000), -1);
+	facts.now_ms += TOKEN_MS;
+	assert_safe_wait(1100 + TOKEN_MS);
+}
+
+static void a_long_pause_of_this_node_does_not_hide_a_death(void **state)
+{
+	(void)state;
+	lose_nodes(1);
+	facts.now_ms += DEFAULT_MS;
+	assert_int_equal(ends_after(LONG_MS), 0);
+}
+
 static void a_lone_survivor_ends_the_wait_with_the_decision(void **state)
 {
 	(void)state;
@@ -397,6 +423,10 @@ int main(void)
 		cmocka_unit_test_setup(a_cut_soon_after_a_death_shares_its_wait, start),
 		cmocka_unit_test_setup(the_cut_link_of_a_pair_is_waited_for, start),
 		cmocka_unit_test_setup(a_cut_among_three_nodes_takes_the_safe_wait, start),
+		cmocka_unit_test_setup(a_link_may_have_worked_while_this_node_did_not_look, start),
+		cmocka_unit_test_setup(a_short_pause_of_this_node_does_not_lengthen_the_wait,
+				       start),
+		cmocka_unit_test_setup(a_long_pause_of_this_node_does_not_hide_a_death, start),
 		cmocka_unit_test_setup(a_lone_survivor_ends_the_wait_with_the_decision, start),
 		cmocka_unit_test_setup(
 			a_write_is_repeated_only_if_totem_has_reacted_and_still_waits, start),
