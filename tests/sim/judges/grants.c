@@ -14,6 +14,18 @@ const struct granted *grants_find(const struct world *w, const struct proposal_i
 	return NULL;
 }
 
+const struct granted *grants_find_of(const struct world *w, const struct node *n,
+				     const struct proposal_id *number)
+{
+	const struct grants *g = &w->grants;
+
+	for (uint32_t i = g->count; i > 0; i--)
+		if ((g->list[i - 1].writers & slot_bit(n->index)) != 0 &&
+		    number_compare(&g->list[i - 1].grant.number, number) == 0)
+			return &g->list[i - 1];
+	return grants_find(w, number);
+}
+
 bool grants_same(const struct grant *a, const struct grant *b)
 {
 	return ring_same(&a->ring, &b->ring) && members_same(&a->members, &b->members) &&
@@ -83,11 +95,13 @@ void grants_landed(struct world *w, const struct worker *k, const struct slot *s
 	if (known != NULL && (!w->corruption.any || grants_same(&known->grant, &s->value.grant))) {
 		if (!grants_same(&known->grant, &s->value.grant))
 			fail(w, "S1: node %u: one grant number, two grants", k->node->id);
+		g->list[known - g->list].writers |= slot_bit(k->node->index);
 		return;
 	}
 	w->cover[COVER_PENDING] += s->value.pending != 0;
 	new_grant(w, k, &s->value);
 	GROW(g->list, g->count, g->capacity);
 	g->list[g->count].grant = s->value.grant;
+	g->list[g->count].writers = slot_bit(k->node->index);
 	g->list[g->count++].pending = s->value.pending;
 }

@@ -87,6 +87,7 @@ void check_opened(const struct worker *k);
 struct granted {
 	struct grant grant;
 	uint64_t pending;
+	uint64_t writers; /* the nodes whose blocks had it, by their index */
 };
 
 struct grants {
@@ -96,6 +97,9 @@ struct grants {
 
 /* returns: NULL: there was none with this number. */
 const struct granted *grants_find(const struct world *w, const struct proposal_id *number);
+/* The same, but the grant that n itself has last written under this number, if there is one. */
+const struct granted *grants_find_of(const struct world *w, const struct node *n,
+				     const struct proposal_id *number);
 /* A node may drop the mark of a decision ahead, so that is not compared. */
 bool grants_same(const struct grant *a, const struct grant *b);
 void grants_landed(struct world *w, const struct worker *k, const struct slot *s);
