@@ -9,6 +9,8 @@ LAB_NODES=5
 LAB_ALGORITHM=ffsplit
 LAB_DEVICE_VOTES=1
 
+shows_usual_votes() { [[ $(lab_in "$1" corosync-quorumtool -s) =~ Expected\ votes:\ +6.*\ 0\ +1\ +qarb ]]; }
+
 scenario()
 {
 	local n
@@ -26,6 +28,6 @@ scenario()
 	for n in $(lab_node_names); do
 		scene_decree_ends "$n"
 		lab_demand 20 counted "$n needs four votes" scene_needs_votes "$n" 4
-		lab_answers "$n" 0 'Expected votes: +6.* 0 +1 +qarb' corosync-quorumtool -s
+		lab_demand 20 reported "$n shows the usual votes" shows_usual_votes "$n"
 	done
 }
