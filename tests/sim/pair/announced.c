@@ -94,13 +94,14 @@ static bool has_lease(const struct world *w, const struct node *n)
 }
 
 /* How long corosync may wait for a daemon that has failed. A peer without a daemon may be going
- * back to corosync-qdevice, and needs its times. */
+ * back to corosync-qdevice, and needs its times. So may a peer that has not been met yet. */
 static uint32_t failed_wait_ms(const struct world *w, uint32_t i)
 {
 	const struct node *n = &w->node[i];
 	bool peer_failed_too = w->node[1 - i].announced.troubled_ms >= n->corosync.polled_ms;
 
-	if (n->announced.fencing_ms != 0 || w->plan->stock[1 - i] || peer_failed_too)
+	if (n->announced.fencing_ms != 0 || w->plan->stock[1 - i] || peer_failed_too ||
+	    !n->corosync.met_peer)
 		return PROMISE_STOCK_SYNC_MS;
 	return max_u32(answer_time_ms(w) + (w->plan->check_ms != 0 ? CHECK_TIMEOUT_MS : 0),
 		       n->announced.sbd_ms != 0 ? SBD_SYNC_MS : 0);

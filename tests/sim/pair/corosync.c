@@ -68,6 +68,7 @@ void corosync_start(struct world *w, uint32_t i)
 
 	c->life = ++w->lives;
 	c->awaits_peer = w->plan->waits_for_all;
+	c->met_peer = false;
 	c->timeout_ms = STOCK_TIMEOUT_MS;
 	c->sync_timeout_ms = STOCK_SYNC_MS;
 	go_alone(w, i);

@@ -390,6 +390,7 @@ void daemon_deliver(struct world *w, uint32_t i, const struct pair_hello *hello)
 
 	if (!is_in_group(w, i) || d->heard_count == HELLOS)
 		return;
+	w->node[i].corosync.met_peer |= hello->node_id != i + 1;
 	d->heard[d->heard_count++] = (struct pair_heard){
 		.hello = *hello,
 		.peer_listens = w->node[i].corosync.together &&

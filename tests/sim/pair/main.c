@@ -76,8 +76,8 @@ static bool find_in_schedules(uint64_t first, uint64_t count, bool lists, char *
 /* Schedules beyond the default count that have failed once. */
 static bool find_in_kept_schedules(char *finding)
 {
-	static const uint64_t seeds[] = { 32696,      33868,	  44805,     2070898230,
-					  2070910557, 2070920482, 3678159603 };
+	static const uint64_t seeds[] = { 32696,      33868,	  44805,      2070898230,
+					  2070910557, 2070920482, 3678159603, 3109409421 };
 
 	for (size_t i = 0; i < ARRAY_SIZE(seeds); i++)
 		if (schedule_fails(NULL, seeds[i], finding))

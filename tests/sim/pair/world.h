@@ -136,6 +136,7 @@ struct corosync {
 	bool cast_here; /* the yes was polled in the present ring */
 	bool prolonged; /* a new ring has restarted the timer since the last poll */
 	bool declared;	/* `qarbctl alone` was typed since the last common ring */
+	bool met_peer;	/* a qarbd has heard from its peer since this corosync started */
 	uint64_t timer_ms;
 	uint64_t ring_ms, polled_ms; /* when the last ring came, and the last poll */
 	uint32_t timeout_ms, sync_timeout_ms;
@@ -246,7 +247,7 @@ struct world {
 	uint64_t disturbed_ms; /* the end of the last fault that only two qarbds are safe against */
 	uint64_t sbd_overlap_ms; /* the longest time of two quorums that was left to sbd */
 	bool stale_sbd;		 /* and the holder no longer had sbd */
-	bool left_to_fencing;  /* both nodes have had the vote, and one was doomed */
+	bool left_to_fencing;	 /* both nodes have had the vote, and one was doomed */
 	const char *violation;
 	struct excused excused;
 	struct server server;
