@@ -282,4 +282,17 @@ static inline int nbd_end(void **state)
 
 #define NBD_TEST(test) cmocka_unit_test_setup_teardown(test, nbd_begin, nbd_end)
 
+/* The code of the nodes gets as far as the disk, which is empty. */
+static inline void node_connects(void)
+{
+	refused(disk("dump", target("127.0.0.1", nbd_port), NULL), 1, "no quorum disk");
+}
+
+static inline void node_fails(enum arbiter_failure failure, const char *cause, const char *logged)
+{
+	refused(disk("dump", target("127.0.0.1", nbd_port), NULL), 1, cause);
+	assert_int_equal(access_failure(), failure);
+	await_log(logged);
+}
+
 #endif
