@@ -47,10 +47,14 @@ void argwords_append(char *line, size_t size, const char *word)
 {
 	bool plain = word[strcspn(word, " \t'\"\\|&;<>()$`*?[]~#!")] == 0;
 	size_t n = strlen(line);
+	const char *blank = n != 0 ? " " : "";
 
-	(void)snprintf(line + n, size - n, "%s%s", n != 0 ? " " : "", plain ? word : "");
-	if (!plain)
-		quote_append(line, size, word, QUOTE_SINGLE);
+	if (plain) {
+		(void)snprintf(line + n, size - n, "%s%s", blank, word);
+		return;
+	}
+	(void)snprintf(line + n, size - n, "%s", blank);
+	quote_append(line, size, word, QUOTE_SINGLE);
 }
 
 /* One word as corosync-qdevice reads it. A single quote is an ordinary character. Between double

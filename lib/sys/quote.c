@@ -2,8 +2,15 @@
 #include "sys/quote.h"
 
 #include <ctype.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+
+/* A shell gives these characters no meaning. */
+static bool is_harmless(char c)
+{
+	return !isascii(c) || isalnum(c) || strchr("%+,-./:=@_", c) != NULL;
+}
 
 /* returns: what must stand before this character. */
 static const char *escape_of(char c, enum quote_form form)
@@ -12,7 +19,7 @@ static const char *escape_of(char c, enum quote_form form)
 		return c == '\'' ? "'\\'" : "";
 	if (form == QUOTE_DOUBLE)
 		return strchr("\"$`\\", c) != NULL ? "\\" : "";
-	return isascii(c) && !isalnum(c) && strchr("%+,-./:=@_", c) == NULL ? "\\" : "";
+	return is_harmless(c) ? "" : "\\";
 }
 
 void quote_append(char *line, size_t size, const char *word, enum quote_form form)

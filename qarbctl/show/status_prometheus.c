@@ -14,13 +14,15 @@
 static void print_sample(const char *name, struct field_value value, const struct ipc_status *s,
 			 uint32_t arbiter, uint32_t node_id)
 {
-	const char *text = text_make("%" PRIu64, value.number);
+	const char *text;
 
 	if (value.null)
 		return;
 	if (strstr(name, "_seconds") != NULL)
 		text = text_make("%" PRIu64 ".%03" PRIu64, value.number / 1000,
 				 value.number % 1000);
+	else
+		text = text_make("%" PRIu64, value.number);
 	if (s == NULL)
 		metrics_sample(name, text, NULL);
 	else if (node_id == 0)
