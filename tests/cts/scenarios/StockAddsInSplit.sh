@@ -19,10 +19,9 @@ scenario()
 	lab_require 60 "node1 has the vote alone" scene_alone_with_vote node1
 	LAB_LISTED="node1 node2 node3 node4"
 	lab_corosync_conf >"$LAB_DIR/corosync.conf"
-	for n in node3 node4; do
+	for n in node2 node3 node4; do
 		lab_in "$n" cp /run/lab/corosync.conf /etc/corosync/corosync.conf
 	done
-	lab_in node2 cp /run/lab/corosync.conf /etc/corosync/corosync.conf
 	lab_in node2 corosync-cfgtool -R
 	lab_cluster_start node3
 	lab_cluster_start node4
