@@ -24,12 +24,11 @@
 
 /* pacemaker.service has the condition that this file does not exist. */
 #define BOOT_WAIT_REASON "/run/qarb-wait/reason"
-/* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote. */
-#define BOOT_WAIT_PRIMARY STATE_DIR "/awaited-primary"
+/* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote, and a qnetd
+ * never knows it. */
+#define BOOT_WAIT_PRIMARY STATE_DIR "/" AWAITED_PRIMARY_FILE
 /* A node that boots later learns that ID from a process group of corosync: it follows this name. */
 #define BOOT_WAIT_GROUP "qarb-wait-"
-/* The promotion score that PAF gives its primary, as a permanent node attribute. */
-#define BOOT_WAIT_PAF_PRIMARY "1001"
 
 enum {
 	BOOT_WAIT_BLOCK_MS = 10000,
@@ -78,41 +77,6 @@ static bool cib_needs_the_wait(void)
 	return needed;
 }
 
-/* A dead primary keeps its score, so after a failover both nodes have it. */
-static bool cib_is_standby_of(const xmlNode *own, const xmlNode *other)
-{
-	for (const xmlNode *n = other; n != NULL; n = cibxml_walk(other, n)) {
-		const char *name = cibxml_attribute(n, "name");
-
-		if (cibvalue_after(name, "master-") != NULL &&
-		    cibxml_has(n, "value", BOOT_WAIT_PAF_PRIMARY) &&
-		    !cibvalue_is(cibxml_property(own, "instance_attributes", name),
-				 BOOT_WAIT_PAF_PRIMARY))
-			return true;
-	}
-	return false;
-}
-
-/* returns: the node whose standby this node was when it last saved the CIB, or 0. */
-static uint32_t cib_primary_of(uint32_t own_id)
-{
-	xmlNode *cib = cibxml_read(FENCES_FIRST_SAVED);
-	const xmlNode *nodes = cibxml_child(cibxml_child(cib, "configuration"), "nodes");
-	const xmlNode *own = NULL;
-	uint32_t primary_id = 0;
-
-	for (CIBXML_EACH(node, nodes, "node")) {
-		if (cibvalue_number(cibxml_id(node), 0) == own_id)
-			own = node;
-	}
-	for (CIBXML_EACH(node, nodes, "node")) {
-		if (own != NULL && cib_is_standby_of(own, node))
-			primary_id = (uint32_t)cibvalue_number(cibxml_id(node), 0);
-	}
-	cibxml_free(cib);
-	return primary_id;
-}
-
 /* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
 static bool boot_wait_applies(void)
 {
@@ -155,9 +119,6 @@ static uint32_t find_primary(const struct boot_wait *w, const struct ipc_status 
 		return s->arb.last_primary;
 	if (w->primary_id != 0 || !s->arb.quorate)
 		return w->primary_id;
-	/* A qnetd stores nothing. */
-	if (!policy_has_slots(&s->arb.policy))
-		return cib_primary_of(s->arb.node_id);
 	awaited_by_others = group_find(BOOT_WAIT_GROUP);
 	return awaited_by_others != NULL ? (uint32_t)strtoul(awaited_by_others, NULL, 10) : 0;
 }
@@ -168,7 +129,7 @@ static void note_primary(struct boot_wait *w, const struct ipc_status *s)
 
 	if (primary_id == 0)
 		return;
-	if (primary_id != w->primary_id && policy_has_slots(&s->arb.policy))
+	if (primary_id != w->primary_id)
 		(void)local_write(BOOT_WAIT_PRIMARY, text_make("%u\n", primary_id), 0644);
 	if (primary_id != w->primary_id || w->primary_name == NULL)
 		w->primary_name = text_make("%s", status_node_called(s, primary_id));
@@ -225,7 +186,7 @@ static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited aw
 	if (localtime_r(&end, &local) != NULL)
 		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
 	return text_make(
-		"Pacemaker waits until %s for the former primary, which may have newer data: %s",
+		"Pacemaker waits until %s for %s, which may have newer data",
 		until, w->primary_name != NULL ? w->primary_name : "a missing node");
 }
 

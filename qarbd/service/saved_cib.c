@@ -93,6 +93,7 @@ static void *saved_cib_run(void *user)
 		update_sbd(&w);
 		publish_sbd(&w, m);
 		LATEST_PUT(&m->fences_first_reason, &w.result);
+		awaited_primary_follow(m);
 		(void)poll(NULL, 0, SAVED_CIB_INTERVAL_MS);
 	}
 	return NULL;

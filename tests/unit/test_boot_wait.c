@@ -20,15 +20,7 @@
 #define CLONE(promotable)                                                                          \
 	"<clone id='c'><meta_attributes id='m'><nvpair id='n' name='promotable' "                  \
 	"value='" promotable "'/></meta_attributes></clone>"
-#define SCORE(name, value) "<nvpair id='s' name='" name "' value='" value "'/>"
-#define SCORES(of_node1, of_node2)                                                                 \
-	"<cib><configuration><nodes><node id='1'><instance_attributes id='a'>" of_node1            \
-	"</instance_attributes></node><node id='2'><instance_attributes id='b'>" of_node2          \
-	"</instance_attributes></node></nodes><resources><master id='m'/></resources>"             \
-	"</configuration></cib>"
 #define WAITS_FOR(id) "Group Name\nqarb-wait-" id "\n\t\t103\t3 (192.0.2.3)\nqarb"
-#define PRIMARY SCORE("master-pg", "1001")
-#define STANDBY SCORE("master-pg", "1000")
 
 enum { NEVER = 100000, UNTOUCHED = -1 };
 
@@ -261,23 +253,13 @@ static void the_arbiter_knows_better_than_the_record_of_an_earlier_wait(void **s
 	assert_string_equal(joined, "qarb-wait-3");
 }
 
-static void with_a_qnetd_the_saved_scores_of_paf_name_the_primary(void **state)
+static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **state)
 {
 	static const struct boot cases[] = {
-		{ .qnetd = true, .cib = SCORES(PRIMARY, STANDBY), .quorum_s = 12, .start_s = 300 },
-		{ .qnetd = true, .cib = SCORES(PRIMARY, ""), .primary_back_s = 60, .start_s = 60 },
-		{ .qnetd = true, .cib = SCORES(PRIMARY, STANDBY), .ended_s = 40, .start_s = 40 },
-		{ .qnetd = true,
-		  .cib = SCORES(PRIMARY, STANDBY SCORE("master-other", "1001")),
-		  .start_s = 300 },
-		{ .qnetd = true, .cib = SCORES(STANDBY, PRIMARY), .start_s = 0 },
-		/* This node has taken over from a dead primary. */
-		{ .qnetd = true, .cib = SCORES(PRIMARY, PRIMARY), .start_s = 0 },
-		{ .qnetd = true, .cib = SCORES(SCORE("rack", "1001"), ""), .start_s = 0 },
-		{ .qnetd = true, .cib = SCORES(SCORE("master-pg", "2000"), STANDBY), .start_s = 0 },
+		{ .qnetd = true, .recorded = "1\n", .quorum_s = 12, .start_s = 300 },
+		{ .qnetd = true, .recorded = "1\n", .primary_back_s = 60, .start_s = 60 },
+		{ .qnetd = true, .recorded = "1\n", .ended_s = 40, .start_s = 40 },
 		{ .qnetd = true, .start_s = 0 },
-		/* Other arbiters know better. */
-		{ .cib = SCORES(PRIMARY, STANDBY), .start_s = 0 },
 	};
 
 	(void)state;
@@ -293,7 +275,7 @@ int main(void)
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
 		cmocka_unit_test(a_later_standby_learns_the_primary_from_one_that_waits),
 		cmocka_unit_test(the_arbiter_knows_better_than_the_record_of_an_earlier_wait),
-		cmocka_unit_test(with_a_qnetd_the_saved_scores_of_paf_name_the_primary),
+		cmocka_unit_test(with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

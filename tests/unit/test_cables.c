@@ -25,6 +25,7 @@ enum state { PLUGGED, LINKS_DOWN, UNPLUGGED };
 
 static struct shm *m;
 static struct cables cables;
+static uint64_t now_ms = 1;
 
 static void shell(const char *commands)
 {
@@ -55,7 +56,7 @@ static enum state await(enum state wanted)
 	for (int waits = 0; waits < 30; waits++) {
 		struct pollfd news = { .fd = cables.fd, .events = POLLIN };
 
-		cables_round(&cables, m, 1);
+		cables_round(&cables, m, now_ms);
 		now = cables.clients_down ? UNPLUGGED : cables.links_down ? LINKS_DOWN : PLUGGED;
 		if (now == wanted)
 			break;
@@ -82,7 +83,7 @@ static void begin(void)
 	      "ip link set port$i up && ip link set eth$i up || exit 1; done");
 	ip("link set lo up; addr add 192.0.2.1/24 dev eth0; addr add 198.51.100.1/24 dev eth1");
 	cables_open(&cables);
-	use_links((struct shm_links){ 1, { "192.0.2.1" } });
+	use_links((struct shm_links){ .count = 1, .host = { "192.0.2.1" } });
 	assert_int_equal(await(PLUGGED), PLUGGED);
 }
 
@@ -103,6 +104,23 @@ static void the_only_cable_is_pulled_twice(void **state)
 	for (int i = 0; i < 2; i++) {
 		AFTER("link set port0 down", UNPLUGGED);
 		AFTER("link set port0 up", PLUGGED);
+	}
+}
+
+static void a_port_that_returns_counts_as_down_until_the_split_is_decided(void **state)
+{
+	(void)state;
+	begin();
+	use_links((struct shm_links){ .count = 1, .host = { "192.0.2.1" }, .split_ms = 13000 });
+	ip("route add default via 192.0.2.254");
+	for (int i = 0; i < 2; i++) {
+		AFTER("link set port0 down", UNPLUGGED);
+		now_ms += 2000;
+		AFTER("link set port0 up", LINKS_DOWN);
+		now_ms += 10000;
+		assert_int_equal(await(LINKS_DOWN), LINKS_DOWN);
+		now_ms += 1000;
+		assert_int_equal(await(PLUGGED), PLUGGED);
 	}
 }
 
@@ -140,11 +158,12 @@ static void one_link_of_two_is_enough(void **state)
 {
 	(void)state;
 	begin();
-	use_links((struct shm_links){ 2, { "192.0.2.1", "198.51.100.1" } });
+	use_links((struct shm_links){ .count = 2, .host = { "192.0.2.1", "198.51.100.1" } });
 	AFTER("route add default via 192.0.2.254; link set port0 down", PLUGGED);
 	AFTER("link set port1 down", UNPLUGGED);
 	/* A reload adds a link, and then switches the rule off. */
-	use_links((struct shm_links){ 3, { "192.0.2.1", "198.51.100.1", "203.0.113.1" } });
+	use_links((struct shm_links){ .count = 3,
+				      .host = { "192.0.2.1", "198.51.100.1", "203.0.113.1" } });
 	AFTER("addr add 203.0.113.1/24 dev eth2", PLUGGED);
 	AFTER("link set port2 down", UNPLUGGED);
 	use_links((struct shm_links){ 0 });
@@ -156,7 +175,7 @@ static void a_link_that_is_unknown_or_routed_is_never_down(void **state)
 	(void)state;
 	begin();
 	AFTER("route add default via 192.0.2.254; link set port0 down", UNPLUGGED);
-	use_links((struct shm_links){ 2, { "192.0.2.1", "203.0.113.1" } });
+	use_links((struct shm_links){ .count = 2, .host = { "192.0.2.1", "203.0.113.1" } });
 	assert_int_equal(await(PLUGGED), PLUGGED);
 	AFTER("addr add 203.0.113.1/32 dev lo", PLUGGED);
 }
@@ -167,7 +186,7 @@ static void ipv6_counts_alike(void **state)
 	begin();
 	if (system("ip addr add 2001:db8::1/64 dev eth0 nodad") != 0)
 		skip_because("needs IPv6");
-	use_links((struct shm_links){ 1, { "2001:DB8:0::1" } });
+	use_links((struct shm_links){ .count = 1, .host = { "2001:DB8:0::1" } });
 	AFTER("addr add fe80::1/64 dev eth1 nodad; addr add fe80::2/64 dev eth1 nodad", PLUGGED);
 	AFTER("route add ::/0 via fe80::9 dev eth0; link set port0 down", UNPLUGGED);
 	AFTER("addr add 2001:db8:1::1/64 dev eth1 nodad; addr add 2001:db8:1::9/64 dev eth1 nodad",
@@ -216,6 +235,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_links_are_those_of_this_node),
 		cmocka_unit_test_teardown(the_only_cable_is_pulled_twice, end),
+		cmocka_unit_test_teardown(
+			a_port_that_returns_counts_as_down_until_the_split_is_decided, end),
 		cmocka_unit_test_teardown(a_network_manager_may_remove_addresses_and_routes, end),
 		cmocka_unit_test_teardown(a_cable_for_heartbeats_does_not_lead_to_clients, end),
 		cmocka_unit_test_teardown(a_service_address_outranks_the_default_route, end),

@@ -330,10 +330,13 @@ static bool cluster_was_reloaded(const struct cluster *c)
 /* The cables count unless the owner has chosen checks, or has left the choice to tie_breaker. */
 static void cluster_put_links(struct cluster *c)
 {
+	const struct policy *y = &c->next.policy;
 	struct shm_links links = { 0 }, before = { 0 };
 
-	if (c->next.policy.workload && c->next.heuristics.count == 0)
+	if (y->workload && c->next.heuristics.count == 0) {
 		cmap_config_links(&c->items, c->next.own_node_id, &links);
+		links.split_ms = 2 * (y->token_ms + y->consensus_ms);
+	}
 	(void)LATEST_GET(&c->m->links, &before);
 	if (memcmp(&links, &before, sizeof(links)) == 0)
 		return;

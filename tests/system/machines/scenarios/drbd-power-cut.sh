@@ -28,7 +28,7 @@ power_fails() {
 
 secondary_waits() {
 	step "the secondary $secondary boots" power_on "$secondary"
-	step "it waits for the primary" within 200 on "$secondary" grep "former primary.*: $primary" /run/qarb-wait/reason
+	step "it waits for the primary" within 200 on "$secondary" grep "waits until .* for $primary, " /run/qarb-wait/reason
 }
 
 make_drbd

@@ -32,7 +32,7 @@ start_at_boot() {
 standby_waits() {
 	step "node2 boots, and its boot ends" power_on node2
 	step "it gets quorum" within 120 quorate node2
-	step "health names the primary" within 10 health_has node2 'Pacemaker waits until .* former primary.*: node1'
+	step "health names the primary" within 10 health_has node2 'Pacemaker waits until .* for node1, '
 	step "and the way out" health_has node2 'qarbctl alone --others-are-off'
 	step "so does the log" within 10 logged node2 qarb-wait 'qarbctl alone --others-are-off'
 	step "Pacemaker does not start" throughout 5 stopped node2 pacemaker

@@ -33,7 +33,7 @@ standby_waits
 step "a stop of the cluster ends the wait" on node2 sh -c 'pcs cluster stop --force && ! systemctl is-active qarb-wait'
 step "and starts nothing" throughout 3 stopped node2 pacemaker corosync
 step "a start by hand returns" on node2 timeout 40 pcs cluster start
-step "and waits too" within 30 health_has node2 'former primary.*: node1'
+step "and waits too" within 30 health_has node2 'waits until .* for node1, '
 step "the waiting process crashes while it blocks a start" on node2 sh -ec \
 	'systemctl stop pacemaker; systemctl --no-block start pacemaker; sleep 4; systemctl kill --signal=KILL qarb-wait'
 step "Pacemaker does not start" throughout 5 stopped node2 pacemaker

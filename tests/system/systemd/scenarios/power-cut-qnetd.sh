@@ -1,11 +1,32 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# With PAF and a qnetd, a standby that lagged waits for the primary after a power cut, and a last node waits for nobody.
+# With PAF and a qnetd, a node that may have older data waits for the other one after a power cut, and a last node waits for nobody.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
 
-both_have_top_score() { [ "$(has_saved_score "$1" 1001 | wc -l)" = 2 ]; }
+has_record() { on "$1" test -e /var/lib/qarb/awaited-primary; }
+
+# fails_over PRIMARY ROWS: afterwards the new primary loses power too, and the former one boots first.
+fails_over() {
+	local standby
+	standby=$(other "$1")
+	step "$standby replicates" within 120 is_ready "$1"
+	step "$1 dies" lose_power "$1"
+	step "$standby is promoted" within 120 is_writable "$standby"
+	step "it commits a row" sql "$standby" 'insert into t default values'
+	step "it knows that it is the last node" within 30 not has_record "$standby"
+	step "it loses power" lose_power "$standby"
+	step "$1 boots" power_on "$1"
+	step "it gets quorum" within 120 quorate "$1"
+	step "it waits for $standby" within 10 health_has "$1" "Pacemaker waits until .* for $standby, "
+	step "Pacemaker does not start" throughout 5 stopped "$1" pacemaker
+	step "the administrator stops its cluster" on "$1" pcs cluster stop --force
+	step "$standby boots" power_on "$standby"
+	step "it is the primary again, without a wait for $1" within 150 is_writable "$standby"
+	step "no commit is lost" has_rows "$standby" "$2"
+	step "no node has fenced itself" nobody_fenced_itself
+}
 
 make_database
 start_at_boot
@@ -14,11 +35,4 @@ for rows in 1 2; do
 	primary_returns $rows
 done
 
-step "node2 replicates" within 120 is_ready node1
-step "node1 dies" lose_power node1
-step "node2 is promoted" within 120 is_writable node2
-step "the dead primary keeps its score" within 30 both_have_top_score node2
-step "node2 loses power" lose_power node2
-step "it boots" power_on node2
-step "it is the primary again, without a wait for node1" within 150 is_writable node2
-step "no node has fenced itself" nobody_fenced_itself
+fails_over node1 3

@@ -8,7 +8,7 @@
 standbys() { each node2 node3 -- "$@"; }
 all_are_online() { on node1 crm_mon -1 | grep 'Online: \[ node1 node2 node3 \]'; }
 both_stream() { [ "$(streams "$1" | wc -l)" = 2 ]; }
-waits() { on "$1" grep 'former primary.*: node1' /run/qarb-wait/reason; }
+waits() { on "$1" grep 'waits until .* for node1, ' /run/qarb-wait/reason; }
 restarts() { reboots "$1" on "$1" systemctl reboot && within 90 is_up "$1"; }
 
 make_three() {
