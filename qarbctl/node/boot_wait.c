@@ -185,9 +185,8 @@ static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited aw
 		       "database needs";
 	if (localtime_r(&end, &local) != NULL)
 		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
-	return text_make(
-		"Pacemaker waits until %s for %s, which may have newer data",
-		until, w->primary_name != NULL ? w->primary_name : "a missing node");
+	return text_make("Pacemaker waits until %s for %s, which may have newer data", until,
+			 w->primary_name != NULL ? w->primary_name : "a missing node");
 }
 
 static bool boot_wait_holds(void)

@@ -126,10 +126,7 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
-rejoin() {
-	# The addresses of a test machine outlast its power.
-	step "$1 has forgotten the address" nsenter --net="$lab/$1/net" ip address del "$address/24" dev eth0
-	step "$1 boots" power_on "$1"
+make_standby() {
 	step "the new primary raises the version of the CIB" \
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"
@@ -137,6 +134,13 @@ rejoin() {
 	# PAF writes this score itself, but only with a monitor, up to 15 s after the join.
 	step "it may be promoted" on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --update 1000
 	step "its cluster starts" on "$1" systemctl start corosync corosync-qdevice pacemaker
+}
+
+rejoin() {
+	# The addresses of a test machine outlast its power.
+	step "$1 has forgotten the address" nsenter --net="$lab/$1/net" ip address del "$address/24" dev eth0
+	step "$1 boots" power_on "$1"
+	make_standby "$1"
 }
 
 # fail_over ROUND PRIMARY COMMAND...: the command says whether the primary is as the round needs it.

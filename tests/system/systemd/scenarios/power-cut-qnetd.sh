@@ -36,3 +36,5 @@ for rows in 1 2; do
 done
 
 fails_over node1 3
+make_standby node1
+fails_over node2 4
