@@ -15,6 +15,7 @@ switch_reboots()
 	sleep 2
 	lab_switch ip link set p2 up
 	lab_demand 40 fenced "the idle node2 is fenced" "$2" node2
+	sleep 5
 	lab_switch ip link set p1 up
 }
 
