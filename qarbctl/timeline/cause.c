@@ -104,11 +104,13 @@ static uint64_t cause_previous_ring_ms(const struct timeline *t, const struct ti
 const struct timeline_entry *cause_of_silence(const struct timeline *t, uint32_t node_id,
 					      const struct timeline_entry *ring)
 {
-	uint64_t from_ms = cause_silence_ms(ring);
 	const struct timeline_entry *best = NULL;
+	uint64_t from_ms;
 
 	/* Without a timeout, the node was back before the token was missed. */
-	if (from_ms == 0)
+	if (ring->token != NULL)
+		from_ms = cause_silence_ms(ring);
+	else
 		from_ms = max_u64(timeline_earlier(ring->at_ms, TIMELINE_REACTION_MS),
 				  cause_previous_ring_ms(t, ring));
 	for (const struct timeline_entry *e =
