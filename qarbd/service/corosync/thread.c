@@ -17,7 +17,8 @@
 
 enum {
 	CLUSTER_RETRY_MS = 500,
-	CLUSTER_QUIET_MS = 200, /* a reload changes keys one by one */
+	CLUSTER_QUIET_MS = 200,	    /* a reload changes keys one by one */
+	CLUSTER_DECISION_MS = 2000, /* from a new ring to the vote, with time to spare */
 	CLUSTER_PATHS_MS = 30000,
 	CLUSTER_STACK = 2048 * 1024, /* corosync's dispatch needs 1 MiB of stack */
 };
@@ -335,7 +336,7 @@ static void cluster_put_links(struct cluster *c)
 
 	if (y->workload && c->next.heuristics.count == 0) {
 		cmap_config_links(&c->items, c->next.own_node_id, &links);
-		links.split_ms = 2 * (y->token_ms + y->consensus_ms);
+		links.split_ms = y->token_ms + y->consensus_ms + CLUSTER_DECISION_MS;
 	}
 	(void)LATEST_GET(&c->m->links, &before);
 	if (memcmp(&links, &before, sizeof(links)) == 0)

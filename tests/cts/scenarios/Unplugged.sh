@@ -27,6 +27,9 @@ scenario()
 	lab_expect steady node2
 	lab_expect fenced node1
 	lab_expect service "stop:node1?" start:node2 "stop:node2?" start:node1
+	# Somebody has the wrong cable first.
+	lab_switch sh -c 'ip link set p2 down; sleep 0.3; ip link set p2 up'
+	sleep 4
 	pull_cable node1
 	lab_demand 40 fenced "node1, which no client can reach, is fenced" lab_was_fenced node1
 	lab_demand 30 service "node2 serves" lab_service_runs node2
