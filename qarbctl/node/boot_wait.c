@@ -45,6 +45,7 @@ struct boot_wait {
 	uint32_t primary_id;  /* 0: none */
 	uint32_t joined_id;   /* in the name of the group that this process has joined */
 	const char *primary_name;
+	bool is_pair;
 	enum awaited held_for;	/* in BOOT_WAIT_REASON */
 	enum awaited announced; /* in the log */
 };
@@ -167,6 +168,7 @@ static enum awaited boot_wait_look(struct boot_wait *w)
 		return clock_now_ms() < w->answered_ms + BOOT_WAIT_SILENCE_MS ? AWAITS_QUORUM
 									      : AWAITS_NOTHING;
 	w->answered_ms = clock_now_ms();
+	w->is_pair = s->node_count == 2;
 	note_primary(w, s);
 	if (!s->arb.quorate)
 		return AWAITS_QUORUM;
@@ -217,22 +219,21 @@ static void release_job(void)
 		clock_sleep_ms(BOOT_WAIT_POLL_MS);
 }
 
-static void boot_wait_wait(void)
+static void boot_wait_wait(struct boot_wait *w)
 {
-	struct boot_wait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
 	char *recorded = node_load(BOOT_WAIT_PRIMARY);
 	enum awaited awaited;
 
-	w.primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
+	w->primary_id = (uint32_t)strtoul(recorded != NULL ? recorded : "0", NULL, 10);
 	free(recorded);
-	while ((awaited = boot_wait_look(&w)) != AWAITS_NOTHING) {
+	while ((awaited = boot_wait_look(w)) != AWAITS_NOTHING) {
 		/* Somebody has called boot_wait_end(). */
-		if (w.held_for != AWAITS_NOTHING && !boot_wait_holds())
+		if (w->held_for != AWAITS_NOTHING && !boot_wait_holds())
 			return;
-		if (awaited != w.held_for && !boot_wait_hold(&w, awaited))
+		if (awaited != w->held_for && !boot_wait_hold(w, awaited))
 			return;
-		if (awaited != w.announced && clock_now_ms() >= w.begin_ms + BOOT_WAIT_BLOCK_MS) {
-			boot_wait_announce(&w, awaited);
+		if (awaited != w->announced && clock_now_ms() >= w->begin_ms + BOOT_WAIT_BLOCK_MS) {
+			boot_wait_announce(w, awaited);
 			release_job();
 		}
 		clock_sleep_ms(BOOT_WAIT_POLL_MS);
@@ -241,15 +242,19 @@ static void boot_wait_wait(void)
 
 bool boot_wait_run(void)
 {
+	struct boot_wait w = { .begin_ms = clock_now_ms(), .answered_ms = clock_now_ms() };
 	bool good = true;
 
 	if (boot_wait_holds() || boot_wait_applies()) {
-		boot_wait_wait();
+		boot_wait_wait(&w);
 		/* That mode lets a stop win which has just been ordered. */
 		good = boot_wait_end() && LOCAL_RUN("systemctl", "--no-block", "--job-mode=fail",
 						    "start", "pacemaker");
 	}
-	(void)node_mark(BOOT_WAIT_PRIMARY, false);
+	/* The power can fail again before the promotion. In a pair the record stays true until this
+	 * node is the primary, and then qarbd removes it. */
+	if (!w.is_pair)
+		(void)node_mark(BOOT_WAIT_PRIMARY, false);
 	release_job();
 	return good;
 }

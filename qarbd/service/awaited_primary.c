@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * On a pair, records whether the other node may have newer data when this node next boots
+ * Keeps the record of the node that may have newer data when this node next boots
  * (pacemaker.md#the-wait-after-a-boot). qarb-wait.service then waits for that node.
  */
 #include "qarbd/service/service.h"
@@ -12,12 +12,14 @@
 #include "model/weight.h"
 #include "sys/smallfile.h"
 
-/* The loser of a split is alone too, and keeps its quorum for a moment. */
-static bool has_won_its_ring(const struct shm *m, const struct voter_report *voter)
+/* The loser of a split keeps its role and its quorum for a moment, so this asks for the vote. */
+static bool serves_as_primary(const struct shm *m, const struct voter_report *voter)
 {
+	struct bridge_record bridge;
 	struct publication p;
 
-	return LATEST_GET(&m->publication, &p) != 0 && p.answer == ANSWER_YES &&
+	return LATEST_GET(&m->bridge, &bridge) != 0 && bridge.facts.weight >= WEIGHT_PROMOTED &&
+	       LATEST_GET(&m->publication, &p) != 0 && p.answer == ANSWER_YES &&
 	       ring_same(&p.ring, &voter->ring);
 }
 
@@ -34,21 +36,14 @@ static void record_peer(const struct members *pair, uint32_t own_id)
 
 void awaited_primary_follow(const struct shm *m)
 {
-	struct bridge_record bridge;
 	struct voter_report voter;
 	struct config config;
-	bool is_primary, is_alone;
 
-	/* Only the fence bridge can tell when the record must end. */
-	if (LATEST_GET(&m->config, &config) == 0 || config.nodes.count != 2 ||
-	    LATEST_GET(&m->bridge, &bridge) == 0 || !bridge.facts.connected ||
-	    LATEST_GET(&m->voter, &voter) == 0)
+	if (LATEST_GET(&m->config, &config) == 0 || LATEST_GET(&m->voter, &voter) == 0)
 		return;
-	is_primary = bridge.facts.weight >= WEIGHT_PROMOTED;
-	is_alone = voter.members.count != 2;
-	/* Only a qnetd does not tell a primary at its boot whether it was replaced meanwhile. */
-	if (!is_alone && (!is_primary || !policy_has_slots(&config.policy)))
+	/* Other arbiters tell a node at its boot who was the primary. */
+	if (!policy_has_slots(&config.policy) && voter.members.count == 2)
 		record_peer(&voter.members, config.own_node_id);
-	else if (is_primary && has_won_its_ring(m, &voter))
+	else if (serves_as_primary(m, &voter))
 		(void)unlink(STATE_DIR "/" AWAITED_PRIMARY_FILE);
 }

@@ -43,7 +43,7 @@ int __wrap_unlink(const char *path)
 
 /* This is node 7, and its peer is node 3. */
 struct moment {
-	bool qnetd, primary, alone, no_bridge, third_node;
+	bool qnetd, primary, alone;
 	bool lost, undecided; /* the split */
 	const char *before, *after;
 };
@@ -55,11 +55,9 @@ static void play(const struct moment *c)
 	struct voter_report voter = { .ring.seq = 8, .quorate = true };
 	struct publication publication = { .answer = c->lost ? ANSWER_NO : ANSWER_YES,
 					   .ring.seq = c->undecided ? 4 : 8 };
-	struct bridge_record bridge = { .facts.connected = !c->no_bridge,
-					.facts.weight = c->primary ? WEIGHT_PROMOTED : 1 };
+	struct bridge_record bridge = { .facts.weight = c->primary ? WEIGHT_PROMOTED : 1 };
 
 	config.policy.qnetd = c->qnetd;
-	config.nodes.count = c->third_node ? 3 : 2;
 	assert_true(members_add(&voter.members, 7));
 	assert_true(c->alone || members_add(&voter.members, 3));
 	LATEST_PUT(&m.config, &config);
@@ -74,15 +72,14 @@ static void play(const struct moment *c)
 	assert_true(writes <= 1);
 }
 
-static void a_node_that_may_fall_behind_records_its_peer(void **state)
+static void only_with_a_qnetd_each_node_records_its_peer(void **state)
 {
 	static const struct moment cases[] = {
-		{ .before = "", .after = "3" },
-		{ .before = "7", .after = "3" },
 		{ .qnetd = true, .before = "", .after = "3" },
+		{ .qnetd = true, .before = "7", .after = "3" },
 		{ .qnetd = true, .primary = true, .before = "", .after = "3" },
-		{ .no_bridge = true, .before = "", .after = "" },
-		{ .third_node = true, .before = "", .after = "" },
+		/* A stop of the whole cluster demotes the primary. A witness knows who served. */
+		{ .before = "", .after = "" },
 	};
 
 	(void)state;
@@ -108,7 +105,7 @@ static void only_a_primary_that_has_the_vote_removes_the_record(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_node_that_may_fall_behind_records_its_peer),
+		cmocka_unit_test(only_with_a_qnetd_each_node_records_its_peer),
 		cmocka_unit_test(only_a_primary_that_has_the_vote_removes_the_record),
 	};
 

@@ -24,10 +24,10 @@
 
 enum { NEVER = 100000, UNTOUCHED = -1 };
 
-/* This is node 2 of three. Times are in seconds since the start of the wait. */
+/* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_ran, no_qarbd, any, qnetd;
+	bool pacemaker_ran, no_qarbd, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	const char *recorded, *group;
@@ -83,8 +83,9 @@ xmlNode *__wrap_cibxml_read(const char *path)
 
 const struct ipc_status *__wrap_local_ask_qarbd(void)
 {
-	static struct ipc_status s = { .node_count = 3, .arb.node_id = 2 };
+	static struct ipc_status s = { .arb.node_id = 2 };
 
+	s.node_count = boot->pair ? 2 : 3;
 	s.arb.adopt_at_ms = boot->qnetd ? 0 : 1;
 	s.arb.policy.qnetd = boot->qnetd;
 	s.arb.policy.cold_start = boot->any || boot->qnetd ? COLD_START_ANY : COLD_START_LAST;
@@ -166,11 +167,12 @@ static void play(const struct boot *cases, size_t count)
 		ready_ms = UINT64_MAX;
 		started_s = UNTOUCHED;
 		has_reason = boot->crashed;
+		has_record = boot->recorded != NULL;
 		record[0] = joined[0] = '\0';
 		assert_true(boot_wait_run());
 		assert_int_equal(started_s, boot->start_s);
 		assert_true(ready_ms <= 10000);
-		assert_false(has_record);
+		assert_int_equal(has_record, boot->pair);
 	}
 }
 
@@ -219,6 +221,8 @@ static void the_former_primary_is_awaited_for_five_minutes(void **state)
 		{ .primary = 1, .any = true, .start_s = 0 },
 		{ .primary = 1, .group = "Group Name\ncrmd", .start_s = 0 },
 		{ .recorded = "1\n", .start_s = 300 },
+		/* The record stays for a second power cut. */
+		{ .pair = true, .primary = 1, .primary_back_s = 60, .start_s = 60 },
 	};
 
 	(void)state;
