@@ -127,6 +127,8 @@ ask_history() {
 }
 
 make_standby() {
+	step "the new primary deletes the score of $1" \
+		on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --delete
 	step "the new primary raises the version of the CIB" \
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"
