@@ -166,10 +166,11 @@ class Cluster:
         self.arbiter_names = [names.get(a, "") for a in self.arbiters]
 
     def pid(self, machine: Machine) -> int:
-        """The first process of a machine, or 0 if it has no power."""
+        """The first process of a machine, or 0 if it has no power. A busy machine soon reuses the pid."""
         try:
-            pid = int((self.dir / name_of(machine) / "pid").read_text())
-            return pid if Path(f"/proc/{pid}/root/run/lab/events").samefile(self.dir / "events") else 0
+            pid, started = (int((self.dir / name_of(machine) / file).read_text()) for file in ("pid", "started"))
+            stat = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+            return pid if int(stat[19]) == started and Path(f"/proc/{pid}/root").exists() else 0
         except (OSError, ValueError):
             return 0
 
