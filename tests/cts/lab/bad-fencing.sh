@@ -16,7 +16,7 @@ scene_stops_by_itself()
 	scene_bridges
 	lab_in node2 crm_resource --resource fence-node1 --set-parameter "$1" --parameter-value "$2" >/dev/null
 	lab_in node2 crm_resource --wait --timeout 30s
-	scene_fences_first node1 true
+	[[ $LAB_BRIDGE == no ]] || scene_fences_first node1 true
 	lab_expect steady node2
 	lab_isolate node1
 	since=$(lab_now_ns)
@@ -24,6 +24,8 @@ scene_stops_by_itself()
 	lab_demand 60 late "node1 gives up quorum" lab_was_announced node1 "$since" " quorate=0 "
 	ms=$(lab_announced_ms node1 "$since" " quorate=0 ")
 	echo "  node1 gives up quorum $ms ms after the cut" >>"$LAB_DIR/timeline"
+	lab_demand 30 back "node2 has quorum alone" lab_is_quorate_alone node2 "$since"
+	scene_note "both nodes had quorum for $((ms - LAB_ALONE_MS)) ms"
 	((ms <= SCENE_GIVES_UP_MS)) || lab_blame late "node1 kept its quorum for $ms ms"
 	lab_demand "$SCENE_STOPS_S" late "node1 stops the service" scene_service_stopped node1
 }
