@@ -78,11 +78,12 @@ static bool cib_needs_the_wait(void)
 	return needed;
 }
 
-/* A Pacemaker that has run since the boot may have left services, which the next one must stop. */
+/* A Pacemaker that has failed may have left services, which the next one must be able to stop. */
 static bool boot_wait_applies(void)
 {
 	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
-	       unit_has("pacemaker", "ExecMainStartTimestampMonotonic", "0");
+	       unit_has("pacemaker", "ActiveState", "inactive") &&
+	       unit_has("pacemaker", "ExecMainStatus", "0");
 }
 
 /* returns: what follows the prefix in the name of a process group of any member, or NULL. */

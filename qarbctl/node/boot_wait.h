@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The process of qarb-wait.service. With promoted roles, it holds back the first start of Pacemaker
- * after a boot (pacemaker.md#the-wait-after-a-boot).
+ * The process of qarb-wait.service. With promoted roles, it holds back the start of Pacemaker
+ * after a boot or a clean stop (pacemaker.md#the-wait-after-a-boot).
  */
 #ifndef QARBCTL_NODE_BOOT_WAIT_H
 #define QARBCTL_NODE_BOOT_WAIT_H

@@ -27,7 +27,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 /* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_ran, no_qarbd, any, qnetd, pair;
+	bool pacemaker_runs, pacemaker_failed, no_qarbd, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	const char *recorded, *group;
@@ -113,8 +113,10 @@ bool __wrap_local_run(const char *const argv[], bool report)
 		started_s = (int)(now_ms / 1000);
 	} else if (strcmp(argv[5], "qarbd") == 0) {
 		answer = boot->no_qarbd ? "inactive" : "active";
+	} else if (strcmp(argv[4], "ActiveState") == 0) {
+		answer = boot->pacemaker_runs ? "active" : "inactive";
 	} else {
-		answer = boot->pacemaker_ran ? "8123456" : "0";
+		answer = boot->pacemaker_failed ? "9" : "0";
 	}
 	local_output = text_make("%s", answer);
 	return true;
@@ -176,7 +178,7 @@ static void play(const struct boot *cases, size_t count)
 	}
 }
 
-static void other_clusters_and_later_starts_do_not_wait(void **state)
+static void other_clusters_and_a_running_or_failed_pacemaker_do_not_wait(void **state)
 {
 	static const struct boot cases[] = {
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = "no XML" },
@@ -186,7 +188,8 @@ static void other_clusters_and_later_starts_do_not_wait(void **state)
 		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
 			     CLONE("true")) },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_ran = true },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_failed = true },
 	};
 
 	(void)state;
@@ -273,7 +276,7 @@ static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(other_clusters_and_later_starts_do_not_wait),
+		cmocka_unit_test(other_clusters_and_a_running_or_failed_pacemaker_do_not_wait),
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# With PAF and a qnetd, a node that may have older data waits for the other one after a power cut, and a last node waits for nobody.
+# With PAF and a qnetd, a node that may have older data waits for the other one after a power cut or a stop, and a last node waits for nobody.
 # Needs: own-cluster
 
 . "${here:?}/lab/powercut.sh"
@@ -28,13 +28,31 @@ fails_over() {
 	step "no node has fenced itself" nobody_fenced_itself
 }
 
+# stop_one_by_one ROWS: no machine reboots, and the standby starts first.
+stop_one_by_one() {
+	step "node2 replicates" within 120 is_ready node1
+	step "it may be promoted" within 30 has_saved_score node2 1000
+	step "its cluster stops" on node2 pcs cluster stop --force
+	step "node1 commits a row" sql node1 'insert into t default values'
+	step "its cluster stops too" on node1 pcs cluster stop --force
+	step "the cluster starts on node2" on node2 pcs cluster start
+	step "it waits for node1" within 120 health_has node2 'Pacemaker waits until .* for node1, '
+	step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
+	step "the cluster starts on node1" on node1 pcs cluster start
+	step "it is the primary again" within 180 is_writable node1
+	step "no commit is lost" has_rows node1 "$1"
+}
+
 make_database
 start_at_boot
 for rows in 1 2; do
+	stop_one_by_one $rows
+done
+for rows in 3 4; do
 	power_fails_with_lag
 	primary_returns $rows
 done
 
-fails_over node1 3
+fails_over node1 5
 make_standby node1
-fails_over node2 4
+fails_over node2 6
