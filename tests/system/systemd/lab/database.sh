@@ -126,9 +126,10 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
+has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = -1000 ]; }
+
 make_standby() {
-	step "the new primary deletes the score of $1" \
-		on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --delete
+	step "the score of $1 is lowered" within 30 has_lost_its_score "$1"
 	step "the new primary raises the version of the CIB" \
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"

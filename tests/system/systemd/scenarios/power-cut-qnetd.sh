@@ -7,7 +7,8 @@
 
 has_record() { on "$1" test -e /var/lib/qarb/awaited-primary; }
 
-# fails_over PRIMARY ROWS: afterwards the new primary loses power too, and the former one boots first.
+# fails_over PRIMARY ROWS [COMMAND...]: afterwards the new primary loses power too, and the former one boots first.
+# The command runs before the new primary boots.
 fails_over() {
 	local standby
 	standby=$(other "$1")
@@ -16,14 +17,16 @@ fails_over() {
 	step "$standby is promoted" within 120 is_writable "$standby"
 	step "it commits a row" sql "$standby" 'insert into t default values'
 	step "it knows that it is the last node" within 30 not has_record "$standby"
+	step "Pacemaker has finished" on "$standby" crm_resource --wait --timeout=60s
+	sleep 5
 	step "it loses power" lose_power "$standby"
 	step "$1 boots" power_on "$1"
 	step "it gets quorum" within 120 quorate "$1"
 	step "it waits for $standby" within 10 health_has "$1" "Pacemaker waits until .* for $standby, "
 	step "Pacemaker does not start" throughout 5 stopped "$1" pacemaker
-	step "the administrator stops its cluster" on "$1" pcs cluster stop --force
+	(($# == 2)) || step "${*:3}" "${@:3}"
 	step "$standby boots" power_on "$standby"
-	step "it is the primary again, without a wait for $1" within 150 is_writable "$standby"
+	step "it is the primary again" within 150 is_writable "$standby"
 	step "no commit is lost" has_rows "$standby" "$2"
 	step "no node has fenced itself" nobody_fenced_itself
 }
@@ -53,6 +56,9 @@ for rows in 3 4; do
 	primary_returns $rows
 done
 
+# Both start Pacemaker together, and node1 would win a tie.
 fails_over node1 5
+step "the administrator stops the cluster on node1" on node1 pcs cluster stop --force
 make_standby node1
-fails_over node2 6
+# The last node starts alone.
+fails_over node2 6 on node2 pcs cluster stop --force

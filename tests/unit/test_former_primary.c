@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Which score of PAF the fence bridge lowers. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "fence-bridge/former_primary.h"
+#include "fixture_cibedit.h"
+
+#define OP(words) "<lrm_rsc_op id='last' interval='0' " words "/>"
+#define DONE(operation, rc)                                                                        \
+	OP("operation='" operation "' call-id='9' op-status='0' rc-code='" rc "'")
+#define SUCCESSOR(op) "//lrm_rsc_op", "", "//lrm_resource", op
+#define ALPHA(words) "//node_state[@id='1']", "", "//status", "<node_state id='1' " words "/>"
+#define SCORE(value) "//nvpair[@id='a']", "", "//*[@id='nodes-1']", PAIR("master-pg", value)
+#define AGENT(xml) "//primitive", "", "//clone", xml
+
+/* alpha was the primary and has been fenced, and beta is promoted. */
+static const char failed_over[] =
+	"<cib have-quorum='1'><configuration><nodes>"
+	"<node id='1' uname='alpha'><instance_attributes id='nodes-1'>"
+	"<nvpair id='other' name='weight' value='1001'/>"
+	"<nvpair id='a' name='master-pg' value='1001'/></instance_attributes></node>"
+	"<node id='2' uname='beta'><instance_attributes id='nodes-2'>"
+	"<nvpair id='b' name='master-pg' value='1001'/></instance_attributes></node></nodes>"
+	"<resources><template id='paf' class='ocf' provider='heartbeat' type='pgsqlms'/>"
+	"<clone id='pg-clone'><primitive id='pg' class='ocf' provider='heartbeat' type='pgsqlms'/>"
+	"</clone></resources></configuration><status>"
+	"<node_state id='1' in_ccm='false' crmd='offline' join='down' expected='down'/>"
+	"<node_state id='2' in_ccm='true' crmd='online' join='member' expected='member'>"
+	"<lrm><lrm_resources><lrm_resource id='pg'>" DONE(
+		"promote", "0") "</lrm_resource>"
+				"</lrm_resources></lrm></node_state></status></cib>";
+
+static void only_a_primary_that_is_down_and_replaced_loses_its_score(void **state)
+{
+	static const struct {
+		const char *what;
+		bool found;
+		const char *edit[5];
+	} rows[] = {
+		{ "after a failover", true, { NULL } },
+		{ "since Pacemaker 2.1.7", true, { ALPHA("in_ccm='0' expected='down'") } },
+		{ "a probe has found the primary", true, { SUCCESSOR(DONE("monitor", "8")) } },
+		{ "a template", true, { AGENT("<primitive id='pg' template='paf'/>") } },
+		{ "another agent", false, { AGENT("<primitive id='pg' type='pgsql'/>") } },
+		{ "a deleted resource", false, { "//primitive", "" } },
+		{ "not fenced yet", false, { ALPHA("in_ccm='false' expected='member'") } },
+		{ "a member again", false, { ALPHA("in_ccm='true' expected='down'") } },
+		{ "a removed node", false, { "//node[@id='1']", "" } },
+		{ "a standby is down", false, { SCORE("1000") } },
+		{ "lowered already", false, { SCORE(FORMER_PRIMARY_SCORE) } },
+		{ "no promotion", false, { SUCCESSOR(DONE("start", "0")) } },
+		{ "a failed promotion", false, { SUCCESSOR(DONE("promote", "1")) } },
+		{ "a crashed primary", false, { SUCCESSOR(DONE("monitor", "9")) } },
+		{ "a pending promotion",
+		  false,
+		  { SUCCESSOR(
+			  OP("operation='promote' call-id='-1' op-status='-1' rc-code='193'")) } },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(rows); i++) {
+		xmlNode *cib = cibxml_parse(failed_over);
+		struct former_primary p;
+
+		for (const char *const *e = rows[i].edit; e[0] != NULL; e += 2)
+			edit(cib->doc, e[0], e[1]);
+		p = former_primary_find(cib);
+		if ((p.node != NULL) != rows[i].found)
+			fail_msg("%s", rows[i].what);
+		if (rows[i].found) {
+			assert_string_equal(p.node, "alpha");
+			assert_string_equal(p.attribute, "master-pg");
+		}
+		cibxml_free(cib);
+	}
+}
+
+static void nothing_is_written_without_quorum(void **state)
+{
+	xmlNode *cib = cibxml_parse(failed_over);
+
+	(void)state;
+	cibxml_set(cib, "have-quorum", "0");
+	assert_null(former_primary_find(cib).node);
+	assert_null(former_primary_find(NULL).node);
+	cibxml_free(cib);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(only_a_primary_that_is_down_and_replaced_loses_its_score),
+		cmocka_unit_test(nothing_is_written_without_quorum),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
