@@ -78,12 +78,18 @@ static bool cib_needs_the_wait(void)
 	return needed;
 }
 
-/* A Pacemaker that has failed may have left services, which the next one must be able to stop. */
+/* The next Pacemaker must be able to stop them. One that has lost corosync stops nothing, and
+ * still exits with 0. */
+static bool services_may_be_left(void)
+{
+	return access(SERVICES_RUN_PATH, F_OK) == 0 ||
+	       !unit_has("pacemaker", "ExecMainStatus", "0");
+}
+
 static bool boot_wait_applies(void)
 {
 	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
-	       unit_has("pacemaker", "ActiveState", "inactive") &&
-	       unit_has("pacemaker", "ExecMainStatus", "0");
+	       unit_has("pacemaker", "ActiveState", "inactive") && !services_may_be_left();
 }
 
 /* returns: what follows the prefix in the name of a process group of any member, or NULL. */

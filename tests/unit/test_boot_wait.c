@@ -12,6 +12,7 @@
 #include "cib/xml.h"
 #include "qarbctl/node/node.h"
 #include "qarbctl/node/boot_wait.h"
+#include "sys/smallfile.h"
 
 #define CIB(properties, resources)                                                                 \
 	"<cib><configuration><crm_config><cluster_property_set id='p'>" properties                 \
@@ -27,7 +28,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 /* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_runs, pacemaker_failed, no_qarbd, any, qnetd, pair;
+	bool pacemaker_runs, pacemaker_failed, services_run, no_qarbd, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	const char *recorded, *group;
@@ -144,7 +145,9 @@ char *__wrap_node_load(const char *path)
 
 int __wrap_access(const char *path, int mode)
 {
-	(void)path, (void)mode;
+	(void)mode;
+	if (strcmp(path, SERVICES_RUN_PATH) == 0)
+		return boot->services_run ? 0 : -1;
 	return has_reason && !has_passed(boot->ended_s) ? 0 : -1;
 }
 
@@ -178,7 +181,7 @@ static void play(const struct boot *cases, size_t count)
 	}
 }
 
-static void other_clusters_and_a_running_or_failed_pacemaker_do_not_wait(void **state)
+static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **state)
 {
 	static const struct boot cases[] = {
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .cib = "no XML" },
@@ -190,6 +193,7 @@ static void other_clusters_and_a_running_or_failed_pacemaker_do_not_wait(void **
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_failed = true },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .services_run = true },
 	};
 
 	(void)state;
@@ -276,7 +280,7 @@ static void with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node(void **
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(other_clusters_and_a_running_or_failed_pacemaker_do_not_wait),
+		cmocka_unit_test(other_clusters_and_nodes_that_may_serve_do_not_wait),
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
