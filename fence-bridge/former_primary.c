@@ -6,10 +6,11 @@
 #define PAF_AGENT "pgsqlms"
 #define PAF_PRIMARY_SCORE "1001"
 
-/* The node has been fenced, or has stopped cleanly. */
-static bool is_down(const xmlNode *state)
+/* A fencing erases the node's resource history. After a clean stop that history stays. */
+static bool is_fenced(const xmlNode *state)
 {
-	return !cibrunning_is_member(state) && cibxml_has(state, "expected", "down");
+	return !cibrunning_is_member(state) && cibxml_has(state, "expected", "down") &&
+	       cibxml_child(cibservices_histories(state), "lrm_resource") == NULL;
 }
 
 /* A promotion that has not ended can still fail. Then the former primary has the best data. */
@@ -65,7 +66,7 @@ struct former_primary former_primary_find(const xmlNode *cib)
 		return (struct former_primary){ 0 };
 	for (CIBXML_EACH(state, cibxml_child(cib, "status"), "node_state")) {
 		const xmlNode *node = cibservices_child_with(nodes, "node", "id", cibxml_id(state));
-		const char *attribute = is_down(state) ? outdated_score(cib, node) : NULL;
+		const char *attribute = is_fenced(state) ? outdated_score(cib, node) : NULL;
 
 		if (attribute != NULL)
 			return (struct former_primary){ cibxml_attribute(node, "uname"),

@@ -13,6 +13,8 @@
 #define OP(words) "<lrm_rsc_op id='last' interval='0' " words "/>"
 #define DONE(operation, rc)                                                                        \
 	OP("operation='" operation "' call-id='9' op-status='0' rc-code='" rc "'")
+#define HISTORY(op)                                                                                \
+	"<lrm><lrm_resources><lrm_resource id='pg'>" op "</lrm_resource></lrm_resources></lrm>"
 #define SUCCESSOR(op) "//lrm_rsc_op", "", "//lrm_resource", op
 #define ALPHA(words) "//node_state[@id='1']", "", "//status", "<node_state id='1' " words "/>"
 #define SCORE(value) "//nvpair[@id='a']", "", "//*[@id='nodes-1']", PAIR("master-pg", value)
@@ -35,7 +37,7 @@ static const char failed_over[] =
 		"promote", "0") "</lrm_resource>"
 				"</lrm_resources></lrm></node_state></status></cib>";
 
-static void only_a_primary_that_is_down_and_replaced_loses_its_score(void **state)
+static void only_a_primary_that_is_fenced_and_replaced_loses_its_score(void **state)
 {
 	static const struct {
 		const char *what;
@@ -49,6 +51,9 @@ static void only_a_primary_that_is_down_and_replaced_loses_its_score(void **stat
 		{ "another agent", false, { AGENT("<primitive id='pg' type='pgsql'/>") } },
 		{ "a deleted resource", false, { "//primitive", "" } },
 		{ "not fenced yet", false, { ALPHA("in_ccm='false' expected='member'") } },
+		{ "stopped cleanly",
+		  false,
+		  { "//node_state[@id='1']", HISTORY(DONE("stop", "0")) } },
 		{ "a member again", false, { ALPHA("in_ccm='true' expected='down'") } },
 		{ "a removed node", false, { "//node[@id='1']", "" } },
 		{ "a standby is down", false, { SCORE("1000") } },
@@ -94,7 +99,7 @@ static void nothing_is_written_without_quorum(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(only_a_primary_that_is_down_and_replaced_loses_its_score),
+		cmocka_unit_test(only_a_primary_that_is_fenced_and_replaced_loses_its_score),
 		cmocka_unit_test(nothing_is_written_without_quorum),
 	};
 
