@@ -122,7 +122,7 @@ static void end_consensus_is_refused_if_sbd_has_no_disk(void **state)
 /* As `sbd create` writes it: the time is at byte 16, in the network's byte order. */
 static void the_time_in_the_header_of_sbds_disk_counts(void **state)
 {
-	static const char header[20] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x04";
+	static const char header[] = "SBD_SBD_\x02\xff\0\0\0\0\x02\0\0\0\0\x04";
 	char device[BLKDEV_PATH_SIZE];
 	char text[BLKDEV_PATH_SIZE + 64];
 
