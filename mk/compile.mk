@@ -34,7 +34,9 @@ FUZZ_VARIANTS := fuzz fuzzcov
 WARNINGS := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes \
 	-Wcast-qual -Wwrite-strings -Wundef -Wformat=2 -Wvla -Wimplicit-fallthrough -Wnull-dereference \
 	$(if $(filter 1,$(WERROR)),-Werror)
-BASE_CFLAGS   := -std=gnu11 -g -fno-strict-aliasing -fstack-protector-strong -pthread
+# C23, by the name that GCC 16 and Debian's own compilers both know.
+STANDARD      := -std=gnu2x
+BASE_CFLAGS   := $(STANDARD) -g -fno-strict-aliasing -fstack-protector-strong -pthread
 IS_32_BIT     := $(if $(shell $(CC) $(CFLAGS) -dM -E - </dev/null 2>/dev/null | grep __LP64__),,yes)
 # On a 32-bit machine, large inode numbers and directory offsets need the C library's 64-bit functions. Elsewhere
 # the macro would only rename functions that tests replace. The size of time_t must stay that of the distribution,
