@@ -96,12 +96,31 @@ static void a_boot_finds_the_primary_of_the_last_grant(void **state)
 	}
 }
 
+static void a_node_that_is_promoted_forgets_the_former_primary(void **state)
+{
+	struct lab *l = lab_of(2);
+	struct event promoted = { .type = EVENT_WEIGHT, .u.weight = WEIGHT_PROMOTED };
+	struct event stopped = { .type = EVENT_WEIGHT };
+	static struct arb_status s;
+
+	(void)state;
+	send_event(l, 0, &promoted);
+	lab_run(l, 2000);
+	assert_int_equal(boot_second_node(l, 202, 13), 1);
+	send_event(l, 1, &promoted);
+	send_event(l, 1, &stopped);
+	arb_report(&l->node[1].arb, l->now_ms, &s);
+	assert_int_equal(s.last_primary, 0);
+	free(l);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_node_that_waits_reports_why),
 		cmocka_unit_test(a_reload_with_any_ends_the_wait),
 		cmocka_unit_test(a_boot_finds_the_primary_of_the_last_grant),
+		cmocka_unit_test(a_node_that_is_promoted_forgets_the_former_primary),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
