@@ -79,10 +79,11 @@ static bool cib_needs_the_wait(void)
 }
 
 /* The next Pacemaker must be able to stop them. One that has lost corosync stops nothing, and
- * still exits with 0. */
+ * still exits with 0. Only the fence bridge sees that. */
 static bool services_may_be_left(void)
 {
-	return access(SERVICES_RUN_PATH, F_OK) == 0 ||
+	return !unit_has("qarb-fence-bridge", "ActiveState", "active") ||
+	       access(SERVICES_RUN_PATH, F_OK) == 0 ||
 	       !unit_has("pacemaker", "ExecMainStatus", "0");
 }
 

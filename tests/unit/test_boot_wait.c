@@ -28,7 +28,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 /* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_runs, pacemaker_failed, services_run, no_qarbd, any, qnetd, pair;
+	bool pacemaker_runs, pacemaker_failed, services_run, no_qarbd, no_bridge, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	const char *recorded, *group;
@@ -114,6 +114,8 @@ bool __wrap_local_run(const char *const argv[], bool report)
 		started_s = (int)(now_ms / 1000);
 	} else if (strcmp(argv[5], "qarbd") == 0) {
 		answer = boot->no_qarbd ? "inactive" : "active";
+	} else if (strcmp(argv[5], "qarb-fence-bridge") == 0) {
+		answer = boot->no_bridge ? "inactive" : "active";
 	} else if (strcmp(argv[4], "ActiveState") == 0) {
 		answer = boot->pacemaker_runs ? "active" : "inactive";
 	} else {
@@ -191,6 +193,7 @@ static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **state)
 		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
 			     CLONE("true")) },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
+		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_bridge = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_failed = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .services_run = true },

@@ -29,4 +29,7 @@ step "it is fenced" within 60 grep 'node1 fences node2' "${shared:?}/events"
 corosync_dies 'systemctl restart corosync'
 step "the units are disabled, so systemd forgets them when they stop" on node1 systemctl disable corosync corosync-qdevice pacemaker
 corosync_dies 'pcs cluster stop --force; pcs cluster start'
+step "there is no fence bridge, as without the package qarb-pacemaker" on node1 sh -ec \
+	'systemctl mask --now qarb-fence-bridge; rm -f /run/qarb/services-run'
+corosync_dies 'systemctl restart corosync'
 step "no node has fenced itself" nobody_fenced_itself
