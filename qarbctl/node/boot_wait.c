@@ -29,6 +29,8 @@
 #define BOOT_WAIT_PRIMARY STATE_DIR "/" AWAITED_PRIMARY_FILE
 /* A node that boots later learns that ID from a process group of corosync: it follows this name. */
 #define BOOT_WAIT_GROUP "qarb-wait-"
+/* The nodes whose Pacemaker waits for nothing but this process. */
+#define BOOT_WAIT_READY_GROUP "qarb-ready"
 
 enum {
 	BOOT_WAIT_BLOCK_MS = 10000,
@@ -37,7 +39,7 @@ enum {
 	BOOT_WAIT_POLL_MS = 500,
 };
 
-enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY };
+enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY, AWAITS_MEMBER };
 
 struct boot_wait {
 	uint64_t begin_ms;
@@ -45,6 +47,7 @@ struct boot_wait {
 	uint32_t primary_id;  /* 0: none */
 	uint32_t joined_id;   /* in the name of the group that this process has joined */
 	const char *primary_name;
+	cpg_handle_t ready; /* 0: not in BOOT_WAIT_READY_GROUP */
 	bool is_pair;
 	enum awaited held_for;	/* in BOOT_WAIT_REASON */
 	enum awaited announced; /* in the log */
@@ -103,20 +106,61 @@ static const char *group_find(const char *prefix)
 	return line + strlen(prefix);
 }
 
-/* The membership ends with this process. Without it, other nodes only wait less. */
-static void group_join(struct boot_wait *w)
+static struct cpg_name group_named(const char *name)
+{
+	struct cpg_name group = { 0 };
+
+	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), "%s", name);
+	return group;
+}
+
+/* The membership ends with this process. returns: its handle, or 0. */
+static cpg_handle_t group_join(const char *name)
 {
 	static cpg_callbacks_t none;
+	const struct cpg_name group = group_named(name);
+	cpg_handle_t handle = 0;
+
+	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
+		return handle;
+	(void)cpg_finalize(handle);
+	return 0;
+}
+
+/* If that fails, other nodes only wait less. */
+static void share_primary(struct boot_wait *w)
+{
 	static cpg_handle_t handle;
-	struct cpg_name group = { 0 };
 
 	if (w->joined_id == w->primary_id)
 		return;
 	(void)cpg_finalize(handle);
-	group.length = (uint32_t)snprintf(group.value, sizeof(group.value), BOOT_WAIT_GROUP "%u",
-					  w->primary_id);
-	if (cpg_initialize(&handle, &none) == CS_OK && cpg_join(handle, &group) == CS_OK)
+	handle = group_join(text_make(BOOT_WAIT_GROUP "%u", w->primary_id));
+	if (handle != 0)
 		w->joined_id = w->primary_id;
+}
+
+/* A member's Pacemaker can start much later than its corosync, as when it waits for the time. */
+static bool members_are_ready(struct boot_wait *w, const struct ipc_status *s)
+{
+	const struct members *members = &s->arb.view.members;
+	struct cpg_name group = group_named(BOOT_WAIT_READY_GROUP);
+	struct cpg_address list[CPG_MEMBERS_MAX];
+	struct members ready = { 0 };
+	int count = CPG_MEMBERS_MAX;
+
+	if (cpg_membership_get(w->ready, &group, list, &count) != CS_OK) {
+		(void)cpg_finalize(w->ready);
+		w->ready = 0;
+		count = 0;
+	}
+	(void)members_add(&ready, s->arb.node_id);
+	for (int i = 0; i < count; i++)
+		(void)members_add(&ready, list[i].nodeid);
+	for (uint32_t i = 0; i < members->count; i++)
+		if (!members_contain(&ready, members->node_id[i]))
+			return false;
+	return true;
 }
 
 static uint32_t find_primary(const struct boot_wait *w, const struct ipc_status *s)
@@ -143,29 +187,31 @@ static void note_primary(struct boot_wait *w, const struct ipc_status *s)
 	if (primary_id != w->primary_id || w->primary_name == NULL)
 		w->primary_name = text_make("%s", status_node_called(s, primary_id));
 	w->primary_id = primary_id;
-	group_join(w);
+	share_primary(w);
 }
 
-static bool awaits_primary(const struct boot_wait *w, const struct ipc_status *s)
+static bool may_await_nodes(const struct boot_wait *w, const struct ipc_status *s)
 {
-	uint64_t waited_ms = clock_now_ms() - w->begin_ms;
-	bool has_slots = policy_has_slots(&s->arb.policy);
-
 	/* With a qnetd, nobody has chosen that value: there is no other. */
-	if (has_slots && s->arb.policy.cold_start == COLD_START_ANY)
+	if (policy_has_slots(&s->arb.policy) && s->arb.policy.cold_start == COLD_START_ANY)
 		return false;
-	if (s->arb.alone || s->arb.view.members.count >= s->node_count ||
-	    waited_ms >= BOOT_WAIT_PRIMARY_MS)
+	if (s->arb.alone || clock_now_ms() - w->begin_ms >= BOOT_WAIT_PRIMARY_MS)
 		return false;
 	/* A Pacemaker that runs decides anyway, and delays services until this node has joined. */
-	if (group_find("crmd") != NULL)
+	return group_find("crmd") == NULL;
+}
+
+static bool primary_may_be_missing(const struct boot_wait *w, const struct ipc_status *s)
+{
+	if (s->arb.view.members.count >= s->node_count)
 		return false;
 	if (w->primary_id != 0)
 		return !members_contain(&s->arb.view.members, w->primary_id);
-	if (!has_slots)
+	if (!policy_has_slots(&s->arb.policy))
 		return false;
 	/* Two of three nodes have quorum before they have read the arbiter. */
-	return s->arb.adopt_at_ms == 0 && !status_current(s) && waited_ms < BOOT_WAIT_BLOCK_MS;
+	return s->arb.adopt_at_ms == 0 && !status_current(s) &&
+	       clock_now_ms() - w->begin_ms < BOOT_WAIT_BLOCK_MS;
 }
 
 static enum awaited boot_wait_look(struct boot_wait *w)
@@ -177,10 +223,16 @@ static enum awaited boot_wait_look(struct boot_wait *w)
 									      : AWAITS_NOTHING;
 	w->answered_ms = clock_now_ms();
 	w->is_pair = s->node_count == 2;
+	if (w->ready == 0)
+		w->ready = group_join(BOOT_WAIT_READY_GROUP);
 	note_primary(w, s);
 	if (!s->arb.quorate)
 		return AWAITS_QUORUM;
-	return awaits_primary(w, s) ? AWAITS_PRIMARY : AWAITS_NOTHING;
+	if (!may_await_nodes(w, s))
+		return AWAITS_NOTHING;
+	if (primary_may_be_missing(w, s))
+		return AWAITS_PRIMARY;
+	return members_are_ready(w, s) ? AWAITS_NOTHING : AWAITS_MEMBER;
 }
 
 static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited awaited)
@@ -195,6 +247,10 @@ static const char *boot_wait_sentence(const struct boot_wait *w, enum awaited aw
 		       "database needs";
 	if (localtime_r(&end, &local) != NULL)
 		(void)strftime(until, sizeof(until), "%H:%M:%S", &local);
+	if (awaited == AWAITS_MEMBER)
+		return text_make("Pacemaker waits until %s for its start on the other members, "
+				 "which may have newer data",
+				 until);
 	return text_make("Pacemaker waits until %s for %s, which may have newer data", until,
 			 w->primary_name != NULL ? w->primary_name : "a missing node");
 }
@@ -214,9 +270,11 @@ static bool boot_wait_hold(struct boot_wait *w, enum awaited awaited)
 
 static void boot_wait_announce(struct boot_wait *w, enum awaited awaited)
 {
-	(void)printf("%s: see 'qarbctl health'. If the missing nodes are off and stay off, "
-		     "'qarbctl alone --others-are-off' ends the wait\n",
-		     boot_wait_sentence(w, awaited));
+	static const char way_out[] = ". If the missing nodes are off and stay off, "
+				      "'qarbctl alone --others-are-off' ends the wait";
+
+	(void)printf("%s: see 'qarbctl health'%s\n", boot_wait_sentence(w, awaited),
+		     awaited == AWAITS_MEMBER ? "" : way_out);
 	(void)fflush(stdout);
 	w->announced = awaited;
 }

@@ -31,6 +31,7 @@ static const struct boot {
 	bool pacemaker_runs, pacemaker_failed, services_run, no_qarbd, no_bridge, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
+	uint32_t ready_s; /* node 1 could start Pacemaker. 0: as soon as it is a member */
 	const char *recorded, *group;
 	int start_s; /* the expected start of Pacemaker */
 } * boot;
@@ -51,6 +52,8 @@ char *__wrap_node_load(const char *path);
 int __wrap_access(const char *path, int mode);
 cs_error_t __wrap_cpg_initialize(cpg_handle_t *handle, cpg_callbacks_t *callbacks);
 cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group);
+cs_error_t __wrap_cpg_membership_get(cpg_handle_t handle, struct cpg_name *group,
+				     struct cpg_address *list, int *count);
 
 static bool has_passed(uint32_t s)
 {
@@ -167,6 +170,17 @@ cs_error_t __wrap_cpg_join(cpg_handle_t handle, const struct cpg_name *group)
 	return CS_OK;
 }
 
+cs_error_t __wrap_cpg_membership_get(cpg_handle_t handle, struct cpg_name *group,
+				     struct cpg_address *list, int *count)
+{
+	(void)handle;
+	(void)group;
+	list[0].nodeid = 2;
+	list[1].nodeid = 1;
+	*count = boot->ready_s == 0 || has_passed(boot->ready_s) ? 2 : 1;
+	return CS_OK;
+}
+
 static void play(const struct boot *cases, size_t count)
 {
 	for (boot = cases; boot < cases + count; boot++) {
@@ -239,6 +253,29 @@ static void the_former_primary_is_awaited_for_five_minutes(void **state)
 	play(cases, ARRAY_SIZE(cases));
 }
 
+static void a_member_is_awaited_until_it_could_start_pacemaker(void **state)
+{
+	static const struct boot cases[] = {
+		{ .pair = true, .primary = 1, .primary_back_s = 1, .ready_s = 45, .start_s = 45 },
+		{ .primary_back_s = 1, .quorum_s = 1, .ready_s = 45, .start_s = 45 },
+		{ .primary = 1, .primary_back_s = 20, .ready_s = 65, .start_s = 65 },
+		{ .qnetd = true,
+		  .recorded = "1\n",
+		  .primary_back_s = 20,
+		  .ready_s = NEVER,
+		  .start_s = 300 },
+		{ .group = "Group Name\ncrmd",
+		  .primary_back_s = 1,
+		  .quorum_s = 1,
+		  .ready_s = NEVER,
+		  .start_s = 1 },
+		{ .any = true, .primary_back_s = 1, .quorum_s = 1, .ready_s = NEVER, .start_s = 1 },
+	};
+
+	(void)state;
+	play(cases, ARRAY_SIZE(cases));
+}
+
 static void a_later_standby_learns_the_primary_from_one_that_waits(void **state)
 {
 	static const struct boot cases[] = {
@@ -287,6 +324,7 @@ int main(void)
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
+		cmocka_unit_test(a_member_is_awaited_until_it_could_start_pacemaker),
 		cmocka_unit_test(a_later_standby_learns_the_primary_from_one_that_waits),
 		cmocka_unit_test(the_arbiter_knows_better_than_the_record_of_an_earlier_wait),
 		cmocka_unit_test(with_a_qnetd_only_the_record_of_qarbd_names_the_awaited_node),

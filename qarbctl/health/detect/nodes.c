@@ -105,7 +105,9 @@ static enum problem_id problem_of_unable(enum unable unable)
 static const char *detail_of_unable(const struct health *h, const struct health_node *n,
 				    enum unable unable)
 {
-	const char *wait = n == h->this_node && !h->s->arb.quorate ? boot_wait_reason() : NULL;
+	/* A wait for a missing node is a problem of its own. */
+	bool is_told = h->s->arb.quorate && h->missing != 0;
+	const char *wait = n == h->this_node && !is_told ? boot_wait_reason() : NULL;
 
 	return wait != NULL ? wait : status_unable(unable);
 }

@@ -47,6 +47,19 @@ power_fails_with_lag() {
 	standby_waits
 }
 
+# primary_is_late ROWS: its Pacemaker waits for the time, as with chrony-wait.service, and starts long after its Corosync.
+primary_is_late() {
+	step "node1 will wait for the time" on node1 sh -ec '
+		printf "%s\n" [Unit] Before=time-sync.target Wants=time-sync.target [Service] Type=oneshot \
+			"ExecStart=/bin/sleep 30" [Install] WantedBy=multi-user.target >/etc/systemd/system/time-wait.service
+		systemctl enable time-wait'
+	power_fails_with_lag
+	rm -f "$shared/node1.off"
+	step "node2 waits for its Pacemaker" within 60 health_has node2 'waits until .* for its start on the other members'
+	primary_returns "$1"
+	step "node1 no longer waits for the time" on node1 systemctl disable time-wait
+}
+
 # primary_returns ROWS
 primary_returns() {
 	step "node1 boots" power_on node1

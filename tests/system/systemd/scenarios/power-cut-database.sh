@@ -39,6 +39,8 @@ step "the waiting process crashes while it blocks a start" on node2 sh -ec \
 step "Pacemaker does not start" throughout 5 stopped node2 pacemaker
 primary_returns 2
 
+primary_is_late 3
+
 power_fails_with_lag
 step "a dry run ends no wait" on node2 sh -c 'qarbctl alone --others-are-off --dry-run && sleep 2 && systemctl is-active qarb-wait'
 step "the administrator gives node1 up" on node2 qarbctl alone --others-are-off --yes

@@ -55,10 +55,11 @@ for rows in 3 4; do
 	power_fails_with_lag
 	primary_returns $rows
 done
+primary_is_late 5
 
 # Both start Pacemaker together, and node1 would win a tie.
-fails_over node1 5
+fails_over node1 6
 step "the administrator stops the cluster on node1" on node1 pcs cluster stop --force
 make_standby node1
 # The last node starts alone.
-fails_over node2 6 on node2 pcs cluster stop --force
+fails_over node2 7 on node2 pcs cluster stop --force
