@@ -9,8 +9,8 @@
 
 #include "cib/xml.h"
 
-/* What PAF gives a member that does not replicate. */
-#define FORMER_PRIMARY_SCORE "-1000"
+/* What PAF gives its best standby. It only ends the tie with the successor. */
+#define FORMER_PRIMARY_SCORE "1000"
 
 /* Both point into the CIB. */
 struct former_primary {

@@ -126,7 +126,7 @@ ask_history() {
 		sed -n "s/.* $2 .* \([0-9.]*\) s$/\1/p" >"$lab/away"
 }
 
-has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = -1000 ]; }
+has_lost_its_score() { [ "$(on "$(other "$1")" crm_attribute --node "$1" --name master-pg --query --quiet)" = 1000 ]; }
 
 make_standby() {
 	step "the score of $1 is lowered" within 30 has_lost_its_score "$1"
@@ -134,8 +134,6 @@ make_standby() {
 		on "$(other "$1")" cibadmin --modify --xml-text '<cib admin_epoch="admin_epoch++"/>'
 	step "$1 gets a new copy" within 30 copy_to_standby "$1"
 	step "it replicates" within 30 streams "$(other "$1")"
-	# PAF writes this score itself, but only with a monitor, up to 15 s after the join.
-	step "it may be promoted" on "$(other "$1")" crm_attribute --node "$1" --name master-pg --lifetime forever --update 1000
 	step "its cluster starts" on "$1" systemctl start corosync corosync-qdevice pacemaker
 }
 
