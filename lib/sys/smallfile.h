@@ -27,9 +27,6 @@ bool smallfile_replace_like(int dir, const char *name, const char *text, const s
 #define STATE_DIR "/var/lib/qarb"
 /* The ID of the node that Pacemaker must wait for after a boot. qarbd and qarbctl both write it. */
 #define AWAITED_PRIMARY_FILE "awaited-primary"
-/* Exists if a service ran on this node when the fence bridge last knew. Pacemaker then starts
- * without that wait. */
-#define SERVICES_RUN_PATH "/run/qarb/services-run"
 
 /* Read a file of one line in the state directory. out: line, without the blanks, the CR
  * and the empty lines that an editor may have added at its end.

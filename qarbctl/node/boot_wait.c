@@ -24,6 +24,9 @@
 
 /* pacemaker.service has the condition that this file does not exist. */
 #define BOOT_WAIT_REASON "/run/qarb-wait/reason"
+/* A Pacemaker may have left services, which the next one must be able to stop. Only a boot removes
+ * the file, because a Pacemaker that ends before it has joined stops nothing either. */
+#define BOOT_WAIT_SERVICES_LEFT "/run/qarb-services-left"
 /* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote, and a qnetd
  * never knows it. */
 #define BOOT_WAIT_PRIMARY STATE_DIR "/" AWAITED_PRIMARY_FILE
@@ -81,19 +84,11 @@ static bool cib_needs_the_wait(void)
 	return needed;
 }
 
-/* The next Pacemaker must be able to stop them. One that has lost corosync stops nothing, and
- * still exits with 0. Only the fence bridge sees that. */
-static bool services_may_be_left(void)
-{
-	return !unit_has("qarb-fence-bridge", "ActiveState", "active") ||
-	       access(SERVICES_RUN_PATH, F_OK) == 0 ||
-	       !unit_has("pacemaker", "ExecMainStatus", "0");
-}
-
 static bool boot_wait_applies(void)
 {
 	return cib_needs_the_wait() && unit_has("qarbd", "ActiveState", "active") &&
-	       unit_has("pacemaker", "ActiveState", "inactive") && !services_may_be_left();
+	       unit_has("pacemaker", "ActiveState", "inactive") &&
+	       access(BOOT_WAIT_SERVICES_LEFT, F_OK) != 0;
 }
 
 /* returns: what follows the prefix in the name of a process group of any member, or NULL. */
@@ -323,6 +318,21 @@ bool boot_wait_run(void)
 		(void)node_mark(BOOT_WAIT_PRIMARY, false);
 	release_job();
 	return good;
+}
+
+static uint64_t start_us(const char *unit)
+{
+	return strtoull(unit_property(unit, "ExecMainStartTimestampMonotonic"), NULL, 10);
+}
+
+/* A Pacemaker that has lost its corosync stops nothing, and still exits with 0. */
+bool boot_wait_note_end(const char *exit_status)
+{
+	bool was_orderly = cibvalue_is(exit_status, "0") &&
+			   unit_has("corosync", "ActiveState", "active") &&
+			   start_us("corosync") < start_us("pacemaker");
+
+	return was_orderly || node_mark(BOOT_WAIT_SERVICES_LEFT, true);
 }
 
 const char *boot_wait_reason(void)

@@ -11,6 +11,10 @@
 /* Wait, and then start Pacemaker.  returns: false, after printing the reason, if that fails. */
 bool boot_wait_run(void);
 
+/* After each end of Pacemaker. If it may have left services, there is no wait until the next boot.
+ * in: exit_status, as systemd names it, or NULL.  returns: like boot_wait_run(). */
+bool boot_wait_note_end(const char *exit_status);
+
 /* For other processes.  returns: what Pacemaker waits for, as a sentence; NULL if it does not. */
 const char *boot_wait_reason(void);
 /* Let Pacemaker start now.  returns: false, after printing the reason, if that fails. */

@@ -4,6 +4,7 @@
  *
  *   started       after the start of qarbd, while Pacemaker still waits for that unit
  *   wait          is the process of qarb-wait.service
+ *   ended         after each end of Pacemaker, to note whether the next one may wait
  *   stopping      before qarbd gets SIGTERM, to show it the reason
  *   has-no-disk   succeeds only if corosync.conf is valid, and all its arbiters are remote
  */
@@ -91,6 +92,8 @@ int unit_hook_main(int argc, char **argv)
 	}
 	if (argc == 2 && strcmp(argv[1], "wait") == 0)
 		return boot_wait_run() ? COMMAND_DONE : COMMAND_FAILED;
+	if (argc == 2 && strcmp(argv[1], "ended") == 0)
+		return boot_wait_note_end(getenv("EXIT_STATUS")) ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "stopping") == 0)
 		return mark_stop() ? COMMAND_DONE : COMMAND_FAILED;
 	if (argc == 2 && strcmp(argv[1], "has-no-disk") == 0)

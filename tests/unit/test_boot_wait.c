@@ -12,7 +12,6 @@
 #include "cib/xml.h"
 #include "qarbctl/node/node.h"
 #include "qarbctl/node/boot_wait.h"
-#include "sys/smallfile.h"
 
 #define CIB(properties, resources)                                                                 \
 	"<cib><configuration><crm_config><cluster_property_set id='p'>" properties                 \
@@ -28,7 +27,7 @@ enum { NEVER = 100000, UNTOUCHED = -1 };
 /* This is node 2 of three, or of a pair. Times are in seconds since the start of the wait. */
 static const struct boot {
 	const char *cib; /* NULL: it has a promotable clone */
-	bool pacemaker_runs, pacemaker_failed, services_run, no_qarbd, no_bridge, any, qnetd, pair;
+	bool pacemaker_runs, no_qarbd, any, qnetd, pair;
 	bool crashed; /* an earlier process has left its reason */
 	uint32_t quorum_s, primary, primary_back_s, ended_s, silent_s, group_ends_s;
 	uint32_t ready_s; /* node 1 could start Pacemaker. 0: as soon as it is a member */
@@ -37,7 +36,8 @@ static const struct boot {
 } * boot;
 static uint64_t now_ms, ready_ms;
 static int started_s;
-static bool has_reason, has_record;
+static bool has_reason, has_record, has_left_services;
+static const char *corosync_state, *corosync_start_us;
 static char record[16], joined[CPG_MAX_NAME_LENGTH];
 
 uint64_t __wrap_clock_now_ms(void);
@@ -117,12 +117,12 @@ bool __wrap_local_run(const char *const argv[], bool report)
 		started_s = (int)(now_ms / 1000);
 	} else if (strcmp(argv[5], "qarbd") == 0) {
 		answer = boot->no_qarbd ? "inactive" : "active";
-	} else if (strcmp(argv[5], "qarb-fence-bridge") == 0) {
-		answer = boot->no_bridge ? "inactive" : "active";
+	} else if (strcmp(argv[5], "corosync") == 0) {
+		answer = strcmp(argv[4], "ActiveState") == 0 ? corosync_state : corosync_start_us;
 	} else if (strcmp(argv[4], "ActiveState") == 0) {
 		answer = boot->pacemaker_runs ? "active" : "inactive";
 	} else {
-		answer = boot->pacemaker_failed ? "9" : "0";
+		answer = "5000"; /* the start of Pacemaker */
 	}
 	local_output = text_make("%s", answer);
 	return true;
@@ -130,7 +130,10 @@ bool __wrap_local_run(const char *const argv[], bool report)
 
 bool __wrap_node_mark(const char *path, bool present)
 {
-	*(strstr(path, "reason") != NULL ? &has_reason : &has_record) = present;
+	if (strstr(path, "services-left") != NULL)
+		has_left_services = present;
+	else
+		*(strstr(path, "reason") != NULL ? &has_reason : &has_record) = present;
 	return true;
 }
 
@@ -151,8 +154,8 @@ char *__wrap_node_load(const char *path)
 int __wrap_access(const char *path, int mode)
 {
 	(void)mode;
-	if (strcmp(path, SERVICES_RUN_PATH) == 0)
-		return boot->services_run ? 0 : -1;
+	if (strstr(path, "services-left") != NULL)
+		return has_left_services ? 0 : -1;
 	return has_reason && !has_passed(boot->ended_s) ? 0 : -1;
 }
 
@@ -207,14 +210,39 @@ static void other_clusters_and_nodes_that_may_serve_do_not_wait(void **state)
 		  .cib = CIB("<nvpair id='q' name='no-quorum-policy' value='ignore'/>",
 			     CLONE("true")) },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_qarbd = true },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .no_bridge = true },
 		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_runs = true },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .pacemaker_failed = true },
-		{ .quorum_s = NEVER, .start_s = UNTOUCHED, .services_run = true },
 	};
 
 	(void)state;
 	play(cases, ARRAY_SIZE(cases));
+}
+
+static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **state)
+{
+	static const struct {
+		const char *exit_status, *corosync_state, *corosync_start_us;
+		int start_s;
+	} ends[] = {
+		{ "KILL", "active", "900", UNTOUCHED }, { NULL, "active", "900", UNTOUCHED },
+		{ "0", "failed", "900", UNTOUCHED },	{ "0", "inactive", "900", UNTOUCHED },
+		{ "0", "active", "7000", UNTOUCHED },	{ "0", "active", "900", 57 },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < ARRAY_SIZE(ends); i++) {
+		const struct boot next = { .quorum_s = 57, .start_s = ends[i].start_s };
+
+		boot = &next;
+		corosync_state = ends[i].corosync_state;
+		corosync_start_us = ends[i].corosync_start_us;
+		assert_true(boot_wait_note_end(ends[i].exit_status));
+		/* The next Pacemaker is stopped before it has joined. */
+		corosync_state = "active";
+		corosync_start_us = "900";
+		assert_true(boot_wait_note_end("0"));
+		play(&next, 1);
+		has_left_services = false;
+	}
 }
 
 static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **state)
@@ -321,6 +349,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(other_clusters_and_nodes_that_may_serve_do_not_wait),
+		cmocka_unit_test(there_is_no_wait_once_a_pacemaker_may_have_left_services),
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),

@@ -13,6 +13,7 @@ cut_qnetd() {
 corosync_dies() {
 	step "node1 serves" within 180 is_writable node1
 	step "Pacemaker has finished" on node1 crm_resource --wait --timeout=60s
+	step "the last round leaves no trace" on node1 rm -f /run/qarb-services-left
 	step "node1 loses the qnetd" cut_qnetd
 	step "its Corosync dies" on node1 systemctl kill --signal=KILL corosync
 	step "the controller ends" within 20 not on node1 pidof pacemaker-controld
@@ -29,7 +30,6 @@ step "it is fenced" within 60 grep 'node1 fences node2' "${shared:?}/events"
 corosync_dies 'systemctl restart corosync'
 step "the units are disabled, so systemd forgets them when they stop" on node1 systemctl disable corosync corosync-qdevice pacemaker
 corosync_dies 'pcs cluster stop --force; pcs cluster start'
-step "there is no fence bridge, as without the package qarb-pacemaker" on node1 sh -ec \
-	'systemctl mask --now qarb-fence-bridge; rm -f /run/qarb/services-run'
+step "there is no fence bridge, as without the package qarb-pacemaker" on node1 systemctl mask --now qarb-fence-bridge
 corosync_dies 'systemctl restart corosync'
 step "no node has fenced itself" nobody_fenced_itself

@@ -31,11 +31,11 @@ fails_over() {
 	step "no node has fenced itself" nobody_fenced_itself
 }
 
-# stop_one_by_one ROWS: no machine reboots, and the standby starts first.
+# stop_one_by_one ROWS COMMAND...: the command stops the standby, which then starts first. No machine reboots.
 stop_one_by_one() {
 	step "node2 replicates" within 120 is_ready node1
 	step "it may be promoted" within 30 has_saved_score node2 1000
-	step "its cluster stops" on node2 pcs cluster stop --force
+	step "its cluster stops: ${*:2}" on node2 "${@:2}"
 	step "node1 commits a row" sql node1 'insert into t default values'
 	step "its cluster stops too" on node1 pcs cluster stop --force
 	step "the cluster starts on node2" on node2 pcs cluster start
@@ -48,9 +48,8 @@ stop_one_by_one() {
 
 make_database
 start_at_boot
-for rows in 1 2; do
-	stop_one_by_one $rows
-done
+stop_one_by_one 1 pcs cluster stop --force
+stop_one_by_one 2 sh -ec 'systemctl stop corosync-qdevice; systemctl stop pacemaker corosync'
 for rows in 3 4; do
 	power_fails_with_lag
 	primary_returns $rows
