@@ -24,8 +24,7 @@
 
 /* pacemaker.service has the condition that this file does not exist. */
 #define BOOT_WAIT_REASON "/run/qarb-wait/reason"
-/* A Pacemaker may have left services, which the next one must be able to stop. Only a boot removes
- * the file, because a Pacemaker that ends before it has joined stops nothing either. */
+/* A Pacemaker may have left services, which the next one must be able to stop. */
 #define BOOT_WAIT_SERVICES_LEFT "/run/qarb-services-left"
 /* The ID of the awaited node. The arbiter forgets it as soon as this node has the vote, and a qnetd
  * never knows it. */
@@ -40,6 +39,7 @@ enum {
 	BOOT_WAIT_PRIMARY_MS = 300000,
 	BOOT_WAIT_SILENCE_MS = 30000, /* a qarbd that is silent for longer does not just restart */
 	BOOT_WAIT_POLL_MS = 500,
+	BOOT_WAIT_JOINED_MS = 300000, /* a Pacemaker that has run for so long has joined */
 };
 
 enum awaited { AWAITS_NOTHING, AWAITS_QUORUM, AWAITS_PRIMARY, AWAITS_MEMBER };
@@ -320,19 +320,26 @@ bool boot_wait_run(void)
 	return good;
 }
 
-static uint64_t start_us(const char *unit)
+/* in: event, "Start" or "Exit" of the unit's main process. */
+static uint64_t unit_time_us(const char *unit, const char *event)
 {
-	return strtoull(unit_property(unit, "ExecMainStartTimestampMonotonic"), NULL, 10);
+	const char *name = text_make("ExecMain%sTimestampMonotonic", event);
+
+	return strtoull(unit_property(unit, name), NULL, 10);
 }
 
-/* A Pacemaker that has lost its corosync stops nothing, and still exits with 0. */
 bool boot_wait_note_end(const char *exit_status)
 {
-	bool was_orderly = cibvalue_is(exit_status, "0") &&
-			   unit_has("corosync", "ActiveState", "active") &&
-			   start_us("corosync") < start_us("pacemaker");
+	uint64_t start_us = unit_time_us("pacemaker", "Start");
 
-	return was_orderly || node_mark(BOOT_WAIT_SERVICES_LEFT, true);
+	/* A Pacemaker that has lost its corosync stops nothing, and still exits with 0. */
+	if (!cibvalue_is(exit_status, "0") || !unit_has("corosync", "ActiveState", "active") ||
+	    unit_time_us("corosync", "Start") > start_us)
+		return node_mark(BOOT_WAIT_SERVICES_LEFT, true);
+	/* So does one that has not joined. What an earlier one has left is then still there. */
+	if (unit_time_us("pacemaker", "Exit") < start_us + BOOT_WAIT_JOINED_MS * UINT64_C(1000))
+		return true;
+	return node_mark(BOOT_WAIT_SERVICES_LEFT, false);
 }
 
 const char *boot_wait_reason(void)

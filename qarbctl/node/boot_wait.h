@@ -11,7 +11,7 @@
 /* Wait, and then start Pacemaker.  returns: false, after printing the reason, if that fails. */
 bool boot_wait_run(void);
 
-/* After each end of Pacemaker. If it may have left services, there is no wait until the next boot.
+/* After each end of Pacemaker. If it may have left services, the next one does not wait.
  * in: exit_status, as systemd names it, or NULL.  returns: like boot_wait_run(). */
 bool boot_wait_note_end(const char *exit_status);
 

@@ -37,7 +37,7 @@ static const struct boot {
 static uint64_t now_ms, ready_ms;
 static int started_s;
 static bool has_reason, has_record, has_left_services;
-static const char *corosync_state, *corosync_start_us;
+static const char *corosync_state, *corosync_start_us, *pacemaker_end_us = "9000";
 static char record[16], joined[CPG_MAX_NAME_LENGTH];
 
 uint64_t __wrap_clock_now_ms(void);
@@ -121,6 +121,8 @@ bool __wrap_local_run(const char *const argv[], bool report)
 		answer = strcmp(argv[4], "ActiveState") == 0 ? corosync_state : corosync_start_us;
 	} else if (strcmp(argv[4], "ActiveState") == 0) {
 		answer = boot->pacemaker_runs ? "active" : "inactive";
+	} else if (strstr(argv[4], "Exit") != NULL) {
+		answer = pacemaker_end_us;
 	} else {
 		answer = "5000"; /* the start of Pacemaker */
 	}
@@ -245,6 +247,21 @@ static void there_is_no_wait_once_a_pacemaker_may_have_left_services(void **stat
 	}
 }
 
+static void the_orderly_end_of_a_long_run_brings_the_wait_back(void **state)
+{
+	static const struct boot next = { .quorum_s = 57, .start_s = 57 };
+
+	(void)state;
+	boot = &next;
+	corosync_state = "active";
+	corosync_start_us = "900";
+	pacemaker_end_us = "400000000";
+	assert_true(boot_wait_note_end("KILL"));
+	assert_true(has_left_services);
+	assert_true(boot_wait_note_end("0"));
+	play(&next, 1);
+}
+
 static void only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum(void **state)
 {
 	static const struct boot cases[] = {
@@ -350,6 +367,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(other_clusters_and_nodes_that_may_serve_do_not_wait),
 		cmocka_unit_test(there_is_no_wait_once_a_pacemaker_may_have_left_services),
+		cmocka_unit_test(the_orderly_end_of_a_long_run_brings_the_wait_back),
 		cmocka_unit_test(
 			only_quorum_a_command_or_the_end_of_qarbd_ends_the_wait_for_quorum),
 		cmocka_unit_test(the_former_primary_is_awaited_for_five_minutes),
