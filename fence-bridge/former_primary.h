@@ -9,8 +9,9 @@
 
 #include "cib/xml.h"
 
-/* What PAF gives its best standby. It only ends the tie with the successor. */
-#define FORMER_PRIMARY_SCORE "1000"
+/* The gap to the successor's 1001 is larger than the preferences that qarb-crm generates, and
+ * smaller than the stickiness of the template. */
+#define FORMER_PRIMARY_SCORE "995"
 
 /* Both point into the CIB. */
 struct former_primary {

@@ -56,7 +56,8 @@ for rows in 3 4; do
 done
 primary_is_late 5
 
-# Both start Pacemaker together, and node1 would win a tie.
+# Both start Pacemaker together.
+step "a constraint prefers node1" on node1 qarb-crm generate --resource pg-clone --policy follow-tie-breaker --apply
 fails_over node1 6
 step "the administrator stops the cluster on node1" on node1 pcs cluster stop --force
 make_standby node1
