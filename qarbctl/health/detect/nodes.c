@@ -239,9 +239,19 @@ static void raise_cold_start(struct health *h)
 					health_names(h, h->missing, false, "and")));
 }
 
+/* A start of Pacemaker does nothing on a node that waits for the other members, so their advice
+ * comes first. */
+static uint32_t first_node(const struct health *h)
+{
+	bool waits = h->s->arb.quorate && h->missing == 0 && boot_wait_reason() != NULL;
+
+	return waits && h->this_node != NULL ? (uint32_t)(h->this_node - h->node) + 1 : 0;
+}
+
 void detect_nodes(struct health *h)
 {
 	const struct arb_status *a = &h->s->arb;
+	uint32_t first = first_node(h);
 
 	if (h->r->text[0] != 0)
 		PROBLEM_RAISE(h, DECIDER_HANGS, .what = h->r->text);
@@ -249,7 +259,8 @@ void detect_nodes(struct health *h)
 		PROBLEM_RAISE(h, POISONED, .node = h->this_node);
 	if ((h->missing != 0 || h->lost != 0) && gateway_fails(h))
 		PROBLEM_RAISE(h, GATEWAY_LOST, .node = h->this_node);
-	for (uint32_t i = 0; i < h->s->node_count; i++) {
+	for (uint32_t k = 0; k < h->s->node_count; k++) {
+		uint32_t i = (first + k) % h->s->node_count;
 		struct health_node *n = &h->node[i];
 		bool member = (h->members & slot_bit(i)) != 0;
 		enum problem_id id = member ? problem_of_member(h, n) : problem_of_missing(h, n);

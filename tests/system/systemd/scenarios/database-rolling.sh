@@ -20,3 +20,11 @@ restarts() {
 make_database
 restarts node1
 restarts node2
+
+step "node2 replicates" within 120 is_ready node1
+step "only Pacemaker stops on node2" on node2 systemctl stop pacemaker
+step "it restarts on node1" on node1 systemctl restart pacemaker
+step "health there says why it waits" within 30 health_has node1 'for its start on the other members'
+step "and advises a start on node2" within 30 health_has node1 'do: [^:]* stops on node2;'
+step "the advice is followed" on node2 systemctl start pacemaker
+step "node1 serves again" within 120 is_writable node1
