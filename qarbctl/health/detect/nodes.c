@@ -102,12 +102,17 @@ static enum problem_id problem_of_unable(enum unable unable)
 	return PROBLEM_NONE;
 }
 
+/* A wait of Pacemaker is then a problem of its own. */
+static bool has_quorum_without_some(const struct health *h)
+{
+	return h->s->arb.quorate && h->missing != 0;
+}
+
 static const char *detail_of_unable(const struct health *h, const struct health_node *n,
 				    enum unable unable)
 {
-	/* A wait for a missing node is a problem of its own. */
-	bool is_told = h->s->arb.quorate && h->missing != 0;
-	const char *wait = n == h->this_node && !is_told ? boot_wait_reason() : NULL;
+	bool names_wait = n == h->this_node && !has_quorum_without_some(h);
+	const char *wait = names_wait ? boot_wait_reason() : NULL;
 
 	return wait != NULL ? wait : status_unable(unable);
 }
@@ -283,6 +288,6 @@ void detect_nodes(struct health *h)
 			      .what = "a node has release 0.5.0 and may serve alone: upgrade it");
 	else if (a->reason == REASON_COLD_START)
 		raise_cold_start(h);
-	else if (a->quorate && h->missing != 0 && boot_wait_reason() != NULL)
+	else if (has_quorum_without_some(h) && boot_wait_reason() != NULL)
 		PROBLEM_RAISE(h, COLD_START, .nodes = h->missing, .what = boot_wait_reason());
 }
