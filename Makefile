@@ -100,7 +100,7 @@ all: program-libraries $(PROGRAMS:%=$(BUILD)/$(FLAVOR)/%) $(WITNESS)
 witness: $(WITNESS)
 
 # Name all missing libraries at once, before anything is compiled.
-program-libraries:
+program-libraries: compiler
 	@$(call require-pkgs,$(call pkgs-of-libraries,$(foreach p,$(PROGRAMS),$(LIBS.$p))) $(HEADERS.lib/arbiter))
 
 include mk/install.mk mk/tests.mk mk/lint.mk
