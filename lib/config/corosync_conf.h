@@ -43,8 +43,8 @@ struct corosync_conf_reader {
 	unsigned line_number;
 	unsigned depth;
 	size_t prefix_length[COROSYNC_CONF_DEPTH_MAX]; /* length of prefix outside each section */
-	unsigned node_count;			 /* nodelist.node sections so far */
-	unsigned node_lists;			 /* nodelist sections after the first node */
+	unsigned node_count;			       /* nodelist.node sections so far */
+	unsigned node_lists;			       /* nodelist sections after the first node */
 };
 
 /* Like corosync_conf_parse(), but each call of corosync_conf_next() reads one line. It returns

@@ -113,9 +113,6 @@ void codec_byte(struct codec *l, uint32_t *v, uint32_t max);
 void codec_text(struct codec *l, char *v, size_t size);
 
 #define CODEC(l, field)                                                                            \
-	_Generic((field), bool                                                                     \
-		 : codec_bool, uint32_t                                                            \
-		 : codec_u32, uint64_t                                                             \
-		 : codec_u64)((l), &(field))
+	_Generic((field), bool: codec_bool, uint32_t: codec_u32, uint64_t: codec_u64)((l), &(field))
 
 #endif

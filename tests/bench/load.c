@@ -49,7 +49,7 @@ struct tally {
 static struct {
 	atomic_bool changes, ending;
 	struct tally node[PAIR * CLUSTERS_MAX];
-} * shared;
+} *shared;
 
 static uint64_t interval_ms, hold_ms;
 

@@ -34,7 +34,7 @@ static pid_t child;
 static struct {
 	atomic_bool no_names, no_libraries, no_threads;
 	_Atomic uint64_t later_ms;
-} * world;
+} *world;
 
 int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
 		       struct addrinfo **list);

@@ -83,8 +83,8 @@ static struct mock {
 	bool corosync_hangs;		/* from the change with the number fault_at on */
 	bool vote_not_cast;		/* votequorum does not yet count the vote that qarbd has */
 	bool no_quorum;
-	const char *cmap;  /* more lines of corosync-cmapctl, or NULL */
-	uint64_t slept_ms; /* by all processes together */
+	const char *cmap;	 /* more lines of corosync-cmapctl, or NULL */
+	uint64_t slept_ms;	 /* by all processes together */
 	uint64_t reloaded_ms[2]; /* slept_ms at the first two reloads */
 	uint32_t reloads;
 	/* ssh to node2 and to the witnesses */
@@ -101,7 +101,7 @@ static struct mock {
 	pid_t command;
 	char violation[200];
 	char log[16384]; /* all changes */
-} * mock;
+} *mock;
 
 static int mock_here; /* the index of the node that this process runs on */
 static char *mock_output;

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Tests that cannot run on this machine, because a permission, a device or a kernel module is
- * missing. Each is skipped with its reason on a line "SKIPPED  TEST: REASON". tests/tools/run-unit shows
- * these lines. It counts a skipped test without such a line as failed. Include this after cmocka.h.
+ * missing. Each is skipped with its reason on a line "SKIPPED  TEST: REASON". tests/tools/run-unit
+ * shows these lines. It counts a skipped test without such a line as failed. Include this after
+ * cmocka.h.
  */
 #ifndef QARB_TESTS_FIXTURE_SKIP_H
 #define QARB_TESTS_FIXTURE_SKIP_H

@@ -51,7 +51,7 @@ static struct mock_store {
 	atomic_uint puts, gets;
 	struct mock_request held, last, last_put;
 	struct mock_object object[MOCK_OBJECTS];
-} * mock;
+} *mock;
 
 static struct mock_client {
 	size_t size;

@@ -57,7 +57,7 @@ static struct {
 	atomic_uint probes;
 	atomic_bool greeted; /* a handshake has begun */
 	atomic_uint idle_ms; /* how long it has chosen to wait until then */
-} * spy;
+} *spy;
 
 enum rc __real_witness_connect(struct witness *w, const struct witness_params *params);
 enum rc __wrap_witness_connect(struct witness *w, const struct witness_params *params);

@@ -33,7 +33,7 @@ static const struct boot {
 	uint32_t ready_s; /* node 1 could start Pacemaker. 0: as soon as it is a member */
 	const char *recorded, *group;
 	int start_s; /* the expected start of Pacemaker */
-} * boot;
+} *boot;
 static uint64_t now_ms, ready_ms;
 static int started_s;
 static bool has_reason, has_record, has_left_services;

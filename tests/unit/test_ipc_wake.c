@@ -19,7 +19,7 @@ static const struct story {
 	uint32_t written_ms; /* when the other holder's next block is read */
 	enum ipc_wake_result result;
 	uint32_t took_ms;
-} * story;
+} *story;
 static uint64_t passed_ms;
 static uint32_t wakes;
 

@@ -23,7 +23,7 @@ enum { SLOTS = 6, RECORD_MAX = 30000, LIVES = 40 };
 static struct {
 	uint32_t acknowledged[SLOTS];
 	uint32_t submitted[SLOTS];
-} * numbers;
+} *numbers;
 
 static unsigned int seed;
 static bool faulty;

@@ -325,9 +325,11 @@ static void hello_of_a_pair(void **state)
 static void alone_poison_and_renewal(void **state)
 {
 	const struct decree_notice notice = { .ring = { .seq = 2, .node_id = 4 }, .stamp_ms = 5 };
-	struct renewal_message renewal = {
-		.asker_id = 1, .is_consent = true, .asked_ms = 2, .disk.generation = 4, .recorded = 5
-	};
+	struct renewal_message renewal = { .asker_id = 1,
+					   .is_consent = true,
+					   .asked_ms = 2,
+					   .disk.generation = 4,
+					   .recorded = 5 };
 
 	(void)state;
 	fixture_uuid(renewal.disk.uuid);

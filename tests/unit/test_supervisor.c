@@ -43,7 +43,7 @@ static struct seen {
 	_Atomic pid_t pid[PROC_COUNT]; /* of the process that was started last */
 	char line[256];
 	char trigger[64]; /* the path that it would open for sysrq */
-} * seen;
+} *seen;
 static bool no_service; /* no process can be made for it */
 static uint32_t forks;
 static bool slow_ring; /* corosync answers the voter late */

@@ -232,7 +232,8 @@ static void validate(const char *form)
 	char words[BLKDEV_PATH_SIZE + 64];
 
 	fixture_path("out", file);
-	(void)snprintf(words, sizeof(words), "tests/tools/schema-validate %s timing %s", form, file);
+	(void)snprintf(words, sizeof(words), "tests/tools/schema-validate %s timing %s", form,
+		       file);
 	assert_int_equal(system(words), 0);
 }
 

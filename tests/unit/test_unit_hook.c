@@ -18,7 +18,7 @@ static const struct machine {
 	const char *marks;
 	const char *conf;
 	uint64_t wait_ms;
-} * machine;
+} *machine;
 static const char *marks;
 static uint64_t waited_ms;
 

@@ -16,8 +16,8 @@ extern const struct dialogue_exports admission_exports;
 /* Start the thread that closes connections with a revoked key. returns: 0 or an errno. */
 int admission_start(void);
 
-/* Print a line for each active session, as witness/server/control_socket.h describes it. No client can connect
- * meanwhile, so writing to the file must not block. */
+/* Print a line for each active session, as witness/server/control_socket.h describes it. No client
+ * can connect meanwhile, so writing to the file must not block. */
 void admission_print_sessions(FILE *file);
 
 #endif

@@ -60,7 +60,8 @@ bool keyring_opens(const struct keyfile_key *key, const char *cluster, char why[
 
 void keyring_health(struct keyring_health *h);
 
-/* Print a line for each key, as witness/server/control_socket.h describes it. Writing must not block. */
+/* Print a line for each key, as witness/server/control_socket.h describes it. Writing must not
+ * block. */
 void keyring_print(FILE *file);
 
 #endif

@@ -10,9 +10,8 @@
 
 enum { OVERWRITES = 20 };
 
-static const char *const endings[] = {
-	[ACCESS_KEY] = STOREKEY_CREDENTIALS, [ACCESS_CA] = STOREKEY_CA
-};
+static const char *const endings[] = { [ACCESS_KEY] = STOREKEY_CREDENTIALS,
+				       [ACCESS_CA] = STOREKEY_CA };
 
 static struct bucket bucket;
 static bool in_use, overwrites;

@@ -257,7 +257,7 @@ static void choose_name(struct session *s)
 /* An error that may pass repeats the whole step, so that it cannot hide a fault. */
 static bool passes(struct session *s, enum trial_step step)
 {
-	static bool (*const steps[TRIAL_STEP_COUNT])(struct session * s) = {
+	static bool (*const steps[TRIAL_STEP_COUNT])(struct session *s) = {
 		[TRIAL_ACCESS] = try_access,
 		[TRIAL_HISTORY] = try_history,
 		[TRIAL_CONDITIONS] = try_conditions,

@@ -17,8 +17,8 @@ struct fences_first {
 	bool fences_first;
 	/* No resource starts before a fencing has ended, and only sbd may leave a node running. */
 	bool waits_for_sbd;
-	bool has_watchdog_wait;		   /* Pacemaker may wait for a watchdog */
-	uint32_t watchdog_wait_s;	   /* its least value; 0 if Pacemaker may derive it */
+	bool has_watchdog_wait;		       /* Pacemaker may wait for a watchdog */
+	uint32_t watchdog_wait_s;	       /* its least value; 0 if Pacemaker may derive it */
 	char reason[FENCES_FIRST_REASON_SIZE]; /* why not, for people; otherwise empty */
 	/* Why this CIB lets the fence bridge evict no member that hangs, for people; or empty. */
 	char hang_obstacle[FENCES_FIRST_REASON_SIZE];

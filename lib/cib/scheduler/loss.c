@@ -25,7 +25,7 @@ struct suspects {
 	struct suspect {
 		struct cibinstance i;
 		bool down; /* in the last simulation that left any of them down */
-	} * item;
+	} *item;
 };
 
 static const struct cibobstacle_choice no_obstacle = { .below = 0 };

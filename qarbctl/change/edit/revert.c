@@ -194,10 +194,8 @@ static void revert_fit_votes(struct conf *f, const struct node_file *file)
 /* Whether the votes of the file from before the setup are right for the new file. */
 static bool revert_votes_fit(const struct node_file *old, const struct node_file *new)
 {
-	return old->device == new->device &&
-	       old->cluster.nodes.count ==
-		       new->cluster.nodes.count &&config_total_votes(&old->cluster) ==
-		       config_total_votes(&new->cluster);
+	return old->device == new->device && old->cluster.nodes.count == new->cluster.nodes.count &&
+	       config_total_votes(&old->cluster) == config_total_votes(&new->cluster);
 }
 
 /* The long consensus of fast-patient is good only as long as qarbd can end it.

@@ -12,9 +12,8 @@
 
 static void print_device(const struct job *job)
 {
-	static const char *const programs[] = {
-		[NODE_QARB] = "qarbd", [NODE_QDEVICE] = "corosync-qdevice"
-	};
+	static const char *const programs[] = { [NODE_QARB] = "qarbd",
+						[NODE_QDEVICE] = "corosync-qdevice" };
 	const char *old = programs[job->before.device], *new = programs[job->after.device];
 
 	if (job->before.device == job->after.device)

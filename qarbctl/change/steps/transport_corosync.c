@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The same command runs on every node, and cpg_barrier.c lets them meet after each task. A node is lost
- * when its command ends or it leaves the membership. The other commands go on without it.
+ * The same command runs on every node, and cpg_barrier.c lets them meet after each task. A node is
+ * lost when its command ends or it leaves the membership. The other commands go on without it.
  */
 #include <string.h>
 

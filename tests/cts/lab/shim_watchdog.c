@@ -116,7 +116,7 @@ int ioctl(int fd, unsigned long request, ...)
 		memset(argument, 0, sizeof(struct watchdog_info));
 		return 0;
 	case WDIOC_SETTIMEOUT:
-		atomic_store(&timer->timeout_s, (uint32_t) * (int *)argument);
+		atomic_store(&timer->timeout_s, (uint32_t)*(int *)argument);
 		return 0;
 	case WDIOC_GETTIMEOUT:
 		*(int *)argument = (int)atomic_load(&timer->timeout_s);

@@ -97,8 +97,8 @@ static bool hung(const struct world *w, const struct node *n)
 		n->voter.started_at < n->voter.ipc_hang_until &&
 		w->now < n->voter.ipc_hang_until + VOTER_CONNECT_MS * MS) ||
 	       (n->voter.poll_marked &&
-		w->now > n->voter.poll_mark_us +
-				 (uint64_t)w->policy.poll_ms * SLOW_CLOCK_US_PER_MS);
+		w->now >
+			n->voter.poll_mark_us + (uint64_t)w->policy.poll_ms * SLOW_CLOCK_US_PER_MS);
 }
 
 /* Its clock stood still, and most arbiters have not shown it what was decided since. */

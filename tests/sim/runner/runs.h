@@ -9,14 +9,14 @@ enum { CHECK_RUNS = 10000 };
 
 struct options {
 	uint64_t seed, first, runs;
-	uint32_t nodes;		       /* 0: a mix */
+	uint32_t nodes;	   /* 0: a mix */
 	uint32_t nodes_to; /* of many seeds, those with at most so many nodes */
-	bool plain;		       /* without decisions ahead and long leases */
-	bool checks;		       /* the nodes have checks that take time */
-	bool no_profiles;	       /* the times are never those of a profile */
-	bool witness;		       /* all arbiters are witnesses */
-	bool renew;		       /* a single witness, whose disks come and go */
-	uint32_t arbiters;	       /* arbiters; 0: one, or with arbiters_any 1, 3 or 5 */
+	bool plain;	   /* without decisions ahead and long leases */
+	bool checks;	   /* the nodes have checks that take time */
+	bool no_profiles;  /* the times are never those of a profile */
+	bool witness;	   /* all arbiters are witnesses */
+	bool renew;	   /* a single witness, whose disks come and go */
+	uint32_t arbiters; /* arbiters; 0: one, or with arbiters_any 1, 3 or 5 */
 	bool arbiters_any;
 	bool small; /* the mix has only 2 and 3 nodes: a missing rule shows soonest there */
 	uint32_t jobs;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sim: renewals of a single witness, with the daemon's own rules (rules/renewal.h). disks.c has the
- * disks that the witness has had. renewal.c is the side of the node, as in qarbd/service/corosync/renew.c
- * and qarbd/worker/witness_renew.c.
+ * disks that the witness has had. renewal.c is the side of the node, as in
+ * qarbd/service/corosync/renew.c and qarbd/worker/witness_renew.c.
  */
 #ifndef QARB_SIM_RENEWAL_H
 #define QARB_SIM_RENEWAL_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * sim: the storage of a witness, which rests while only heartbeats arrive. The arbiter's copies are
- * the witness's memory. Its own code, witness/storage/rest.c, gives the times and raises a lost slot.
+ * the witness's memory. Its own code, witness/storage/rest.c, gives the times and raises a lost
+ * slot.
  */
 #include <string.h>
 
